@@ -19,8 +19,9 @@ const named = words => `(${words.map(word => `FullyQualifiedName~${word}`).join(
 const notNamed = words => words.map(word => `FullyQualifiedName!~${word}`).join('&')
 const inTests = folders => folders.map(folder => `Qingjian.Tests.${folder}.`)
 
-// These two judge what all other tests of their process have done, so they go with each part.
-const server = (name, filter) => `tests ${name} Qingjian.Tests --filter '(${filter})|${named(['.OneRecordPerActTests.', '.SameAnswerTests.'])}'`
+// These judge what all other tests of their process have done, so they go with each part.
+const judges = ['.OneRecordPerActTests.', '.SameAnswerTests.', '.SentTwiceTests.']
+const server = (name, filter) => `tests ${name} Qingjian.Tests --filter '(${filter})|${named(judges)}'`
 const system = (name, filter) => `tests ${name} Qingjian.SystemTests --filter '${filter}'`
 
 /** Server tests that take too long at full size to stay in the part of their folder: name, what they do, words of their names. */

@@ -7,6 +7,7 @@ using Qingjian.Platform.Audit;
 using Qingjian.Platform.Clocks;
 using Qingjian.Platform.Cluster;
 using Qingjian.Platform.Corrections;
+using Qingjian.Platform.Duplicates;
 using Qingjian.Platform.Edge;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Exports;
@@ -80,7 +81,7 @@ public static class PlatformModule
         services.AddSingleton<PhotoDecoders>().AddScoped<MarkedCopies>().AddRecurring<ForgetAbandonedParts>(ForgetAbandonedParts.Every);
         services.AddScoped<IInboxSource, FontInbox>().AddRecurring<LookAtFonts>(LookAtFonts.Every);
         services.AddSingleton<HouseClock>().AddRecurring<AskDatabaseClock>(AskDatabaseClock.Every).AddClockHold();
-        services.AddScoped<IInboxSource, JumpInbox>().AddScoped<IInboxSource, NumberCheckInbox>();
+        services.AddScoped<IInboxSource, JumpInbox>().AddScoped<IInboxSource, NumberCheckInbox>().AddScoped<IInboxSource, OldDuplicateInbox>();
         services.AddScoped<WholeInbox>().AddSetting(Menu.MenuModule.Parts);
         services.AddSingleton<Dispatcher>();
         if (Background.Wanted)
@@ -133,6 +134,7 @@ public static class PlatformModule
     {
         app.Use(SecurityHeaders.CheckOrigin);
         app.Use(TextGuard.Run);
+        app.Use(RepeatedRequests.Run);
         app.Use(TakeStatements.Run);
         app.Use(Requiring.Guard);
         app.Use(PreferBackground.Run);

@@ -29,6 +29,7 @@ internal sealed class Staging(AmbientDb db, ISources sources)
     {
         if (until <= episode.FromAt || until - episode.FromAt > TimeSpan.FromDays(Episode.LongestDays))
             return Refusal.OfField("episode-time", "untilAt", $"预计解除时间应晚于启动时间，且相距不超过{Episode.LongestDays}天，请改正。");
+        await db.ClaimUnique(["episode", episode.Division], stop);
         return await Rival(episode, episode.FromAt, until, stop) is { } number
             ? Refusal.OfField("episode-overlap", "untilAt", $"这段时间已有{number}，请在它的页面办理，或者改正时间。")
             : null;

@@ -28,6 +28,7 @@ internal static class FindAtSpot
             || await sources.Enterprise(matched.EnterpriseId, stop) is not { } source
         )
             return Refusal.Of("survey-source", "这处高值区没有这个来源，或者它不在您的管辖范围内，请刷新后重新选择。").ToProblem();
+        await db.ClaimUnique(["survey finding", id, $"{spot.Number}", source.Id], stop);
         if (await db.OffsiteFindings.AnyAsync(each => each.SurveyId == id && each.Spot == spot.Number && each.EnterpriseId == source.Id, stop))
             return Refusal.Of("offsite-known", "这条发现已经登记，请刷新后打开它。").ToProblem();
         var unit = kept.Track.Columns.First(column => column.Name == spot.Factor).Unit;

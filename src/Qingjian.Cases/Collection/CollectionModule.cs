@@ -54,6 +54,5 @@ internal static class CollectionModule
     {
         model.Entity<FineStretch>();
         model.Entity<FineReceipt>();
-        model.Entity<ReceiptClaim>().Property(claim => claim.AccountId).IsConcurrencyToken();
     }
 }

@@ -26,6 +26,7 @@ internal static class BeginRehearsal
                     Path = "/opening/agency",
                 }
             ).ToProblem();
+        await db.ClaimUnique(["rehearsal", division], stop);
         if (
             await db.Set<Rehearsal>()
                 .AnyAsync(each => each.Division == division && each.State != RehearsalState.Finished && each.State != RehearsalState.Abandoned, stop)

@@ -111,7 +111,7 @@ internal static class InterfaceDescription
                         document.Info.Title = "清鉴 Qingjian";
                         document.Info.Description =
                             "每次写入须带请求头 X-Requested-With: qingjian，或以个人令牌、接口密钥调用（Authorization: Bearer 令牌）。错误按 RFC 9457，另有 code 与 errors。"
-                            + "各项办理条件对所有调用同样校验。"
+                            + "各项办理条件对所有调用同样校验。POST 带上请求头 Idempotency-Key（至少 16 个随机字符），一天内重发只办理一次，并得到同样的答复。"
                             + "示例只表明格式，其中的编号和取值是虚构的。";
                         document.Servers?.Clear();
                         CallAccess.AddSchemes(document);

@@ -16,6 +16,7 @@ internal static class ImportChecklist
         FileStore files,
         ChecklistDrafts drafts,
         Desk<OwnChecklist> desk,
+        MattersDb db,
         CancellationToken stop
     )
     {
@@ -25,6 +26,7 @@ internal static class ImportChecklist
         if (!XlsForm.Read(content, drafts.Codes).Try(out var read, out var why))
             return why.ToProblem();
         var checklist = drafts.New(read.Form, file.Id, read.Remarks);
+        await db.ClaimUnique(["checklist", checklist.Code], stop);
         if (request.Edit != true && await drafts.EditionTaken(checklist, stop))
             return Refusal.Of("checklist-edition", $"{checklist.Code}已经有第{checklist.Edition}版。请在settings表的version列填写新的版本号。").ToProblem();
         if (request.Edit != true && await drafts.Flaws(checklist, stop) is [])

@@ -1,12 +1,13 @@
 namespace Qingjian.Matters.Forms;
 
 /// <summary>报请启用: a draft that lacks nothing goes to the leaders.</summary>
-internal sealed class SubmitChecklist(ChecklistDrafts drafts) : ActOn<OwnChecklist, Plain>
+internal sealed class SubmitChecklist(ChecklistDrafts drafts, MattersDb db) : ActOn<OwnChecklist, Plain>
 {
     public override Task<Refusal?> Not(OwnChecklist thing, Work work) => Task.FromResult(thing.NotOf(work.Caller));
 
     public override async Task<Refusal?> Do(OwnChecklist thing, Plain ask, Work work)
     {
+        await db.ClaimUnique(["checklist", thing.Code], work.Stop);
         if (await drafts.Flaws(thing, work.Stop) is [var first, ..] flaws)
             return Refusal.Of("checklist-flaws", $"清单还有{flaws.Count}处需要修改，请点“修改”逐一改好。第一处：{first.Message}。");
         work.Fixed(thing.Sha256);

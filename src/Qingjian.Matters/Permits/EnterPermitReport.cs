@@ -40,6 +40,7 @@ internal static class EnterPermitReport
             || !Read(request, firm, await sources.OutletsOf(firm.Id, stop), period, reader).Try(out var lines, out why)
         )
             return why.ToProblem();
+        await db.ClaimUnique(["permit report", firm.Id, period.Name], stop);
         if (request.Replaces != period.Name && await Stored(db, firm.Id, period.Name).AnyAsync(stop))
             return Refusal.OfField("permit-report-twice", "period", $"{period.Name}的报告已经录入，请打开它更正。").ToProblem();
         var before = request.Replaces is null ? [] : await Stored(db, firm.Id, request.Replaces).ToListAsync(stop);

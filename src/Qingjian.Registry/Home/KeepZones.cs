@@ -27,6 +27,7 @@ internal static class KeepZones
             return fault.ToProblem();
         if (await home.Division(stop) is not { } seat)
             return ChooseHome.NotYet.ToProblem();
+        await db.ClaimUnique(["zone", Typed.NameKey(request.Name)], stop);
         await own.Look(stop);
         var parent = divisions.Find(string.IsNullOrEmpty(request.Parent) ? seat : request.Parent);
         // The districts of a municipality stand under a heading.

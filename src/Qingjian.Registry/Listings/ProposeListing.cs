@@ -33,6 +33,7 @@ internal static class ProposeListing
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         var category = list.CategoryOf(request.Category) ?? "";
+        await db.ClaimUnique(["listing", source.Id, list.Code, category], stop);
         if (
             await db.Listings.AnyAsync(
                 l =>

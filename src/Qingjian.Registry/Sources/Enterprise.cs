@@ -29,6 +29,9 @@ internal sealed class Enterprise : IScoped, IVersioned, IKept, IPlant
 
     /// <summary>A list brought it without a code, and nobody has said that it has none.</summary>
     public bool CreditCodeUnknown { get; set; }
+
+    /// <summary>It passed the check for duplicates, so the unique index of names covers it. A source that was found on site is stored in any case.</summary>
+    public bool HasUniqueName { get; init; }
     public string? PermitNo { get; set; }
     public required string Division { get; set; }
 

@@ -114,6 +114,7 @@ internal static class EnterpriseActs
             Division = form.Division,
             Industry = form.Industry,
             CreatedAt = now,
+            HasUniqueName = true,
         };
         Put(form, made);
         return made;

@@ -60,6 +60,8 @@ internal static class InviteEnterprises
         var firms = await Open(db).Where(e => ids.Contains(e.Id)).OrderBy(e => e.Division).ThenBy(e => e.Name).ToListAsync(stop);
         if (firms.Count < ids.Count)
             return Problems.NotFound();
+        foreach (var firm in firms)
+            await signIn.ClaimUnique(["signer", firm.Id], stop);
         var signers = await Signers(signIn, stop);
         if (firms.Find(firm => signers.ContainsKey(firm.Id)) is { } known)
             return Refusal.Of("enterprise-invited", $"{known.Name}已经有账号。请刷新后重新选择；口令条丢失的，用“重发口令条”。").ToProblem();

@@ -34,6 +34,7 @@ internal static class JoinAccount
             return Refusal.OfField("join-person", "personId", "请选择管辖范围内的人员。");
         if (await registry.People.IgnoreQueryFilters().AnyAsync(p => p.Id == account.PersonId, stop))
             return Refusal.Of("join-joined", "这个账号已经连着人员档案，不能再连另一份。");
+        await db.ClaimUnique(["account", personId], stop);
         if (await db.Accounts.AnyAsync(other => other.PersonId == personId, stop))
             return Refusal.OfField("account-exists", "personId", $"{person.Name}已经有账号。一人只用一个账号，请把岗位授予那个账号，再停用这一个。");
         if (!(await db.Posts.Where(post => post.PersonId == account.PersonId).Select(post => post.Role).ToListAsync(stop)).TrueForAll(PostWords.Has))

@@ -47,6 +47,7 @@ internal static class OpenAccount
     {
         if (await db.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
             return Problems.NotFound();
+        await signIn.ClaimUnique(["account", id], stop);
         if (await signIn.Accounts.AnyAsync(account => account.PersonId == id, stop))
             return Refusal.Of("account-exists", $"{person.Name}已经有账号。要增加岗位或者重设口令，请到“账号与岗位”办理。").ToProblem();
         if (person.LeftOn < db.Today)

@@ -44,6 +44,7 @@ internal static class RegisterThirdParty
             code = read.Code.Value;
         }
         var key = Typed.NameKey(form.Name);
+        await db.ClaimUnique(["third party", key], stop);
         if ((await db.ThirdParties.Where(each => each.Id != row.Id).Select(each => each.Name).ToListAsync(stop)).Exists(name => Typed.NameKey(name) == key))
             return Refusal.OfField("third-party-double", "name", $"“{form.Name.Trim()}”已经登记，请勿重复登记。");
         if (row.Name.Length > 0 && Typed.NameKey(row.Name) != key)

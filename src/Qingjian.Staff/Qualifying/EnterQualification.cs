@@ -54,6 +54,7 @@ internal static class EnterQualification
             ValidFrom = request.ValidFrom,
             ValidUntil = request.ValidUntil,
         };
+        await db.ClaimUnique(["qualification", person.Id], stop);
         var his = (await terms.Of([person.Id], today, stop))[person.Id].Select(held => held.Row);
         if (his.Any(q => q.WithdrawnFor is null && (q.Number, q.Kind, q.DeviceKind, q.ValidFrom) == (row.Number, row.Kind, row.DeviceKind, row.ValidFrom)))
             return Refusal.OfField("qualification-twice", "number", $"{person.Name}的这份证书已经登记过了。登记有误的，请先撤销。").ToProblem();

@@ -8,6 +8,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Qingjian.Platform.Audit;
 using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
 
 namespace Qingjian.Tests.Fixtures;
 
@@ -19,6 +20,7 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
     {
         public ConcurrentBag<string> Records { get; } = [];
         public ConcurrentBag<string> Moved { get; } = [];
+        public SecondSender? Sender { get; init; }
         public bool Over { get; set; }
     }
 
@@ -45,14 +47,21 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
             app.Use(
                 async (http, rest) =>
                 {
-                    var count = Here.Value = new Count();
-                    await rest(http);
+                    var count = Here.Value = new Count { Sender = await SecondSender.Prepare(http) };
+                    await (count.Sender?.Run(http, rest) ?? rest(http));
                     count.Over = true;
+                    if (SecondSender.IsCopy(http))
+                    {
+                        SecondSender.NoteCopy(http, count.Records);
+                        return;
+                    }
                     if (HttpMethods.IsGet(http.Request.Method) || http.Response.StatusCode is < 200 or > 299)
                         return;
                     if (http.GetEndpoint() is not RouteEndpoint endpoint)
                         return;
                     var name = NameOf(http.Request.Method, endpoint);
+                    if (count is { Sender: not null, Records.IsEmpty: false })
+                        SecondSender.Wrote[name] = true;
                     Seen.GetOrAdd(name, _ => []).Add(count.Records);
                     foreach (var thing in count.Moved)
                         Undeclared[$"{name}: {thing}"] = true;
@@ -67,17 +76,19 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
     {
         // Unless one is named, an event is made of every command and every changed row.
         if (value.Name == DbLoggerCategory.Name)
-            value.Subscribe(this, name => name == CoreEventId.SaveChangesStarting.Name);
+            value.Subscribe(this, name => name == CoreEventId.SaveChangesStarting.Name || name == CoreEventId.SaveChangesCompleted.Name);
     }
 
     public void OnNext(KeyValuePair<string, object?> value)
     {
-        if (
-            Here.Value is not { Over: false } count
-            || value.Key != CoreEventId.SaveChangesStarting.Name
-            || value.Value is not DbContextEventData { Context: { } db }
-        )
+        if (Here.Value is not { Over: false } count || value.Value is not DbContextEventData { Context: { } db })
             return;
+        if (value.Key == CoreEventId.SaveChangesCompleted.Name)
+        {
+            if (db.ChangeTracker.Entries<SentRequest>().Any())
+                count.Sender?.SendCopy();
+            return;
+        }
         foreach (var record in db.ChangeTracker.Entries<AuditRow>().Where(e => e.State == EntityState.Added))
             count.Records.Add($"{record.Entity.ObjectType} {record.Entity.ObjectId}");
         // What has a life cannot change its state in any other way: the commit refuses it.

@@ -30,6 +30,9 @@ public abstract class ReleasedHost : HostFixture
     /// <summary>What people got from the released program on these data.</summary>
     public virtual string Answers => PathOf(Kind == StorageKind.Embedded ? "answers-sqlite.json.gz" : "answers-postgres.json.gz");
 
+    /// <summary>SQL that a test runs on the released data before they are migrated.</summary>
+    protected virtual string? OwnRows => null;
+
     /// <summary>A file of the released format.</summary>
     protected string PathOf(string file) => format.PathOf(file);
 
@@ -43,6 +46,8 @@ public abstract class ReleasedHost : HostFixture
         var database = Kind == StorageKind.Postgres ? PostgresServer.Restore(PathOf("postgres.dump")) : null;
         foreach (var file in SqlFiles.In(PathOf("more-rows"), Kind))
             await StoredRows.Add(Folder, database, await File.ReadAllTextAsync(file));
+        if (OwnRows is { } rows)
+            await StoredRows.Add(Folder, database, rows);
         var released = await StoredRows.Read(Folder, database);
         Untried = format == ReleasedFormat.All[^1] ? LaterMigrations.OnEmptyTables(released, Kind) : [];
         await PreparedHouse.Migrate(Kind, Folder, database);

@@ -1,5 +1,6 @@
 import { asProblem, Problem, toProblem } from './problem'
 import { readResult, type Progress } from './progress'
+import { forgetAnswered, keyRequest } from './requestKeys'
 import type { Answer, BodyOf, Given, LifeFile, Page, QueryOf, Schemas, Served, Verb } from './served'
 import { readInSteps } from './steps'
 
@@ -89,7 +90,9 @@ export function queryText(query: Query): string {
 const entered = /^\/api\/[a-z-]+$/
 
 async function exchange(method: string, path: string, body?: unknown, signal?: AbortSignal): Promise<unknown> {
-  if (method === 'POST' && entered.test(path)) await beforeEntry(path, body)
+  const keyed = method === 'POST' ? keyRequest(path, body) : undefined
+  if (!keyed && !reads.has(method)) forgetAnswered()
+  if (keyed && entered.test(path)) await keyed.once(() => beforeEntry(path, body))
   let answer: Response
   try {
     const form = body instanceof FormData || body instanceof Blob
@@ -98,6 +101,7 @@ async function exchange(method: string, path: string, body?: unknown, signal?: A
       signal,
       headers: {
         Accept: 'application/json',
+        ...(keyed ? { 'Idempotency-Key': keyed.key } : {}),
         ...(unasked ? { 'X-Unasked': '1' } : {}),
         ...(body === undefined || form ? {} : { 'Content-Type': 'application/json' }),
       },
@@ -107,6 +111,7 @@ async function exchange(method: string, path: string, body?: unknown, signal?: A
   catch (thrown) {
     throw signal?.aborted ? toProblem(0, undefined) : asProblem(thrown)
   }
+  if (answer.status < 500) keyed?.answered()
   const json = answer.headers.get('Content-Type')?.includes('json') ?? false
   const said: unknown = json ? await answer.json().catch(() => undefined) : undefined
   if (answer.status === 202 && said && typeof said === 'object' && 'submissionId' in said) keptForSigning(String((said as unknown as Kept).sentence))

@@ -2,22 +2,11 @@ using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Collection.Ledger;
 
-/// <summary>Who took a receipt last. Of two who book one receipt at once only one can write this row; whether it is still booked says the ledger.</summary>
-internal sealed class ReceiptClaim
-{
-    /// <summary>As <see cref="FineReceipt.KeyOf"/> gives it.</summary>
-    public required string Id { get; init; }
-    public required string AccountId { get; set; }
-}
-
 internal sealed class Receipts(MattersDb db) : IReceipts
 {
-    public Task<Refusal?> Claim(string receiptNo, string accountId, string field, CancellationToken stop) =>
-        Claim(receiptNo, accountId, accountId, field, stop);
-
     public async Task<Refusal?> Book(string receiptNo, string accountId, string division, string name, CancellationToken stop)
     {
-        if (await Claim(receiptNo, accountId, null, "receipt", stop) is { } why)
+        if (await Claim(receiptNo, null, "receipt", stop) is { } why)
             return why;
         db.Add(
             new FineReceipt
@@ -32,21 +21,16 @@ internal sealed class Receipts(MattersDb db) : IReceipts
         return null;
     }
 
-    private async Task<Refusal?> Claim(string receiptNo, string accountId, string? exceptId, string field, CancellationToken stop)
+    public async Task<Refusal?> Claim(string receiptNo, string? accountId, string field, CancellationToken stop)
     {
         var key = FineReceipt.KeyOf(receiptNo);
-        // The claim is read first: a booking that commits later then either shows in the ledger or makes this commit fail.
-        var claim = await db.Set<ReceiptClaim>().FindAsync([key], stop);
-        if (await BookedOn(key, exceptId, stop) is { } other)
+        await db.ClaimUnique(["receipt", key], stop);
+        if (await BookedOn(key, accountId, stop) is { } other)
             return Refusal.OfField(
                 "payment-twice",
                 field,
                 $"该票据已经记入{other}，不能重复登记。请核对票据号；如一张票据同时缴纳几笔款项，请在票据号后加“-2”等序号，并只登记本案的数额。"
             );
-        if (claim is null)
-            db.Add(new ReceiptClaim { Id = key, AccountId = accountId });
-        else
-            claim.AccountId = accountId;
         return null;
     }
 

@@ -24,6 +24,7 @@ internal static class AddMaterial
         if ((AskedFields.Fault(request) ?? await files.Lacking(request.FileIds, stop)) is { } fault)
             return fault.ToProblem();
         var (title, area) = (request.Title.Trim(), db.Caller.DivisionCode);
+        await db.ClaimUnique(["material", area, title], stop);
         if (await db.Set<OutreachMaterial>().AnyAsync(each => each.Title == title && each.Area == area && each.State == OutreachMaterialState.InUse, stop))
             return Refusal.OfField("material-double", "title", "已经有这份材料；加印的请在它的页面上入库。").ToProblem();
         var material = new OutreachMaterial

@@ -24,6 +24,7 @@ internal static class DeclareInterest
             return Refusal.OfField("reason-missing", "reason", "请写明利害关系，例如：近亲属在该单位任职。").ToProblem();
         if (await sources.Enterprise(request.EnterpriseId, stop) is not { } firm)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请重新选择。").ToProblem();
+        await db.ClaimUnique(["recusal", db.Caller.PersonId, firm.Id], stop);
         if (db.Caller.IsAmong((await db.Recused(firm.Id, stop)).Keys))
             return Refusal.Of("recusal-twice", $"您已经申报过对{firm.Name}回避，不用重复申报。").ToProblem();
         var row = new Recusal

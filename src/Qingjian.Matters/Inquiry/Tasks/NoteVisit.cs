@@ -17,6 +17,8 @@ internal sealed class NoteVisit(MattersDb db) : ActOn<FieldTask, NoteVisit.Reque
         var (code, joint) = (Typed.Optional(Typed.Narrow(Typed.Filled(ask.OfficialCode))), Typed.Optional(Typed.Line(Typed.Filled(ask.JointWith))));
         if ((code, joint) == (thing.OfficialCode, thing.JointWith))
             return Refusal.Of("visit-same", "没有改动任何一项。");
+        if (code is not null)
+            await db.ClaimUnique(["visit code", code], work.Stop);
         if (
             code is not null
             && await db.Tasks.Where(other => other.OfficialCode == code && other.Id != thing.Id).Select(other => other.Number).FirstOrDefaultAsync(work.Stop)

@@ -35,6 +35,7 @@ internal static class ReportThirdPartyFinding
             return Refusal.OfField("finding-time", "foundAt", "发现时间应在一年以内，不能晚于现在。").ToProblem();
         var (target, content) = (Typed.Line(request.Target), request.Content.Trim());
         var since = request.FoundAt.AddDays(-1);
+        await db.ClaimUnique(["third party finding", target, content], stop);
         var standing = db.Set<ThirdPartyFinding>().Where(each => each.State == ThirdPartyFindingState.Reported);
         if (await standing.AnyAsync(each => each.Target == target && each.Content == content && each.FoundAt > since, stop))
             return Refusal.OfField("finding-double", "content", "这个问题已经上报过；要补充的，请打开它更正。").ToProblem();

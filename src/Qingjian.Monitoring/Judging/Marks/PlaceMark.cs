@@ -45,6 +45,7 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
         if ((await files.Find(attached, stop)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
         var (from, to) = (BeijingTime.InstantOf(wanted.From), BeijingTime.InstantOf(wanted.To));
+        await db.ClaimUnique(["mark", outlet.Outlet.Id, kind.Code, $"{from:O}"], stop);
         var same = await db
             .Marks.AsNoTracking()
             .Where(mark =>

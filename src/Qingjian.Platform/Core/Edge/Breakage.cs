@@ -26,7 +26,7 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
             {
                 InnerException: SqliteException { SqliteExtendedErrorCode: KeyInSqlite or UniqueInSqlite }
                     or PostgresException { SqlState: PostgresErrorCodes.UniqueViolation }
-            } => Problems.ChangedByOther(),
+            } => Problems.Make(409, "changed-by-other", "同样的内容刚被登记，这次没有保存。请刷新后核对，不要重复登记。"),
             // The second: a text from a place that the guard does not see was searched for.
             _ when exception.GetBaseException() is UnfitTextException or PostgresException { SqlState: PostgresErrorCodes.CharacterNotInRepertoire } =>
                 Problems.Make(400, "bad-request", "提交的内容里有不能保存的控制字符或者残缺的字符。请删去从别处粘贴来的部分，重新输入。"),

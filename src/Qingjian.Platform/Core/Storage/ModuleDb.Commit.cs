@@ -72,7 +72,7 @@ public abstract partial class ModuleDb
             throw new InvalidOperationException("A step belongs to one act.");
         var changed = ChangeTracker
             .Entries()
-            .Where(e => e.State is EntityState.Added or EntityState.Modified or EntityState.Deleted && e.Entity is not Step)
+            .Where(e => e.State is EntityState.Added or EntityState.Modified or EntityState.Deleted && e.Entity is not (Step or Claim))
             .ToList();
         await Sequence(changed, stop);
         // Of several acts each digests its own thing and what hangs on it.
@@ -132,7 +132,22 @@ public abstract partial class ModuleDb
         lines.AddRange(turns);
         lines.AddRange(await SearchRow.Of(this, changed, turns, stop));
         (change ??= new()).Add(this, changed, acts.Select(act => act.ObjectId).Concat(steps.Select(step => step.ObjectId)), turns);
-        await Append(lines, stop);
+        await AppendWithRequest(lines, now, stop);
+    }
+
+    // The request is known as done from the moment at which its first change is, also if the program ends before it answers.
+    private async Task AppendWithRequest(List<object> lines, DateTimeOffset now, CancellationToken stop)
+    {
+        var request = PendingRequest.TakeRow(now);
+        try
+        {
+            await Append(request is null ? lines : [.. lines, request], stop);
+        }
+        catch when (request is not null)
+        {
+            PendingRequest.ReturnRow();
+            throw;
+        }
     }
 
     // Commits that run at once may give the same position. Neither of them came after the other.

@@ -57,6 +57,8 @@ internal static class PlatformTables
                 r.Ordinal,
             });
         });
+        model.Entity<SentRequest>().ToTable("platform_sent_request");
+        model.Entity<Claim>().ToTable("platform_claim");
         model.Entity<ChangeTrace>(row =>
         {
             row.ToTable("platform_change_trace");

@@ -76,6 +76,7 @@ internal static class KeepQuestions
     {
         if (!check.IsGood)
             return check.ToRefusal();
+        await db.ClaimUnique(["exam question", question.Likeness()], stop);
         var others = await db
             .ExamQuestions.AsNoTracking()
             .Where(q => q.CourseId == question.CourseId && q.Kind == question.Kind && q.Id != question.Id)

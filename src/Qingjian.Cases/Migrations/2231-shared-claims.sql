@@ -1,0 +1,2 @@
+-- Receipt numbers are claimed in platform_claim.
+DROP TABLE matters_receipt_claim;

@@ -1,0 +1,40 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Inbox;
+using Qingjian.Platform.Lives;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Duplicates;
+
+/// <summary>Tells the heads of enforcement, for thirty days after the upgrade, what was entered twice before unique indexes prevented it.</summary>
+internal sealed class OldDuplicateInbox(PlatformDb db, HouseStore house) : IInboxSource
+{
+    private const string Kind = "系统";
+    private static readonly TimeSpan Shown = TimeSpan.FromDays(30);
+
+    private const string Sql = """
+        SELECT found.id, found.title, found.path, migration.applied_at
+        FROM platform_old_duplicate found JOIN platform_migration migration ON migration.module = 'platform' AND migration.number = 2230
+        WHERE found.division LIKE @p0 AND migration.applied_at > @p1
+          AND NOT EXISTS (SELECT 1 FROM platform_withdrawal withdrawn WHERE withdrawn.id IN (found.id, found.other_id))
+        ORDER BY found.title, found.id
+        """;
+
+    public IReadOnlyList<string> Kinds { get; } = [Kind];
+
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    {
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks))
+            return InboxSlice.Empty;
+        var lines = await house.Rows(Sql, ReadItem, stop, $"{db.Caller.Division}%", (db.Now - Shown).ToUnixTimeMilliseconds());
+        return new([.. lines.Take(most)], lines.Count);
+    }
+
+    private static InboxItem ReadItem(System.Data.Common.DbDataReader row)
+    {
+        var (id, title, path, at) = (row.GetString(0), row.GetString(1), row.GetString(2), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3)));
+        return new(Kind, $"duplicate-{id}", $"重复登记：{title}", "核对重复的记录", "系统升级", at, null, "待核对", path)
+        {
+            Matter = "这是升级以前重复登记的，系统没有删除。请核对，再撤回、合并或者停用多余的一份。",
+        };
+    }
+}

@@ -1,0 +1,107 @@
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Cluster;
+using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
+
+namespace Qingjian.Platform.Duplicates;
+
+/// <summary>A POST that is sent again with the same <c>Idempotency-Key</c> gets the first answer and does nothing. A request that wrote nothing, such as
+/// a refused one, is not remembered.</summary>
+public static class RepeatedRequests
+{
+    /// <summary>The header that carries the key.</summary>
+    public const string Header = "Idempotency-Key";
+
+    private const int ShortestKey = 16,
+        LargestAnswer = 4 << 20;
+    private static readonly TimeSpan Remembered = TimeSpan.FromDays(1);
+
+    internal static Task Run(HttpContext http, RequestDelegate next)
+    {
+        if (!HttpMethods.IsPost(http.Request.Method) || http.Request.Headers[Header] is not [{ } key, ..] || InnerCalls.IsInner(http))
+            return next(http);
+        var caller = http.RequestServices.GetRequiredService<CallerContext>().Current;
+        var isRefused = caller.Role is null && http.GetEndpoint()?.Metadata.GetMetadata<AccessRule>() is not { Duty: null };
+        // Signing in answers with a cookie, which cannot be given a second time.
+        if (isRefused || http.Request.Path.StartsWithSegments("/api/session"))
+            return next(http);
+        return key.Length < ShortestKey
+            ? BodyLimits.Refuse(http, Problems.Make(400, "bad-request", $"{Header} 应是至少{ShortestKey}个随机字符，例如一个 UUID。"))
+            : RunOnce(http, next, $"{caller.PersonId}\n{key}");
+    }
+
+    private static async Task RunOnce(HttpContext http, RequestDelegate next, string key)
+    {
+        var (services, stop) = (http.RequestServices, http.RequestAborted);
+        var secret = await DigestRequest(http.Request, key, stop);
+        var (id, house) = (Convert.ToHexStringLower(SHA256.HashData(secret)), services.GetRequiredService<HouseStore>());
+        await using var turn = await services.GetRequiredService<Leases>().Take($"request {id}", stop, forReading: true);
+        const string find = "SELECT answer FROM platform_sent_request WHERE id = @p0";
+        if (await house.Rows(find, row => row.IsDBNull(0) ? null : row.GetString(0), stop, id) is [var stored])
+        {
+            await (stored is null ? AnswerLost().ExecuteAsync(http) : StoredAnswer.Decrypt(stored, secret).Send(http.Response, stop));
+            return;
+        }
+        using var pending = PendingRequest.Begin(id);
+        var answer = await RunToItsEnd(http, next, pending);
+        if (pending.HasWritten && answer.Body.Length <= LargestAnswer)
+            await Remember(services, id, answer.Encrypt(secret));
+        await answer.Send(http.Response, stop);
+    }
+
+    // The digest is the key of the stored answer, which may hold first passwords. Only who has sent the request can make it again.
+    private static async Task<byte[]> DigestRequest(HttpRequest request, string key, CancellationToken stop)
+    {
+        // A browser writes another boundary into each copy of an upload.
+        var content = $"{request.ContentLength}";
+        if (request.HasJsonContentType())
+        {
+            request.EnableBuffering(LargestAnswer);
+            content = Convert.ToHexString(await SHA256.HashDataAsync(request.Body, stop));
+            request.Body.Position = 0;
+        }
+        return SHA256.HashData(Encoding.UTF8.GetBytes($"{key}\n{request.Path}{request.QueryString}\n{content}"));
+    }
+
+    // Once something is written, the sender's leaving no longer cancels the work: he will ask for its answer again.
+    private static async Task<StoredAnswer> RunToItsEnd(HttpContext http, RequestDelegate next, PendingRequest pending)
+    {
+        var (output, aborted) = (http.Response.Body, http.RequestAborted);
+        using var body = new MemoryStream();
+        using var cancel = new CancellationTokenSource();
+        await using var watch = aborted.Register(() =>
+        {
+            if (!pending.HasWritten)
+                cancel.Cancel();
+        });
+        (http.Response.Body, http.RequestAborted) = (body, cancel.Token);
+        try
+        {
+            await next(http);
+            await http.Response.BodyWriter.FlushAsync(CancellationToken.None);
+            return new(http.Response.StatusCode, http.Response.ContentType, http.Response.Headers.ContentDisposition, body.ToArray());
+        }
+        finally
+        {
+            (http.Response.Body, http.RequestAborted) = (output, aborted);
+        }
+    }
+
+    private static async Task Remember(IServiceProvider services, string id, string answer)
+    {
+        var house = services.GetRequiredService<HouseStore>();
+        var forgotten = services.GetRequiredService<TimeProvider>().GetUtcNow() - Remembered;
+        try
+        {
+            await house.Execute("UPDATE platform_sent_request SET answer = @p1 WHERE id = @p0", CancellationToken.None, id, answer);
+            await house.Execute("DELETE FROM platform_sent_request WHERE at < @p0", CancellationToken.None, forgotten.ToUnixTimeMilliseconds());
+        }
+        // The work is done, and its sender has to hear so.
+        catch (Exception fault) when (fault.IsDiskFull() || fault.IsStoreAway())
+        {
+            services.GetRequiredService<ILogger<StoredAnswer>>().LogWarning(fault, "The answer to a request could not be stored.");
+        }
+    }
+
+    private static ProblemHttpResult AnswerLost() => Problems.Make(409, "already-sent", "这项提交已经保存过，当时的答复没有送到。请刷新后核对，不要重复提交。");
+}
