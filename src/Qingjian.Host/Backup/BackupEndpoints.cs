@@ -237,6 +237,7 @@ internal static class BackupEndpoints
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Ask(BackupWish wish, Act act, BackupQueue queue, Jobs jobs, AuditTrail trail)
     {
+        jobs.DemandTrustedClock();
         if (!await queue.Take(wish))
             return Refusal.Of("backup-running", "正在备份、核验或者演练，请等它结束。").ToProblem();
         try

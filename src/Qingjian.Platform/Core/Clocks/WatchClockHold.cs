@@ -35,7 +35,7 @@ internal sealed partial class WatchClockHold(
     /// <summary>What is wrong with the clock of this program, in Chinese; null while it is trusted.</summary>
     public string? Notice =>
         hold.Jump is var (expected, shown)
-            ? $"服务器 {node.Name} 的时间是{Told(shown)}，比系统记录的时间（{Told(expected)}）{(shown > expected ? "晚" : "早")}{HouseClock.Words((shown - expected).Duration())}"
+            ? $"服务器 {node.Name} 的时间是{Told(shown)}，比系统记录的时间（{Told(expected)}）{(shown > expected ? "快" : "慢")}{HouseClock.Words((shown - expected).Duration())}"
             : null;
 
     /// <summary>Reads the time that the clock is compared with, unless that was done. It writes nothing.</summary>

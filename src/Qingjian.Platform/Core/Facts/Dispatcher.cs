@@ -41,6 +41,7 @@ internal sealed class Dispatcher(
 
     private async Task KeepTelling(CancellationToken stop)
     {
+        hold.WatchThisWork();
         while (!stop.IsCancellationRequested)
         {
             try

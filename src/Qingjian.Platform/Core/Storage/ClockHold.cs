@@ -10,6 +10,7 @@ public sealed class ClockHold(TimeProvider clock)
     /// <summary>No pause explains a step back; up to this it is a correction.</summary>
     public static readonly TimeSpan MostBack = TimeSpan.FromHours(1);
 
+    private static readonly AsyncLocal<ClockHold?> Watching = new();
     private volatile Trusted? trusted;
 
     private sealed record Trusted(DateTimeOffset Time, long Timer);
@@ -29,6 +30,12 @@ public sealed class ClockHold(TimeProvider clock)
         if (IsHeld)
             throw new ClockHeldException();
     }
+
+    /// <summary>Until the calling method ends, a jump also stops the work that it has begun: no module reads the time or commits any more.</summary>
+    internal void WatchThisWork() => Watching.Value = this;
+
+    /// <exception cref="ClockHeldException">The running work is watched, and the clock is held.</exception>
+    internal static void DemandForWatchedWork() => Watching.Value?.Demand();
 
     /// <summary>Compares the clock with this time from now on.</summary>
     internal void Expect(DateTimeOffset time) => trusted = new(time, clock.GetTimestamp());

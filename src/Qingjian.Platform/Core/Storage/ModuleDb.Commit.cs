@@ -64,7 +64,7 @@ public abstract partial class ModuleDb
         foreach (var entry in ChangeTracker.Entries().ToList())
             StoredText.Mend(entry);
         var steps = ChangeTracker.Entries<Step>().Where(e => e.State == EntityState.Added).Select(e => e.Entity).ToList();
-        // The date of a step starts deadlines and enters the evidence log for good. Jobs wait before they begin.
+        // The date of a step starts deadlines and enters the evidence log for good. Jobs are stopped when they read the time.
         if (steps.Count > 0 && caller.Current != Access.Caller.System)
             DemandTrustedClock();
         var living = LifeLines.Moved(ChangeTracker, steps);

@@ -37,7 +37,16 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     public void StandInPostThat(Func<Caller, bool> may) => Caller = Caller.InPostThat(may);
 
     /// <summary>The present instant.</summary>
-    public DateTimeOffset Now => clock.GetUtcNow();
+    /// <exception cref="ClockHeldException">The clock has jumped while a job was running.</exception>
+    public DateTimeOffset Now
+    {
+        get
+        {
+            var now = clock.GetUtcNow();
+            ClockHold.DemandForWatchedWork();
+            return now;
+        }
+    }
 
     /// <summary>The present day in Beijing.</summary>
     public DateOnly Today => BeijingTime.DayOf(Now);

@@ -64,9 +64,9 @@ internal static class JobEndpoints
         jobs.MapPost("/{key}/run", Run).Requires(Duty.ManageSettings).WithSummary("立即运行定时任务");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Run(string key, Jobs jobs, ClockHold hold, PlatformDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Run(string key, Jobs jobs, PlatformDb db, CancellationToken stop)
     {
-        hold.Demand();
+        jobs.DemandTrustedClock();
         if (jobs.Kinds.FirstOrDefault(kind => kind.Key == key) is not { } job)
             return Problems.NotFound();
         if (jobs.Runs.Exists(run => run.Key == key && run.Running))

@@ -85,7 +85,11 @@ public sealed class Jobs : BackgroundService
     /// <summary>Has a job run in this program as soon as it is free, whether the schedule is on or not.</summary>
     public void Ask(Type job) => asked.Writer.TryWrite(stop => Run(job, null, stop));
 
-    /// <summary>The same in the programs whose job it is.</summary>
+    /// <summary>Refuses a person who asks for a job that would be left out.</summary>
+    /// <exception cref="ClockHeldException">The clock is held.</exception>
+    public void DemandTrustedClock() => services.GetService<ClockHold>()?.Demand();
+
+    /// <summary>Has a job run in the programs whose job it is.</summary>
     public void AskHouse(Type job) => AskHouse(slots[job].Kind);
 
     internal void AskHouse(JobKind job)
@@ -152,12 +156,14 @@ public sealed class Jobs : BackgroundService
     {
         var slot = slots[job];
         await slot.Turn.WaitAsync(stop);
-        slot.Skipped = !slot.Kind.StoresNothing && services.GetService<ClockHold>() is { IsHeld: true };
+        var hold = slot.Kind.StoresNothing ? null : services.GetService<ClockHold>();
+        slot.Skipped = hold is { IsHeld: true };
         if (slot.Skipped)
         {
             slot.Turn.Release();
             return;
         }
+        hold?.WatchThisWork();
         using var trace = Traces.StartActivity(job.Name);
         var began = Stopwatch.GetTimestamp();
         IRecurring? work = null;
@@ -171,6 +177,10 @@ public sealed class Jobs : BackgroundService
             await work.Run(stop);
 
             slot.Change(run => run with { Failing = 0 });
+        }
+        catch (ClockHeldException)
+        {
+            slot.Skipped = true;
         }
         catch (Exception fault) when (fault is not OperationCanceledException || !stop.IsCancellationRequested)
         {

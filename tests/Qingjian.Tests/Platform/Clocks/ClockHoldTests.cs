@@ -115,8 +115,29 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
         await RegisterClue(again).Done();
         var records = await Records();
         records.Select(row => row.Kind).ShouldBe(["clock.hold", "clock.release"]);
-        records[0].Reason.ShouldEndWith("晚365天");
+        records[0].Reason.ShouldEndWith("快365天");
         records[1].Reason.ShouldBe("时钟已校正");
+    }
+
+    private sealed class JumpingJob(PlatformDb db, TimeProvider clock) : IRecurring
+    {
+        public Task Run(CancellationToken stop)
+        {
+            ((SettableClock)clock).Advance(TimeSpan.FromDays(365));
+            return db.Commit(new Act("test.job", "clock", "clock", "测试"), stop);
+        }
+    }
+
+    [Fact]
+    public async Task A_job_that_is_running_when_the_clock_jumps_stores_nothing_more_and_has_not_failed()
+    {
+        await host.Restart(services => services.AddRecurring<JumpingJob>(TimeSpan.FromDays(1)));
+        await Get<Jobs>().Run(typeof(JumpingJob), null, default);
+        (await Records()).ShouldNotContain(row => row.Kind == "test.job");
+        Get<Jobs>().Runs.ShouldAllBe(run => run.Failures == 0);
+        using var administrator = await host.As(Role.SystemAdministrator);
+        (await administrator.PostAsync("/api/backups", null).Code()).ShouldBe("clock-held");
+        await StartAt(Right);
     }
 
     [Fact]
