@@ -98,10 +98,21 @@ internal static class Startup
     /// <summary>Runs the house until it is told to stop.</summary>
     public static async Task<int> Serve(string[] settings)
     {
-        await using var app = House.Build(settings, builder => builder.Services.AddHostedService<ReturnMemory>().AddHostedService<WarmUp>());
-        await app.Start();
-        await Task.WhenAll(Addresses.Keep(app), app.WaitForShutdownAsync());
-        return 0;
+        await using (var app = House.Build(settings, builder => builder.Services.AddHostedService<ReturnMemory>().AddHostedService<WarmUp>()))
+        {
+            try
+            {
+                await app.Start();
+                await Task.WhenAll(Addresses.Keep(app), app.WaitForShutdownAsync());
+                return 0;
+            }
+            catch (Exception fault) when (app.Services.GetRequiredService<HouseStore>().Damage.IsMarkedBy(fault))
+            {
+                app.Logger.LogCritical(fault, "The start met a damaged database.");
+            }
+        }
+        // This start finds the mark, and serves only the notice.
+        return await Serve(settings);
     }
 
     /// <summary>Proves the store, migrates, opens the port of the loggers, does the <see cref="Preparation"/>, then opens the port of the pages.</summary>
@@ -121,14 +132,15 @@ internal static class Startup
         Console.WriteLine($"数据目录：{Path.GetFullPath(house.Folder)}");
         foreach (var torn in TornLog.In(house.Folder))
             Console.WriteLine(torn);
-        if (await StopOnDamage.IsFoundAtStart(house))
+        if (!await StopOnDamage.IsFoundAtStart(house))
+            await house.Prove(CancellationToken.None);
+        if (house.Damage.IsFound || await StopOnDamage.IsLost(house))
         {
             await Console.Error.WriteLineAsync(DatabaseDamage.Refusal.Message);
             app.PrepareTls();
             await StartOrEnd(app);
             return;
         }
-        await house.Prove(CancellationToken.None);
         if (house.Kind == StorageKind.Postgres && PostgresFitness.Warning(await house.Postgres.ServerVersion(CancellationToken.None)) is { } warning)
             Console.WriteLine(warning);
         await using var turn = await app.Services.TakeTurnToStart(Console.WriteLine, CancellationToken.None);

@@ -1,3 +1,5 @@
+using Qingjian.Evidence.Verification;
+
 namespace Qingjian.Host.Damage;
 
 /// <summary>Once the database is found damaged, all background work ends, the gateway included, and every request is answered with a notice. Loggers and
@@ -29,6 +31,19 @@ internal sealed class StopOnDamage(HouseStore house, List<IHostedService> runnin
     {
         await Task.WhenAny(Task.Run(() => house.Damage.Check(house.Kind)), Task.Delay(Patience));
         return house.Damage.IsFound;
+    }
+
+    /// <summary>Whether the database has no tables although the evidence log beside it has entries. It would pass for that of a new installation.</summary>
+    public static async Task<bool> IsLost(HouseStore house)
+    {
+        var log = new FileInfo(Path.Combine(house.Folder, DataVerification.LogFolder, "entries.jsonl"));
+        if (log is not { Exists: true, Length: > 0 } || await house.HasTable("platform_migration", CancellationToken.None))
+            return false;
+        house.Damage.NoticeLoss();
+        await Console.Error.WriteLineAsync(
+            "数据库是空的，但数据目录里已有存证记录。请核对 Storage:Kind 和 Storage:ConnectionString；设置无误的，是数据库已经丢失。"
+        );
+        return true;
     }
 
     public Task StartedAsync(CancellationToken cancellationToken)

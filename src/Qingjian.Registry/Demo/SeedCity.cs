@@ -38,7 +38,10 @@ internal sealed class SeedCity(
     private async Task<string?> Seed(string file, CancellationToken stop)
     {
         if (await signIn.Accounts.AnyAsync(stop) || await registry.Enterprises.AnyAsync(stop))
-            return null;
+            // The demo lists all accounts on its sign-in page, and adds invented records.
+            return await registry.Enterprises.AnyAsync(firm => firm.Name.StartsWith("演示") && firm.Division.StartsWith("6110"), stop)
+                ? null
+                : throw new UnfitStoreException("这个数据目录里是本单位的数据，不能用来演示。请去掉 Demo:Enabled，或者换一个空的数据目录。");
         var city = JsonSerializer.Deserialize<CityFile>(await File.ReadAllTextAsync(file, stop), HouseJson.Options)
             ?? throw new InvalidDataException($"{file} holds no city.");
 

@@ -68,6 +68,16 @@ public sealed class DatabaseDamage(string folder)
         return IsFound;
     }
 
+    /// <summary>The database is empty, although its data folder was in use. No mark is left, since a wrong setting may be the cause.</summary>
+    public void NoticeLoss() => found.TrySetResult();
+
+    /// <summary>Whether a fault that ended a start is damage, and has left the mark for the next start.</summary>
+    public bool IsMarkedBy(Exception fault)
+    {
+        Notice(fault);
+        return IsDamage(fault) && File.Exists(Path.Combine(folder, Mark));
+    }
+
     /// <summary>Is told of every failed query and commit of the modules.</summary>
     internal void Notice(Exception fault)
     {

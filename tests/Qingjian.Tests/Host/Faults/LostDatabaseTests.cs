@@ -1,0 +1,51 @@
+using System.Net;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Qingjian.Host.Demo;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
+using Qingjian.Registry;
+using Qingjian.Tests.Fixtures;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Host.Faults;
+
+/// <summary>A data folder that was in use is started with an empty database, or as the demo.</summary>
+[Trait("run", "full")]
+public sealed class LostDatabaseTests(SqliteHost host) : IClassFixture<SqliteHost>
+{
+    [Theory, InlineData(StorageKind.Embedded), InlineData(StorageKind.Postgres)]
+    public async Task An_empty_database_beside_an_evidence_log_is_not_taken_for_a_new_installation(StorageKind kind)
+    {
+        await using var lost = new LostHost(kind);
+        await lost.InitializeAsync();
+        using var visitor = lost.Stranger();
+        using var page = await visitor.GetAsync("/");
+        page.StatusCode.ShouldBe(HttpStatusCode.ServiceUnavailable);
+        (await page.Content.ReadAsStringAsync()).ShouldContain("从备份恢复");
+        (await lost.Services.GetRequiredService<HouseStore>().HasTable("platform_migration", default)).ShouldBeFalse();
+        File.Exists(Path.Combine(lost.Folder, DatabaseDamage.Mark)).ShouldBeFalse();
+    }
+
+    [Fact]
+    public async Task The_demo_does_not_start_on_the_data_of_a_bureau()
+    {
+        (await host.As(Role.EnforcementLead)).Dispose();
+        var city = Path.Combine(host.Services.GetRequiredService<IHostEnvironment>().ContentRootPath, new DemoOptions().City);
+        var refused = await Should.ThrowAsync<UnfitStoreException>(() => host.Services.SeedDemoCity(city, default));
+        refused.Message.ShouldContain("Demo:Enabled");
+    }
+
+    private sealed class LostHost(StorageKind kind) : HostFixture(kind)
+    {
+        private readonly bool onPostgres = kind == StorageKind.Postgres;
+
+        protected override async Task<string?> Furnish()
+        {
+            await File.WriteAllTextAsync(Path.Combine(Directory.CreateDirectory(Path.Combine(Folder, "evidence")).FullName, "entries.jsonl"), "{}\n");
+            await File.WriteAllTextAsync(Path.Combine(Folder, "house.db"), "");
+            return onPostgres ? PostgresServer.NewDatabase() : null;
+        }
+    }
+}
