@@ -32,10 +32,8 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             var rest = await Some(kind, columns, id, check, part.Rows, stop);
             (taken, left) = (taken + part.Rows.Count - rest.Count, left + rest.Count);
             await Keep(part, rest, stop);
-            var (now, all) = (db.Now, batch.Taken + taken);
-            await db
-                .Imports.Where(b => b.Id == id)
-                .ExecuteUpdateAsync(set => set.SetProperty(b => b.Taken, all).SetProperty(b => b.WorkingUntil, now + Patience), stop);
+            var until = db.Now + Patience;
+            await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), stop);
             if (part.Count == ImportPart.Most)
                 live.Raise("imports");
         }
@@ -192,6 +190,10 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             }
             if (together > 0)
                 acts.Add(new Act("import.rows", "import", id, $"导入{kind.Name}：自{rows[0].Row.Place()}起{together}行"));
+            // The rows are counted in the transaction that stores them, so the count is true after a kill.
+            if (acts.Count > 0)
+                await db.BeginAct(stop);
+            await db.Database.ExecuteSqlAsync($"UPDATE registry_import SET taken = taken + {rows.Count} WHERE id = {id}", stop);
             if (acts.Count > 0)
                 await db.CommitAll(acts, stop);
             return true;

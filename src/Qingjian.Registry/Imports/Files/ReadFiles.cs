@@ -39,7 +39,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
             );
             await db.Commit(new Act("import.upload", "import", id, $"上传第{number}个文件：{path}"), stop);
             db.ChangeTracker.Clear();
-            await GoesOn(id, 0, stop);
+            await GoesOn(id, stop);
         }
         return null;
     }
@@ -91,7 +91,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
             (file.Step, file.Waits, files) = (FileStep.None, file.Check.Problem is not null || file.Check.Waiting > 0, files + (takes ? 1 : 0));
             await db.Commit(new Act("import.file", "import", id, takes ? $"导入“{file.Name}”：收下{taken - before}行" : $"检查“{file.Name}”"), stop);
             db.ChangeTracker.Clear();
-            await GoesOn(id, taken - before, stop);
+            await GoesOn(id, stop);
         }
         if (files > 0)
             await take.End(id, kind, judge, $"{files}个文件，收下{taken}行", stop);
@@ -125,7 +125,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
             foreach (var row in rows)
             {
                 var one = await check(row);
-                if (one.IsGood)
+                if (one is { IsGood: true, Changes: not [] })
                     good.Add(one);
                 tally.Add(one with { Take = null });
                 settled.Add(
@@ -177,17 +177,15 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
         {
             left += (await TakeImport.Good(kind, columns, id, [.. some], stop)).Count;
             if (at % 25 == 24)
-                await GoesOn(id, 0, stop);
+                await GoesOn(id, stop);
         }
         return left;
     }
 
-    private async Task GoesOn(string id, int taken, CancellationToken stop)
+    private async Task GoesOn(string id, CancellationToken stop)
     {
         var until = db.Now + TakeImport.Patience;
-        await db
-            .Imports.Where(b => b.Id == id)
-            .ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until).SetProperty(b => b.Taken, b => b.Taken + taken), stop);
+        await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), stop);
         live.Raise("imports");
     }
 }

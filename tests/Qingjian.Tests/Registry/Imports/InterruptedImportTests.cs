@@ -27,7 +27,7 @@ public abstract class InterruptedImportTests(HostFixture host)
         (await colleague.PostAsJsonAsync($"{foreign}/undo", new { reason = "导错了" }).Code()).ShouldBe("import-working");
     }
 
-    // Leaves a batch as a kill does between the commit of its first rows and their count.
+    // Leaves a batch as a kill does after the commit of its first rows.
     private async Task<string> Interrupted(HttpClient who, string plate, string? claimedBy)
     {
         var path = await ImportSamples.Import(who, "vehicles", $"号牌号码,区划代码\n{plate},611021");
@@ -38,11 +38,7 @@ public abstract class InterruptedImportTests(HostFixture host)
             (await ImportBatch.Claim(id, db, default)).ShouldBeTrue();
             return await db
                 .Imports.Where(b => b.Id == id)
-                .ExecuteUpdateAsync(set =>
-                    set.SetProperty(b => b.TakenAt, (DateTimeOffset?)null)
-                        .SetProperty(b => b.Taken, 0)
-                        .SetProperty(b => b.ClaimedBy, b => claimedBy ?? b.ClaimedBy)
-                );
+                .ExecuteUpdateAsync(set => set.SetProperty(b => b.TakenAt, (DateTimeOffset?)null).SetProperty(b => b.ClaimedBy, b => claimedBy ?? b.ClaimedBy));
         });
         return path;
     }
