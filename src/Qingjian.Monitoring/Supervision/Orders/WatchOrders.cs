@@ -1,10 +1,11 @@
 using Qingjian.Judgement;
+using Qingjian.Monitoring.Line.Outages;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
 /// <summary>The clock of orders: answers and checks that are late climb, early warnings end when their time is over.</summary>
 [Job("督办单逾期升级")]
-internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<SupervisionOrder> desk) : IRecurring
+internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<SupervisionOrder> desk, ReadOutages outages) : IRecurring
 {
     public async Task Run(CancellationToken stop)
     {
@@ -12,12 +13,15 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<Supervisi
         if (book.SupervisionOn(BeijingTime.DayOf(now)) is not { } rule)
             return;
 
+        // An enterprise cannot answer while the platform is down, so that time does not count against it.
+        var ours = (await outages.Excused(stop)).Ours;
+        EscalateOrder.Late? Late(SupervisionOrder order) => EscalateOrder.Due(order, now - ours.Within(order.IssuedAt, now), rule);
         var unanswered = await Climbing(
             db.Orders.Where(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt),
-            order => EscalateOrder.Due(order, now, rule) is not null,
+            order => Late(order) is not null,
             stop
         );
-        await desk.Each<EscalateOrder, EscalateOrder.Late>(unanswered, order => EscalateOrder.Due(order, now, rule), stop);
+        await desk.Each<EscalateOrder, EscalateOrder.Late>(unanswered, Late, stop);
 
         var highest = rule.Levels.Max(each => each.Level);
         var answered = await Climbing(
