@@ -47,7 +47,7 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
             app.Use(
                 async (http, rest) =>
                 {
-                    var count = Here.Value = new Count { Sender = await SecondSender.Prepare(http) };
+                    var count = Here.Value = new Count { Sender = SecondSender.Prepare(http) };
                     await (count.Sender?.Run(http, rest) ?? rest(http));
                     count.Over = true;
                     if (SecondSender.IsCopy(http))

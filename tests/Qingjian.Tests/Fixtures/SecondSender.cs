@@ -15,7 +15,7 @@ internal sealed partial class SecondSender
     private static readonly ConcurrentDictionary<string, bool> PathsDone = new();
     private readonly Lazy<Task<HttpResponseMessage>> copy;
 
-    private SecondSender(HttpRequestMessage request) => copy = new(() => SendAlone(request));
+    private SecondSender(HttpRequestMessage request, Stream body) => copy = new(() => SendAlone(request, body));
 
     /// <summary>The endpoints that wrote something for a request with a key.</summary>
     public static ConcurrentDictionary<string, bool> Wrote { get; } = new();
@@ -35,7 +35,7 @@ internal sealed partial class SecondSender
     }
 
     /// <summary>Null for a request that is left as it is.</summary>
-    public static async Task<SecondSender?> Prepare(HttpContext http)
+    public static SecondSender? Prepare(HttpContext http)
     {
         var request = http.Request;
         if (
@@ -48,19 +48,17 @@ internal sealed partial class SecondSender
         )
             return null;
         request.Headers[RepeatedRequests.Header] = Guid.NewGuid().ToString();
-        var body = new MemoryStream();
-        await request.Body.CopyToAsync(body, http.RequestAborted);
-        (request.Body, body.Position) = (body, 0);
+        // The program reads the body first, since a route may still change its limit.
+        request.EnableBuffering(bufferThreshold: 8 << 20);
         var again = new HttpRequestMessage(HttpMethod.Post, $"http://127.0.0.1:{http.Connection.LocalPort}{request.Path}{request.QueryString}")
         {
-            Content = new ByteArrayContent(body.ToArray()),
+            Content = new ByteArrayContent([]),
         };
         foreach (var (name, values) in request.Headers.Where(header => header.Key is not ("Content-Length" or "Transfer-Encoding" or "Expect")))
             if (!again.Headers.TryAddWithoutValidation(name, (IEnumerable<string?>)values))
                 again.Content.Headers.TryAddWithoutValidation(name, (IEnumerable<string?>)values);
         again.Headers.Add(CopyHeader, "1");
-        request.ContentLength = body.Length;
-        return new(again);
+        return new(again, request.Body);
     }
 
     /// <summary>Called when the original has written.</summary>
@@ -93,10 +91,17 @@ internal sealed partial class SecondSender
         (Sent[name], PathsDone[WithoutIds(http.Request)]) = (true, true);
     }
 
-    private static Task<HttpResponseMessage> SendAlone(HttpRequestMessage request)
+    private static Task<HttpResponseMessage> SendAlone(HttpRequestMessage request, Stream body)
     {
         using (ExecutionContext.SuppressFlow())
-            return Task.Run(() => Client.SendAsync(request));
+            return Task.Run(async () =>
+            {
+                using var bytes = new MemoryStream();
+                body.Position = 0;
+                await body.CopyToAsync(bytes);
+                request.Content = new ByteArrayContent(bytes.ToArray()) { Headers = { ContentType = request.Content!.Headers.ContentType } };
+                return await Client.SendAsync(request);
+            });
     }
 
     private static string WithoutIds(HttpRequest request) => Id().Replace(request.Path.Value ?? "", "*");
