@@ -21,6 +21,9 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Act
         work.Say(reached ? $"逾期未反馈，升级至{ask.Level.Name}" : $"逾期未反馈；{ask.Level.Name}没有人使用本系统，需要时请另行报告")
             .Because($"应于{BeijingTime.ClockOf(thing.DueAt):M月d日HH:mm}前反馈")
             .Inform("order.overdue", thing, "enterprise", WordOf(ask.Level.Level) ?? "county");
+        var outcome = await deliver.Reaches(thing, "enterprise", work.Stop)
+            ? $"应于{BeijingTime.ClockOf(thing.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈"
+            : "至今没有反馈。该企业没有账号，督办单未能在系统中送达";
         if (ask.Last && thing.Standing.Count > 0)
             work.Tell(
                 new OrderUnanswered(
@@ -29,7 +32,7 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Act
                     thing.OutletId,
                     thing.EnterpriseId!,
                     thing.Division,
-                    $"督办单{thing.Number}（{thing.Title}）应于{BeijingTime.ClockOf(thing.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈。{thing.Summary}{Recovery(thing)}",
+                    $"督办单{thing.Number}（{thing.Title}）{outcome}。{thing.Summary}{Recovery(thing)}",
                     thing.DueAt,
                     [.. thing.Standing.Select(each => each.VerdictId)]
                 )

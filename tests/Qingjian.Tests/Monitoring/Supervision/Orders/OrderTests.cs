@@ -317,7 +317,8 @@ public abstract class OrderTests(HostFixture host)
         conditions[scene.EnterpriseId].Word.ShouldBe("督办逾期", "the exceedance is eight days old");
         order.GetProperty("goesOn").GetBoolean().ShouldBeFalse();
         using var lead = await host.As(Role.EnforcementLead);
-        (await lead.GetFromJsonAsync<JsonElement>($"/api/clues?enterpriseId={scene.EnterpriseId}")).GetProperty("total").GetInt32().ShouldBe(1);
+        var clue = (await lead.Read($"/api/clues?enterpriseId={scene.EnterpriseId}")).Each("items", "id").ShouldHaveSingleItem();
+        (await lead.Read($"/api/clues/{clue}")).ToString().ShouldContain("该企业没有账号");
     }
 
     [Fact]
