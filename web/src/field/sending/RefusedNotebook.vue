@@ -19,8 +19,9 @@ const mayCorrect = computed(() => !failed.value?.temporary && !isCopied.value &&
 async function correct() {
   if (!confirm('将把已记录的内容和证据复制为一份可修改的记录。笔录须重新阅读和签字，同行人员须重新扫码。确定更正吗？')) return
   const { id, lost } = await reopen(row)
-  if (lost > 0) say(`有 ${lost} 条记录或证据已损坏，未能复制，请核对并补充。`, true)
   await router.push(`/${row.found ? 'found' : 'visits'}/${id}`)
+  // A change of the page would clear the message.
+  if (lost > 0) say(`有 ${lost} 条记录或证据已损坏，未能复制，请核对并补充。`, true)
 }
 </script>
 
