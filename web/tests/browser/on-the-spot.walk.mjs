@@ -10,7 +10,7 @@ import { orderArrived, orderOnSite, signReceipt, stockedForOrders } from './fiel
 import { answer, arrive, atDoor, conclude, read } from './field/steps.mjs'
 import { until } from './stations.mjs'
 
-let folder, house, wire, phone, ask, task, shoot
+let folder, house, wire, phone, ask, task, secondTask, shoot
 const faults = []
 const save = async (path, name) => writeFile(join(pictures, name), await ask(path))
 
@@ -23,6 +23,15 @@ async function draw(tool, [from, ...further], label) {
   for (const point of further) await page.mouse.move(x + point[0], y + point[1])
   await page.mouse.up()
   await phone.type(`标注刚画的${tool}`, label)
+}
+
+async function signAndSeal() {
+  await read(phone)
+  for (let signed = 0; signed < 3; signed++) {
+    await phone.sign()
+    await phone.page.getByText('已签').nth(signed).waitFor()
+  }
+  await phone.tap('封存笔录')
 }
 
 async function bringExport(browser) {
@@ -52,7 +61,9 @@ test('phone: a paper is taken along and left before a witness, and the browser e
   house = await openHouse(folder)
   wire = await openWire(house.port)
   ask = await house.desk('zhidui')
-  task = (await dispatch(ask, 1))[0]
+  const tasks = await dispatch(ask, 2)
+  task = tasks[0]
+  secondTask = tasks[1]
   phone = await openPhone(join(folder, 'phone'), wire.base, { faults })
   await phone.signIn('zhifa1')
   await phone.choosePin()
@@ -104,12 +115,7 @@ test('phone: a sketch is drawn, changed, read and sealed with the record', async
   await phone.tap('存入笔录')
   await conclude(phone, true)
   await expect(phone.page.getByRole('img', { name: '现场勘查示意图' })).toHaveCount(1)
-  await read(phone)
-  for (let signed = 0; signed < 3; signed++) {
-    await phone.sign()
-    await phone.page.getByText('已签').nth(signed).waitFor()
-  }
-  await phone.tap('封存笔录')
+  await signAndSeal()
 })
 
 async function numberComesFromTheServer(path) {
@@ -187,5 +193,42 @@ test('phone: an order is taken for the party, and all of it reaches the office o
     if (name === 'order') await phone.page.getByText('更正', { exact: true }).first().waitFor()
     await phone.picture(`office-${name}`)
   }
+  expect(faults).toEqual([])
+})
+
+test('phone: a notebook with a damaged note is refused, corrected in a copy, signed again and filed', async () => {
+  await phone.page.setViewportSize({ width: 390, height: 844 })
+  const id = (await arrive(phone, secondTask)).split('/').pop()
+  wire.cut()
+  await phone.give('拍两人亮证', shoot.photo())
+  await atDoor(phone)
+  await answer(phone, shoot, '石灰石露天堆放')
+  await conclude(phone, true)
+  await signAndSeal()
+  await phone.see('笔录已封存')
+  await phone.page.evaluate(async notebookId => {
+    const result = request => new Promise(done => { request.onsuccess = () => done(request.result) })
+    const store = (await result(indexedDB.open('qingjian-field'))).transaction(['notebooks', 'notes'], 'readwrite')
+    const { count } = await result(store.objectStore('notebooks').get(notebookId))
+    await result(store.objectStore('notes').put({ notebookId, n: count, sealed: new Uint8Array(40) }))
+  }, id)
+  wire.down = false
+  await phone.see('损坏了')
+  await phone.picture('notebook-refused')
+  await phone.page.locator('.strip').click()
+  await phone.see('手机里的记录')
+  await phone.picture('notebook-refused-list')
+
+  phone.page.once('dialog', dialog => dialog.accept())
+  await phone.page.locator('.note', { hasText: '损坏了' }).getByRole('button', { name: '更正' }).click()
+  await phone.see('未能复制')
+  const copy = new URL(phone.page.url()).pathname.split('/')[3]
+  await conclude(phone, true)
+  await signAndSeal()
+  await phone.see('证据传完，已有回执')
+  await ask(`/api/notebooks/${copy}/adopt`, { version: (await ask(`/api/notebooks/${copy}`)).version, reason: '原记录在手机里损坏' })
+  expect((await ask(`/api/tasks/${secondTask.id}`)).state).toBe('feedback')
+  await phone.page.locator('.strip').click()
+  await expect(phone.page.getByText('损坏了')).toHaveCount(0)
   expect(faults).toEqual([])
 })
