@@ -13,5 +13,5 @@ INSERT INTO platform_old_duplicate (id, other_id, division, title, path)
   SELECT max(id), min(id), division, '企业“' || name || '”', '/sources/doubles'
   FROM registry_enterprise WHERE credit_code IS NULL AND merged_into IS NULL
   GROUP BY division, name HAVING count(*) > 1;
-ALTER TABLE registry_enterprise ADD COLUMN has_unique_name BOOLEAN NOT NULL DEFAULT FALSE;
+ALTER TABLE registry_enterprise ADD COLUMN has_unique_name BOOLEAN;
 CREATE UNIQUE INDEX registry_enterprise_once ON registry_enterprise (division, name) WHERE credit_code IS NULL AND merged_into IS NULL AND has_unique_name;

@@ -30,8 +30,9 @@ internal sealed class Enterprise : IScoped, IVersioned, IKept, IPlant
     /// <summary>A list brought it without a code, and nobody has said that it has none.</summary>
     public bool CreditCodeUnknown { get; set; }
 
-    /// <summary>It passed the check for duplicates, so the unique index of names covers it. A source that was found on site is stored in any case.</summary>
-    public bool HasUniqueName { get; init; }
+    /// <summary>It passed the check for duplicates, so the unique index of names covers it. A source that was found on site is stored in any case. Null
+    /// stands for no, so that the undo of an earlier import does not take the column for a change.</summary>
+    public bool? HasUniqueName { get; init; }
     public string? PermitNo { get; set; }
     public required string Division { get; set; }
 
