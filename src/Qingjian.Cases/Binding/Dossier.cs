@@ -74,7 +74,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => owners.Contains(p.OwnerId) && p.CancelledReason == null)
-            .OrderBy(p => p.IssuedAt)
+            .OldestFirst()
             .ThenBy(p => p.Code)
             .ToListAsync(stop);
         List<List<DossierItem>> groups = [.. await Papers(file, papers, stop)];
@@ -118,7 +118,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     private async Task<IEnumerable<List<DossierItem>>> Copies(Case file, CancellationToken stop)
     {
         var cited = db.Set<CaseEvidence>().Where(e => e.CaseId == file.Id && e.Origin == "paper").Select(e => e.OriginId);
-        var papers = await db.Set<Paper>().AsNoTracking().Where(p => cited.Contains(p.Id)).OrderBy(p => p.IssuedAt).ToListAsync(stop);
+        var papers = await db.Set<Paper>().AsNoTracking().Where(p => cited.Contains(p.Id)).OldestFirst().ToListAsync(stop);
         var proofs = papers.Select(paper => paper.Service?.ProofPaperId).OfType<string>().ToList();
         papers.AddRange(await db.Set<Paper>().AsNoTracking().Where(p => proofs.Contains(p.CorrectsId ?? p.Id)).ToListAsync(stop));
         return (await Papers(file, papers, stop)).Select(group =>

@@ -30,7 +30,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(paper => owners.Contains(paper.OwnerId) && paper.ForParty && paper.CancelledReason == null && paper.Code != "DOC27")
-            .OrderBy(paper => paper.IssuedAt)
+            .OldestFirst()
             .Select(paper => new
             {
                 paper.Id,
@@ -70,7 +70,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
         var clocks = await work.Db.Set<DeadlineInstance>().Where(clock => owners.Contains(clock.OwnerId)).ToListAsync(work.Stop);
         var own = await debts.ClocksOf(file, work.Stop);
         var early = EarlySteps.Of(file, papers, own, book);
-        foreach (var paper in papers.Where(each => slip.HasPart(Key(each.Id))).OrderBy(each => each.IssuedAt))
+        foreach (var paper in papers.Where(each => slip.HasPart(Key(each.Id))).OldestFirst())
         {
             var was = paper.Service!;
             if (!(await Entered(slip, work, paper, was)).Try(out var now, out var why))

@@ -57,7 +57,7 @@ internal static class SpotPenaltyParts
             return SpotCases.NoAgency.ToProblem();
         var account = await ReadAccount.Of(file, db.Today, mayDefer: false, debts, stop);
         var papers = new List<ReadCase.PaperView>();
-        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == id).OrderBy(each => each.IssuedAt).ToListAsync(stop))
+        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == id).OldestFirst().ToListAsync(stop))
             papers.Add(ReadCase.View(paper) with { Next = await desk.Next(spot, paper, stop) });
         return TypedResults.Ok(
             new Standing(

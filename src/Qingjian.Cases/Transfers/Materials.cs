@@ -44,7 +44,7 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SideTracks tracks
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(paper => owners.Contains(paper.OwnerId) && paper.CancelledReason == null)
-            .OrderBy(paper => paper.IssuedAt)
+            .OldestFirst()
             .ToListAsync(stop);
         List<Enclosure> found =
         [

@@ -61,7 +61,7 @@ internal sealed class CorrectTask(
     {
         if (task.State != TaskState.Dispatched || !work.Caller.HeadsVisits)
             return IsSent(task);
-        var forms = db.Set<Paper>().Where(paper => paper.OwnerId == task.Id && paper.Code == "DOC02").OrderByDescending(paper => paper.IssuedAt);
+        var forms = db.Set<Paper>().Where(paper => paper.OwnerId == task.Id && paper.Code == "DOC02").NewestFirst();
         var sent = await forms.Select(paper => new { paper.IssuedBy, paper.IssuedAt }).FirstOrDefaultAsync(work.Stop);
         return sent is null
             || !work.Caller.Is(sent.IssuedBy)

@@ -110,7 +110,7 @@ internal sealed class FileMaterials(MattersDb db, CaseOffice office, Debts debts
     private async Task<IEnumerable<ItemMaterial>> Papers(string owner, CancellationToken stop) =>
         await db.Set<Paper>()
             .Where(paper => paper.OwnerId == owner && paper.CancelledReason == null)
-            .OrderBy(paper => paper.IssuedAt)
+            .OldestFirst()
             .Select(paper => new ItemMaterial(paper.Title, paper.Id, null, null, paper.Number))
             .ToListAsync(stop);
 }

@@ -25,7 +25,7 @@ internal static class ReadTrack
             return Problems.NotFound();
         var online = await PortalService.Consent(db, file, stop) is not null;
         var papers = new List<ReadCase.PaperView>();
-        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(p => p.OwnerId == track).OrderBy(p => p.IssuedAt).ToListAsync(stop))
+        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(p => p.OwnerId == track).OldestFirst().ToListAsync(stop))
             papers.Add(ReadCase.View(paper) with { Next = await desk.Next(file, paper, stop), ByPortal = online && paper.GoesToParty() });
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()

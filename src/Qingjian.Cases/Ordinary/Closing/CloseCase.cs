@@ -35,7 +35,7 @@ internal sealed class CloseCase(CaseOffice office, Debts debts, ICrimeHints hint
     {
         var (file, closing) = (work.Case, work.Case.Closing!);
         var owners = file.Owners();
-        var papers = await work.Db.Set<Paper>().Where(p => owners.Contains(p.OwnerId)).OrderBy(p => p.IssuedAt).ToListAsync(work.Stop);
+        var papers = await work.Db.Set<Paper>().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(work.Stop);
         var tracks = await work.Tracks();
         var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(file, papers, tracks, work.Caller.Name, work.Today));
         file.Closing = closing with { PaperId = paper.Id, ApprovedByName = work.Caller.Name, On = work.Today };

@@ -61,7 +61,7 @@ internal sealed class CasePublicity(MattersDb db, Desk<Case> desk, Debts debts, 
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => owners.Contains(p.OwnerId) && p.ForParty && p.CancelledReason == null)
-            .OrderBy(p => p.IssuedAt)
+            .OldestFirst()
             .ToListAsync(stop);
         var ids = papers.ConvertAll(p => p.Id);
         var announced = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.PublishedOn, stop);

@@ -102,7 +102,7 @@ internal static class PartyCases
             return Problems.NotFound();
         var today = db.Today;
         var owners = file.Owners();
-        var papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.ForParty).OrderBy(p => p.IssuedAt).ToListAsync(stop);
+        var papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.ForParty).OldestFirst().ToListAsync(stop);
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
             .Where(d => d.OwnerId == id && Own.Contains(d.Key))

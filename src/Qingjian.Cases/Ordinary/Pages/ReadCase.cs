@@ -264,7 +264,7 @@ internal static partial class ReadCase
         evidence.RemoveAll(one => one.Excluded is not null);
         var papers = new List<PaperView>();
         var owners = file.Owners();
-        var issued = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId)).OrderBy(p => p.IssuedAt).ToListAsync(stop);
+        var issued = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(stop);
         var online = await PortalService.Consent(db, file, stop) is not null;
         foreach (var paper in issued)
             papers.Add(

@@ -14,7 +14,7 @@ internal static class PartyHeard
         var papers = await work
             .Db.Set<Paper>()
             .Where(paper => paper.OwnerId == file.Id && (paper.Id == noticeId || (paper.Code == "DOC21" && paper.Id != recordId)))
-            .OrderBy(paper => paper.IssuedAt)
+            .OldestFirst()
             .ToListAsync(work.Stop);
         var earlier = papers.FindAll(paper => paper.Id != noticeId);
         var orders = file.Orders().FindAll(order => order.ServedOn is not null);

@@ -40,11 +40,7 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
         var whole = new WholeFile(file, today)
         {
             Evidence = evidence,
-            Papers = await db.Set<Paper>()
-                .AsNoTracking()
-                .Where(p => owners.Contains(p.OwnerId) && p.CancelledReason == null)
-                .OrderBy(p => p.IssuedAt)
-                .ToListAsync(stop),
+            Papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.CancelledReason == null).OldestFirst().ToListAsync(stop),
             Clocks = await db.Set<DeadlineInstance>()
                 .AsNoTracking()
                 .Where(d => owners.Contains(d.OwnerId))

@@ -55,7 +55,7 @@ internal sealed record WholeFile(Case Case, DateOnly Today)
             : this with
             {
                 Evidence = [.. Earlier.Evidence, .. Evidence],
-                Papers = [.. Earlier.Papers.Concat(Papers).OrderBy(paper => paper.IssuedAt)],
+                Papers = [.. Earlier.Papers.Concat(Papers).OldestFirst()],
                 Clocks = [.. Earlier.Clocks, .. Clocks],
                 Visits = [.. Earlier.Visits.Concat(Visits).DistinctBy(visit => visit.Record.Id)],
                 Samples = [.. Earlier.Samples.Concat(Samples).DistinctBy(sample => sample.Id)],

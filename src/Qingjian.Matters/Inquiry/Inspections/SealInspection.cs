@@ -72,7 +72,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
             return;
         var day = BeijingTime.DayOf(at);
         var notices = db.Set<Paper>().Where(paper => paper.OwnerId == record.TaskId && paper.Code == "DOC03" && paper.PrintedOn <= day);
-        if (await notices.OrderByDescending(paper => paper.IssuedAt).FirstOrDefaultAsync(work.Stop) is not { Service: null, CancelledReason: null } notice)
+        if (await notices.NewestFirst().FirstOrDefaultAsync(work.Stop) is not { Service: null, CancelledReason: null } notice)
             return;
         var refusal = record.Signatures.Find(each => each is { Role: SignatureRole.Party, Refused: true });
         notice.Service = new(

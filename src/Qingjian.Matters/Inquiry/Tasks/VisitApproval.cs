@@ -29,12 +29,7 @@ internal sealed class VisitApproval(MattersDb db, IPostHolders holders, IOfficer
         task.Crew.Count == 0 || task.State == TaskState.Dismissed ? null : Typed.Optional(await Missing(task, await Form(task, stop), stop));
 
     private Task<List<Paper>> Form(FieldTask task, CancellationToken stop) =>
-        db.Set<Paper>()
-            .AsNoTracking()
-            .Where(paper => paper.OwnerId == task.Id && paper.Code == "DOC02")
-            .OrderByDescending(paper => paper.IssuedAt)
-            .Take(1)
-            .ToListAsync(stop);
+        db.Set<Paper>().AsNoTracking().Where(paper => paper.OwnerId == task.Id && paper.Code == "DOC02").NewestFirst().Take(1).ToListAsync(stop);
 
     // Any head may sign, so all are named.
     private async Task<string> Missing(FieldTask task, List<Paper> form, CancellationToken stop)

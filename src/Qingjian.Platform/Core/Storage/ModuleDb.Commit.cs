@@ -150,7 +150,7 @@ public abstract partial class ModuleDb
         }
     }
 
-    // Commits that run at once may give the same position. Neither of them came after the other.
+    // The rows of one commit share a position, and so may those of commits that run at once. None of them came after the other.
     private async Task Sequence(List<EntityEntry> changed, CancellationToken stop)
     {
         var added = changed.Where(entry => entry is { State: EntityState.Added, Entity: ISequenced { Position: ISequenced.Pending } });
@@ -159,7 +159,7 @@ public abstract partial class ModuleDb
             var sql = $"SELECT COALESCE(max(position), 0) AS \"Value\" FROM {table.Key}";
             var last = (await Database.SqlQueryRaw<long>(sql).ToListAsync(stop))[0];
             foreach (var entry in table)
-                entry.Property(nameof(ISequenced.Position)).CurrentValue = ++last;
+                entry.Property(nameof(ISequenced.Position)).CurrentValue = last + 1;
         }
     }
 

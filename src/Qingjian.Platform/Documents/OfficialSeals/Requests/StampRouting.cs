@@ -53,7 +53,7 @@ internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchive
     private async Task<bool> VisitDeclined(Paper notice, CancellationToken stop)
     {
         var forms = db.Set<Paper>().Where(paper => paper.OwnerId == notice.OwnerId && paper.Code == "DOC02");
-        var form = await forms.OrderByDescending(paper => paper.IssuedAt).Select(paper => paper.Id).FirstOrDefaultAsync(stop);
+        var form = await forms.NewestFirst().Select(paper => paper.Id).FirstOrDefaultAsync(stop);
         return await db.Set<Countersignature>().AnyAsync(each => each.PaperId == form && each.State == CountersignatureState.Declined, stop);
     }
 

@@ -63,7 +63,7 @@ internal static class CheckPaper
             .IgnoreQueryFilters()
             .AsNoTracking()
             .Where(p => p.CorrectsId == issued.Id)
-            .OrderBy(p => p.IssuedAt)
+            .OldestFirst()
             .Select(p => p.Number ?? p.Title)
             .ToListAsync(stop);
         return new(

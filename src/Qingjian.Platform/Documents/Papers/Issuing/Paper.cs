@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Papers;
 
 /// <summary>A paper as issued: content frozen, number fixed, digest in the evidence log. Never changed; a correction is a new paper.</summary>
 [SearchIndex(nameof(Number), nameof(Title))]
-public sealed class Paper : IShared, ISearched, IVersioned, ITellsOfTask
+public sealed class Paper : IShared, ISearched, IVersioned, ISequenced, ITellsOfTask
 {
     string? ITellsOfTask.TaskTold() => OwnerType == "task" ? OwnerId : null;
 
@@ -40,6 +40,9 @@ public sealed class Paper : IShared, ISearched, IVersioned, ITellsOfTask
     /// <summary>Date printed on the paper.</summary>
     public DateOnly PrintedOn { get; init; }
     public DateTimeOffset IssuedAt { get; init; }
+
+    /// <inheritdoc />
+    public long Position { get; init; } = ISequenced.Pending;
     public required string IssuedBy { get; init; }
     public required string IssuedByName { get; init; }
 

@@ -20,7 +20,7 @@ public static class PaperLinks
         await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => p.OwnerId == ownerId)
-            .OrderBy(p => p.IssuedAt)
+            .OldestFirst()
             .ThenBy(p => p.Code)
             .Select(p => new PaperLink(p.Id, p.Code, p.Title, p.Number, p.PrintedOn, p.IssuedByName))
             .ToListAsync(stop);
@@ -31,7 +31,7 @@ public static class PaperLinks
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => ownerIds.Contains(p.OwnerId))
-            .OrderBy(p => p.IssuedAt)
+            .OldestFirst()
             .Join(
                 db.Set<PaperFile>(),
                 p => p.Id,

@@ -159,11 +159,7 @@ public static class ReadPaper
     public static async Task<PaperText> View(ModuleDb db, PublicSite site, Paper paper, bool forParty, CancellationToken stop)
     {
         var content = PaperContent.FromJson(paper.Content);
-        var near = await db.Set<Paper>()
-            .AsNoTracking()
-            .Where(p => p.CorrectsId == paper.Id || p.Id == paper.CorrectsId)
-            .OrderBy(p => p.IssuedAt)
-            .ToListAsync(stop);
+        var near = await db.Set<Paper>().AsNoTracking().Where(p => p.CorrectsId == paper.Id || p.Id == paper.CorrectsId).OldestFirst().ToListAsync(stop);
         // The party sees a correction once it was served like any other paper.
         var shown = near.Where(p => !forParty || p.Service is not null)
             .Select(p => (p.Id, Link: new PaperLink(p.Id, p.Code, p.Title, p.Number, p.PrintedOn, p.IssuedByName)))
