@@ -92,7 +92,7 @@ internal sealed class DecideMorning(
     {
         if (matter.Stage == MorningStage.Normal)
             return Refusal.Of("morning-normal", "该事项已经定为正常。要问企业，请先撤回结论。");
-        if (draft.Of(matter) is not { } drafted)
+        if (DraftQuestion.Of(matter) is not { } drafted)
             return Refusal.Of("morning-tampering", "疑似弄虚作假的不问企业，以免惊动对方。请转线索或者定为正常。");
         // Taking a number waits for whoever asks at the same moment.
         await db.NextNumber("data-question", outlet.Division, db.Today.Year, stop);

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
@@ -9,11 +8,9 @@ using Qingjian.Matters.Mobile.Notebooks;
 using Qingjian.Matters.Rectification;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
-using Qingjian.Platform.Papers;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
-using Qingjian.Tests.Matters.Mobile;
 using Shouldly;
 using Xunit;
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Duplicates;
@@ -74,7 +75,7 @@ public abstract class EnteredOnceTests(HostFixture host)
         for (var round = 0; round < Rounds; round++)
         {
             var name = $"同时登记{round}";
-            var body = path switch
+            object body = path switch
             {
                 "/api/complaints" => Complaint("异味", name),
                 "/api/sources" => FirmWithoutCode(name),
@@ -163,7 +164,7 @@ public abstract class EnteredOnceTests(HostFixture host)
             outerNumber,
         };
 
-    private static object FirmWithoutCode(string name)
+    private static JsonNode FirmWithoutCode(string name)
     {
         var form = JsonSerializer.SerializeToNode(RegistryHosts.Enterprise(name))!;
         (form["creditCode"], form["noCreditCode"]) = (null, true);

@@ -5,7 +5,6 @@ using Microsoft.Extensions.Options;
 using Qingjian.Monitoring.Line.Enrolling;
 using Qingjian.Monitoring.Line.Forwarding;
 using Qingjian.Monitoring.Line.Keys;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
