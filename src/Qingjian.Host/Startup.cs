@@ -126,6 +126,7 @@ internal static class Startup
             return;
         }
         var house = app.Services.GetRequiredService<HouseStore>();
+        await LostData.RefuseNewStart(house, app.Configuration);
         if (house.Kind == StorageKind.Embedded)
             LocalDisk.Demand(house.Folder);
         house.Hold();

@@ -39,7 +39,7 @@ public abstract class ScheduledBackupTests(HostFixture host) : IDisposable
     {
         admin = await host.As(Role.SystemAdministrator);
         (await After<BackUpOnSchedule>(0)).GetProperty("backups").GetArrayLength().ShouldBe(0, "the schedule is off");
-        Options.Every = null;
+        Options.OffForTests = false;
         OtherDisk.Mount(host, Path.Combine(outside, "second"));
         var stored = await StoreAFile();
         await AKeyThatIsMissingOrBesideTheDataIsSaid();

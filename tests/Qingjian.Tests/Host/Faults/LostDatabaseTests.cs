@@ -1,6 +1,7 @@
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Qingjian.Host;
 using Qingjian.Host.Demo;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Storage;
@@ -26,6 +27,18 @@ public sealed class LostDatabaseTests(SqliteHost host) : IClassFixture<SqliteHos
         (await page.Content.ReadAsStringAsync()).ShouldContain("从备份恢复");
         (await lost.Services.GetRequiredService<HouseStore>().HasTable("platform_migration", default)).ShouldBeFalse();
         File.Exists(Path.Combine(lost.Folder, DatabaseDamage.Mark)).ShouldBeFalse();
+    }
+
+    [Fact]
+    public async Task A_data_folder_that_is_gone_beside_its_backups_is_not_begun_anew()
+    {
+        var above = Directory.CreateTempSubdirectory("qingjian-lost-");
+        await File.WriteAllTextAsync(Path.Combine(above.CreateSubdirectory("data-backup/auto").FullName, "format"), "");
+        var folder = Path.Combine(above.FullName, "data");
+        await using (var app = House.Build([$"--Storage:Folder={folder}", $"--Storage:LawFolder={Path.Combine(HostFixture.Repository, "law")}"]))
+            (await Should.ThrowAsync<DataFolderException>(app.Start)).Message.ShouldContain($"qingjian restore {folder}-backup");
+        File.Exists(Path.Combine(folder, "house.db")).ShouldBeFalse();
+        above.Delete(recursive: true);
     }
 
     [Fact]

@@ -1,0 +1,25 @@
+using Qingjian.Evidence.Verification;
+
+namespace Qingjian.Host.Backup;
+
+/// <summary>Keeps a server whose data are gone from starting as a new installation beside its own backups.</summary>
+internal static class LostData
+{
+    /// <exception cref="DataFolderException">There is no database, but a scheduled backup.</exception>
+    public static async Task RefuseNewStart(HouseStore house, IConfiguration settings)
+    {
+        var options = BackupOptions.Of(settings);
+        options.UseDefaults(house.Folder, settings.GetValue<bool>("Demo:Enabled"));
+        // Beside an evidence log, the pages say that the database is lost.
+        if (
+            !Directory.Exists(options.Folder)
+            || Directory.Exists(Path.Combine(house.Folder, DataVerification.LogFolder))
+            || !Directory.EnumerateDirectories(options.Folder, "auto*").Any(library => Directory.EnumerateFileSystemEntries(library).Any())
+            || await house.HasTable("platform_migration", CancellationToken.None)
+        )
+            return;
+        throw new DataFolderException(
+            $"没有找到原来的数据，但 {options.Folder} 里有它的备份。请按《备份与恢复》执行 qingjian restore {options.Folder}；确实要另建一套系统的，请先把这个目录改名留存。"
+        );
+    }
+}
