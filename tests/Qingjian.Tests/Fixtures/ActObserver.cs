@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Qingjian.Platform.Audit;
+using Qingjian.Platform.Duplicates;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 
@@ -58,6 +59,9 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
                     if (HttpMethods.IsGet(http.Request.Method) || http.Response.StatusCode is < 200 or > 299)
                         return;
                     if (http.GetEndpoint() is not RouteEndpoint endpoint)
+                        return;
+                    // A test that repeats a request with a key of its own gets the first answer.
+                    if (count is { Sender: null, Records.IsEmpty: true } && http.Request.Headers.ContainsKey(RepeatedRequests.Header))
                         return;
                     var name = NameOf(http.Request.Method, endpoint);
                     if (count is { Sender: not null, Records.IsEmpty: false })

@@ -73,7 +73,7 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
         ["POST /api/complaints/{id}/reply"] = (n => n >= 1, "each complaint that is answered; the task, passed and closed; a clue that ends with it"),
         ["POST /api/tracings/{id}/respond"] = (n => n is 4 or 5, "the tracing; a clue, entered unless it is there and taken up; a task, begun and given out"),
         ["POST /api/offsite-findings/{id}/respond"] = (n => n is 4 or 5, "the same for a finding"),
-        ["POST /api/imports/batches/{id}/take"] = (n => n >= 1, "each good row is an act of its own that stands or falls alone, and the batch is one more"),
+        ["POST /api/imports/batches/{id}/take"] = (_ => true, "each good row and the batch; none where it is taken in the background"),
         ["POST /api/imports/{kind}"] = (n => n is >= 1 and <= 4, "the upload, its remembered words; an export is also stored, and added to its batch"),
         ["POST /api/imports/{kind}/files"] = (n => n >= 1, "the batch, and each file, which is stored and added to it"),
         ["POST /api/imports/batches/{id}/files/check"] = (n => n <= 1, "the answers that are remembered, if any; the files are checked afterwards"),
