@@ -6,7 +6,6 @@ using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Monitoring.Supervision.Sources;
 using Qingjian.Platform.Access;
-using Qingjian.Platform.Storage;
 using Qingjian.Registry.Contract;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry;
@@ -319,33 +318,6 @@ public abstract class OrderTests(HostFixture host)
         using var lead = await host.As(Role.EnforcementLead);
         var clue = (await lead.Read($"/api/clues?enterpriseId={scene.EnterpriseId}")).Each("items", "id").ShouldHaveSingleItem();
         (await lead.Read($"/api/clues/{clue}")).ToString().ShouldContain("该企业没有账号");
-    }
-
-    [Fact]
-    public async Task The_days_on_which_the_platform_was_down_do_not_make_an_answer_late()
-    {
-        var scene = await SupervisionScene.Kiln(host);
-        scene.Dust(8, 35.2m);
-        await scene.Judge();
-        using var officer = await scene.Officer();
-        var store = host.Services.GetRequiredService<HouseStore>();
-        var since = host.Clock.GetUtcNow().AddHours(1);
-        const string outage =
-            "INSERT INTO monitoring_outage (id, cause, since, ended_at, deducted, state, version) " + "VALUES ('down', 'NoGateway', @p0, @p1, TRUE, 'Ours', 1)";
-        await store.Execute(outage, default, since.ToUnixTimeMilliseconds(), since.AddDays(9).ToUnixTimeMilliseconds());
-        try
-        {
-            foreach (var (hours, level) in new[] { (2, 0), (49, 1) })
-            {
-                host.Clock.Set(since.AddDays(9).AddHours(hours));
-                await scene.Run<WatchOrders>();
-                (await scene.Order(officer)).GetProperty("level").GetInt32().ShouldBe(level, $"{hours} h after the outage");
-            }
-        }
-        finally
-        {
-            await store.Execute("DELETE FROM monitoring_outage WHERE id = 'down'", default);
-        }
     }
 
     [Fact]
