@@ -24,3 +24,10 @@ internal sealed class ArchiveFonds : IVersioned
     /// <summary>The term of an ordinary file by the bureau's own schedule.</summary>
     public ArchiveTerm? UsualTerm { get; set; }
 }
+
+/// <summary>A fonds whose last used number nobody has stated since a restore. It gives no number meanwhile, because an archive allows no gap.</summary>
+internal sealed class FondsCheck
+{
+    /// <summary>The id of the fonds.</summary>
+    public required string Id { get; init; }
+}

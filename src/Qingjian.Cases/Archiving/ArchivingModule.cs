@@ -96,6 +96,7 @@ internal static class ArchivingModule
     private static void Map(ModelBuilder model)
     {
         model.Entity<ArchiveFonds>();
+        model.Entity<FondsCheck>();
         model.Entity<CaseVolume>();
         model.Entity<VolumeNumber>().HasKey(each => new { each.Number, each.AgencyId });
         model.Entity<VolumeSource>().HasKey(each => new { each.VolumeId, each.ObjectId });

@@ -69,6 +69,12 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
         {
             if (fonds is null)
                 return Refusal.OfField("field-unfit", "number", "请填写档号。要自动编号，请执法机构负责人先在“案卷归档”中设置全宗号。");
+            if (await db.Set<FondsCheck>().AnyAsync(check => check.Id == fonds.Id, work.Stop))
+                return Refusal.OfField(
+                    "fonds-unchecked",
+                    "number",
+                    "系统从备份恢复过，不知道备份之后编了哪些档号。请设置全宗号的执法机构负责人在“案卷归档”中核对“已用到的案卷号”并保存，或者直接填写档号。"
+                );
             volume.Number = await Next(fonds, volume.ClassCode, work.Stop);
         }
         // Stored volumes may share a number. Such a volume gets no package until its number is corrected.

@@ -35,7 +35,7 @@ internal static class RestoreMark
     public static Task Confirm(HouseStore house, CancellationToken stop) =>
         house.Execute("UPDATE platform_inbox SET listener = 'restore-confirmed' WHERE listener = 'restore'", stop);
 
-    /// <summary>After a confirmation, raises the serial numbers and has each agency check its document numbers.
+    /// <summary>After a confirmation, raises the serial numbers and has each agency check its document and archive numbers.
     /// It may be cut off, and may run in several processes.</summary>
     public static async Task Handle(HouseStore house, DateTimeOffset now, CancellationToken stop)
     {
@@ -53,6 +53,7 @@ internal static class RestoreMark
             """,
             stop
         );
+        await house.Execute("INSERT INTO matters_fonds_check (id) SELECT id FROM matters_archive_fonds WHERE TRUE ON CONFLICT DO NOTHING", stop);
         // The restore could not number the line that it entered for its backup, because older data have no such column.
         await house.Execute(
             "UPDATE platform_backup SET position = (SELECT max(position) + 1 FROM platform_backup) WHERE position = 0 AND at = @p0",

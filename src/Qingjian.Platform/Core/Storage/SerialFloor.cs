@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Storage;
 
-/// <summary>After a restore, yearly serial numbers go on above 100,000 plus the minutes that have passed of their year. The floor comes from the clock,
+/// <summary>After a restore, serial numbers go on above 100,000 plus the minutes that have passed of their year. The floor comes from the clock,
 /// because the restored data know neither the series that began after the backup nor an earlier restore of the same backup.</summary>
 public static class SerialFloor
 {
@@ -13,11 +13,18 @@ public static class SerialFloor
     // An order bears the year of the day that was judged, so January still takes numbers of the year before.
     private const int DaysBack = 31;
 
-    /// <summary>Raises the floor of each year whose numbers may have been given since the backup.</summary>
+    // A series without a year is counted under the year 0, and its minutes from the start of this one.
+    private const int FirstYear = 2026;
+
+    /// <summary>Raises the floor of each year whose numbers may have been given since the backup, and that of the series without a year.</summary>
     public static async Task Raise(HouseStore house, DateTimeOffset backupAt, DateTimeOffset now, CancellationToken stop)
     {
         for (var year = BeijingTime.DayOf(backupAt).AddDays(-DaysBack).Year; year <= BeijingTime.DayOf(now).Year; year++)
-            await house.Execute(
+            await RaiseYear(year, since: year);
+        await RaiseYear(0, since: FirstYear);
+
+        Task RaiseYear(int year, int since) =>
+            house.Execute(
                 """
                 INSERT INTO platform_counter (series, division, year, last) VALUES (@p0, '', @p1, @p2)
                 ON CONFLICT (series, division, year) DO UPDATE SET last = excluded.last WHERE excluded.last > platform_counter.last
@@ -25,7 +32,7 @@ public static class SerialFloor
                 stop,
                 Series,
                 year,
-                Least + (int)(now - new DateTimeOffset(year, 1, 1, 0, 0, 0, BeijingTime.Offset)).TotalMinutes
+                Least + (int)(now - new DateTimeOffset(since, 1, 1, 0, 0, 0, BeijingTime.Offset)).TotalMinutes
             );
     }
 }

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Cases.Archiving;
 using Qingjian.Cases.Binding;
 using Qingjian.Cases.Ordinary;
+using Qingjian.Host.Backup;
 using Qingjian.Matters;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Files;
@@ -190,6 +191,14 @@ public abstract class ArchiveTests(HostFixture host)
             things = ids.Select(id => new { id, version = 1 }),
             body = new { term = "tenYears" },
         };
+        var house = host.Services.GetRequiredService<HouseStore>();
+        await RestoreMark.Leave(house, host.Clock.GetUtcNow(), host.Clock.GetUtcNow(), default);
+        await RestoreMark.Confirm(house, default);
+        await RestoreMark.Handle(house, host.Clock.GetUtcNow(), default);
+        await house.Execute("DELETE FROM platform_number_check", default);
+        await house.Execute("DELETE FROM platform_counter WHERE series = 'restore-floor'", default);
+        (await story.Officer.Take($"/api/case-volumes/{ids[0]}", "archive", many.body).Code()).ShouldBe("fonds-unchecked");
+        await host.SetFonds("J007");
         (await story.Officer.PostAsJsonAsync("/api/many/take", many).Done()).GetProperty("refused").EnumerateArray().ShouldBeEmpty();
         ArchiveStory.Verify(await story.Packed(first), 0).ShouldContain("正卷/001 当场");
         await story.Officer.Take($"/api/archive-transfers/{(await story.HandOver(ids).Done()).Id()}", "cancel", Why).Done();

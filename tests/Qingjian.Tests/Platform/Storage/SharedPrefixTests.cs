@@ -57,7 +57,7 @@ public abstract class SharedPrefixTests(HostFixture host)
         (await Unused(2026)).ShouldBe(100_061, "a series may have begun after the backup");
         (await Unused(2025)).ShouldBe(625_661);
         (await Unused(2027)).ShouldBe(1);
-        (await Unused(0)).ShouldBe(1);
+        (await Unused(0)).ShouldBe(100_061, "equipment is numbered without a year");
         await Restore(backupAt.AddHours(2));
         (await NewTask(first)).ShouldBe("商环任务〔2026〕100121号", "the same backup was restored again");
 

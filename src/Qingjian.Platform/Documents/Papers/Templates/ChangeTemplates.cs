@@ -49,7 +49,7 @@ internal static class ChangeTemplates
             Id = NewId.Make(),
             Division = agency.Division,
             Code = code,
-            Edition = await db.NextNumber($"template.{code}", agency.Division, 0, stop),
+            Edition = await db.NextNumberAbove(0, $"template.{code}", agency.Division, 0, stop),
             FileName = $"{SentName.Kept(name, 80)}.docx",
             Sha256 = Convert.ToHexStringLower(SHA256.HashData(docx)),
             Docx = docx,

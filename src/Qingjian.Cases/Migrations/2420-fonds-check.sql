@@ -1,0 +1,1 @@
+CREATE TABLE matters_fonds_check (id TEXT PRIMARY KEY);
