@@ -21,4 +21,7 @@ public interface IMonitorKeys
 
     /// <summary>Makes the key that was sent the present one, if it is still this one.</summary>
     Task<bool> Confirm(Station station, ReadOnlyMemory<byte> key, CancellationToken stop);
+
+    /// <summary>Stops accepting the key before the present one, if the present one is still that of <paramref name="station"/>.</summary>
+    Task<bool> RetireKeyBefore(Station station, CancellationToken stop);
 }

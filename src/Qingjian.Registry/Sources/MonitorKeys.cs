@@ -78,7 +78,16 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
         return await Commit(row, "monitor.key.confirm", $"数采仪{row.Mn}启用新密钥", stop);
     }
 
-    // The key before stays good for a logger that changes over later.
+    public async Task<bool> RetireKeyBefore(Station station, CancellationToken stop)
+    {
+        if (await Find(station, stop) is not { SealedKeyBefore: { } before } row || !Is(row.SealedKey, station.Key.Span))
+            return false;
+        Retire(row, before);
+        row.SealedKeyBefore = null;
+        return await Commit(row, "monitor.key.retire", $"数采仪{row.Mn}已用新密钥上报，停用上一把密钥", stop);
+    }
+
+    // The key before stays good until the logger has changed over.
     private void Use(Monitor row, string? sealedKey)
     {
         Retire(row, row.SealedKeyBefore);

@@ -56,7 +56,7 @@ internal static class AdmitPacket
                 return Admission.Refuse(RefusalReasons.WrongPassword, "访问密码 PW 与登记的不一致;请核对数采仪设置或修改登记");
             marks |= RawMarks.WrongPassword;
         }
-        if ((station.HasKey || station.KeyLost) && !frame.WasEncrypted && IsToBeEncrypted(packet) && !(now < station.KeySince && station.KeyBefore.IsEmpty))
+        if ((station.HasKey || station.KeyLost) && !frame.WasEncrypted && IsToBeEncrypted(packet) && !CameBeforeFirstKey(station, now))
         {
             if (!allowPlain)
                 return Admission.Refuse(RefusalReasons.Unencrypted, "该数采仪已登记密钥，报文却未加密；核实来源之前不入库、不判定");
@@ -75,6 +75,9 @@ internal static class AdmitPacket
             };
         return new Admission(null, "", marks);
     }
+
+    private static bool CameBeforeFirstKey(Station station, DateTimeOffset arrival) =>
+        arrival < station.KeySince && station.KeyBefore.IsEmpty && station.FormerKeys.Count == 0;
 
     // Whatever edition the packet claims, or a forger would claim 2017. Less than one block stays plain under any key.
     private static bool IsToBeEncrypted(in Packet packet) => packet.Command is >= 2000 and <= 2999 or 1014 or 3020 && packet.Area.Length >= Sm4Key.Size;

@@ -24,6 +24,9 @@ internal sealed class ChangeKeys(
     public const string ByLogger = "数采仪请求",
         ByAge = "系统到期更换";
 
+    // Packets under the key before may still be on their way for this long.
+    private static readonly TimeSpan ChangingOver = TimeSpan.FromMinutes(5);
+
     protected override async Task Step(CancellationToken stop)
     {
         Func<Station, string?>? obstacles = null;
@@ -36,6 +39,8 @@ internal sealed class ChangeKeys(
             if (link.AskedUnder is not null)
                 await NoteRequest(link, stop);
             var now = clock.GetUtcNow();
+            if (!seen.KeyBefore.IsEmpty && !(now - seen.KeySince < ChangingOver) && link.SessionThat(each => each.Key?.Is(seen.Key) == true) is not null)
+                await Record(Caller.System, keys => keys.RetireKeyBefore(seen, stop));
             if (stations.Find(seen.Mn) is not { } station || !KeyPlan.IsWanted(station, now) || now < KeyPlan.NotBefore(station))
                 continue;
             // Only to a connection that has shown the present key: 9012 is plain, and anybody who knows the password could forge it.

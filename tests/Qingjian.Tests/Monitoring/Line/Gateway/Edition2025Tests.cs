@@ -103,6 +103,24 @@ public abstract partial class Edition2025Tests(HostFixture host)
     }
 
     [Fact]
+    public async Task The_key_before_is_shut_out_once_the_logger_reports_under_the_new_one()
+    {
+        var (engineer, monitor, logger) = await Encrypting();
+        using var line = logger;
+        await Change(engineer, monitor);
+        var (qn, key) = logger.ReceiveKey(First);
+        logger.Execute(qn);
+        await KeyIs(engineer, monitor, "current");
+        host.Clock.Advance(TimeSpan.FromMinutes(5));
+        logger.Report(First);
+        logger.Report(key);
+        await GatewayHosts.Until(() => engineer.Read($"/api/links/{monitor}"), _ => StationOf(logger.Mn).KeyBefore.IsEmpty);
+        using var stranger = new Logger2025(host, logger.Mn);
+        stranger.Send(2011, stranger.Values, First);
+        (await Row(engineer, $"/api/quarantine?q={logger.Mn}", "held")).Text("reason").ShouldBe("encrypted-no-key");
+    }
+
+    [Fact]
     public async Task After_a_restart_without_9012_a_logger_is_understood_whether_it_took_the_key_or_not()
     {
         var (_, took, taking) = await Encrypting();
