@@ -163,6 +163,7 @@ internal static class TransfersModule
         Map<CrimeTransfer>(model);
         Map<DetentionTransfer>(model);
         Map<Referral>(model);
+        model.Entity<CrimeTransfer>().Property(transfer => transfer.ReachedHints).AsJson();
         model.Entity<TransferDemand>().Property(demand => demand.Replies).AsJson();
         model.Entity<DetentionTransfer>().Property(transfer => transfer.LegalOpinion).AsJson();
         model.Entity<DamageClaim>().Property(claim => claim.Entries).AsJson();

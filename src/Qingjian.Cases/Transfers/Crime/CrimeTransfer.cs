@@ -1,5 +1,7 @@
+using System.Text.Json.Serialization;
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Approving;
+using Qingjian.Cases.Transfers.Hints;
 using Qingjian.Matters.Deadlines;
 using static Qingjian.Cases.Transfers.Crime.CrimeState;
 
@@ -107,6 +109,13 @@ internal sealed class CrimeTransfer : Transfer, ILiving<CrimeState>
     public string? FineAllowed { get; set; }
 
     public CriminalResult? Result { get; set; }
+
+    /// <summary>Codes of the triggers that were reached when it was proposed; null where that was not recorded.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string>? ReachedHints { get; init; }
+
+    /// <summary>Whether the police have a hint before them, or had it before they gave the case back.</summary>
+    public bool Answers(CrimeHint hint) => Stands() || (State == Returned && (!hint.Reached || ReachedHints?.Contains(hint.Code) == true));
 
     /// <summary>Whether a crime is still in question, or was found.</summary>
     public bool Stands() => State is not (Refused or Returned);

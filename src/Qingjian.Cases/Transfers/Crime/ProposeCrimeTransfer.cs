@@ -1,11 +1,12 @@
 using Qingjian.Cases.Ordinary;
 using Qingjian.Cases.Ordinary.Papers;
 using Qingjian.Cases.Transfers.Demands;
+using Qingjian.Cases.Transfers.Hints;
 
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>The task group of two or more has checked the facts and reports in writing (移送规定 art 5).</summary>
-internal sealed class ProposeCrimeTransfer(CaseOffice office) : ActOnCase<ProposeCrimeTransfer.Request>(office)
+internal sealed class ProposeCrimeTransfer(CaseOffice office, HintsOfCase hints) : ActOnCase<ProposeCrimeTransfer.Request>(office)
 {
     internal sealed record Request(
         long Version,
@@ -60,6 +61,7 @@ internal sealed class ProposeCrimeTransfer(CaseOffice office) : ActOnCase<Propos
             Basis = request.Basis.Trim(),
             Suspects = request.Suspects.Trim(),
             Team = CaseText.Names(work.Case) + (string.IsNullOrWhiteSpace(request.Others) ? "" : $"、{request.Others.Trim()}"),
+            ReachedHints = [.. (await hints.Of(work.Case, work.Stop)).Hints.Where(hint => hint.Reached).Select(hint => hint.Code)],
         };
         if (await TransferDemand.OpenOn(work) is { } demand)
             demand.TransferId = track.Id;

@@ -56,14 +56,14 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
         // A measured value that comes near no trigger has answered the question.
         if (hints.Count == 0 && file.Violations().FirstOrDefault(one => (one.Number > 1 || first.Factor is null) && causes.MayBeCrime(one)) is { } risky)
             hints.Add(new(General, risky.Named(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
-        var transferred =
-            file.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
-            && await db.Set<CrimeTransfer>().AnyAsync(each => each.CaseId == file.Id && each.State != CrimeState.Refused, stop);
+        var transfers = file.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
+            ? await db.Set<CrimeTransfer>().AsNoTracking().Where(each => each.CaseId == file.Id).ToListAsync(stop)
+            : [];
         var approved = check?.Dismissal is { ApprovedByName: not null } given ? given : null;
         // What nobody has looked into is open as well, or leaving the figures out would pass. The general remark on a cause names no trigger.
         var open = hints
             .Where(hint => hint.Reached || (hint is { Standing: HintStanding.Unknown, Code: not General } && file.Decision is null))
-            .Where(hint => !transferred && approved?.Covers(hint) != true)
+            .Where(hint => !transfers.Exists(transfer => transfer.Answers(hint)) && approved?.Covers(hint) != true)
             .Select(hint => hint.Code);
         known = (file.Id, new(rules.Document, hints, check?.Figures, check?.Dismissal, [.. open], ChargeOf(hints, rules.Body, rules.Document)));
         return known.Value.Hints;

@@ -71,6 +71,22 @@ public sealed partial class TransferTests
     }
 
     [Fact]
+    public async Task A_transfer_that_came_back_answers_only_the_hints_that_the_police_saw()
+    {
+        var story = await Investigating();
+        using var police = await Police();
+        await story.Does(story.Officer, "enter-crime-figures", new { loss = 300000 });
+        story.Day(9, 21);
+        var track = await story.WithPolice(police);
+        await police.Does(track, "decline", new { text = "损失不足", number = "演公不立字〔2026〕4号" });
+        await story.Officer.Does(track, "take-back", Why);
+        (await story.Leader.Said($"/api/cases/{story.Case}/crime-hints")).ShouldContain("\"open\":[]");
+
+        await story.Does(story.Officer, "enter-crime-figures", new { loss = 300000, tonnes = 3 });
+        await story.MayNot(story.Leader, "terminate", Why, "crime-hint-open", "危险废物3吨");
+    }
+
+    [Fact]
     public async Task No_case_is_ended_or_closed_while_a_hint_is_open()
     {
         var story = await Investigating();

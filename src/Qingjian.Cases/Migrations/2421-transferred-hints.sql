@@ -1,0 +1,1 @@
+ALTER TABLE matters_crime_transfer ADD COLUMN reached_hints TEXT;
