@@ -7,6 +7,9 @@ namespace Qingjian.Judgement;
 /// <param name="Text">What changed and what the program judges by, in Chinese.</param>
 public sealed record StandardChange(string Standard, bool Replaced, DateOnly? Since, string Text)
 {
+    /// <summary>The categories that the amendment replaces by exactly one other.</summary>
+    public IReadOnlyList<CategoryMove> Moves { get; init; } = [];
+
     internal static IReadOnlyList<StandardChange> Read(LawNode node) =>
         [
             .. node.Items("changes")
@@ -15,6 +18,15 @@ public sealed record StandardChange(string Standard, bool Replaced, DateOnly? Si
                     item.OneOf("change", ("amended", false), ("replaced", true)),
                     item.DayOr("since"),
                     item.Text("text")
-                )),
+                )
+                {
+                    Moves = [.. item.Items("moves", required: false).Select(move => new CategoryMove(move.Day("since"), move.Text("from"), move.Text("to")))],
+                }),
         ];
 }
+
+/// <summary>From a day on, the outlets of one category of a standard are judged by another.</summary>
+/// <param name="Since">First day of the amended limits.</param>
+/// <param name="From">The category of the original text.</param>
+/// <param name="To">The category of the amendment.</param>
+public sealed record CategoryMove(DateOnly Since, string From, string To);

@@ -44,7 +44,24 @@ public sealed class Rulebook
 
     /// <summary>The limits of an outlet on the day of the data.</summary>
     public LimitSet LimitsFor(LimitRequest request, DateOnly day) =>
-        SelectLimits.For(request, day, id => InForce(shelves.Limits.Where(each => each.Rule.Id == id), each => each.Rule, day));
+        SelectLimits.For(request with { Sets = [.. request.Sets.Select(set => FollowAmendment(set, day))] }, day, id =>
+            InForce(shelves.Limits.Where(each => each.Rule.Id == id), each => each.Rule, day)
+        );
+
+    /// <summary>The categories of a standard that an amendment has replaced.</summary>
+    public IEnumerable<CategoryMove> MovesOf(string standard) => KnownChanges.Where(change => change.Standard == standard).SelectMany(change => change.Moves);
+
+    // An outlet may be registered under either name. Before the amendment, the first of several original categories holds.
+    private LimitSetName FollowAmendment(LimitSetName set, DateOnly day) =>
+        MovesOf(set.Standard).FirstOrDefault(move => set.Category == (day < move.Since ? move.To : move.From)) is { } found
+            ? set with
+            {
+                Category = day < found.Since ? found.From : found.To,
+            }
+            : set;
+
+    private IReadOnlyList<StandardChange> KnownChanges =>
+        field ??= shelves.StandardChanges.OrderBy(each => each.Rule.InForceFrom).LastOrDefault().Changes ?? [];
 
     /// <summary>The standards that have a version on a day: what an outlet can be put under.</summary>
     public IReadOnlyList<LimitStandard> StandardsOn(DateOnly day) =>
@@ -60,7 +77,7 @@ public sealed class Rulebook
 
     /// <summary>What is known to have changed in a standard since this version of it. An amendment of unknown day came after the first version.</summary>
     public IEnumerable<StandardChange> ChangesSince(Rule version) =>
-        (shelves.StandardChanges.OrderBy(each => each.Rule.InForceFrom).LastOrDefault().Changes ?? []).Where(change =>
+        KnownChanges.Where(change =>
             version.Kind == "limits"
             && change.Standard == version.Document
             && (

@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 
-/// <summary>A legal-desk person confirmed a law file against its text, once, by its digest. Never changed.</summary>
+/// <summary>A legal-desk person confirmed a law file against its text, by its digest. It is replaced only after it has lapsed.</summary>
 internal sealed class RuleConfirmation
 {
     public required string Digest { get; init; }
@@ -20,8 +20,14 @@ internal sealed class RuleConfirmation
     public required string Post { get; init; }
     public DateTimeOffset ConfirmedAt { get; init; }
 
+    /// <summary>How many amendments and successors of a shipped standard the program named then.</summary>
+    public int? KnownChanges { get; init; }
+
+    /// <summary>Whether a later release names a change of the standard that the person did not see.</summary>
+    public bool HasLapsed(Rulebook book) => book.Find(Digest) is { IsShippedStandard: true } rule && book.ChangesSince(rule).Count() > (KnownChanges ?? 0);
+
     /// <summary>One that the caller gives now.</summary>
-    public static RuleConfirmation Of(string digest, string path, string title, string source, string note, MonitoringDb db) =>
+    public static RuleConfirmation Of(string digest, string path, string title, string source, string note, MonitoringDb db, int? knownChanges = null) =>
         new()
         {
             Digest = digest,
@@ -33,13 +39,14 @@ internal sealed class RuleConfirmation
             PersonName = db.Caller.Name,
             Post = db.Caller.PostTitle,
             ConfirmedAt = db.Now,
+            KnownChanges = knownChanges,
         };
 }
 
 /// <summary>Answers whether rules were confirmed.</summary>
 internal sealed class RuleConfirmations(MonitoringDb db, Rulebook book) : IRuleConfirmations
 {
-    public Task<bool> IsConfirmed(string digest, CancellationToken stop) => db.Confirmations.AsNoTracking().AnyAsync(c => c.Digest == digest, stop);
+    public async Task<bool> IsConfirmed(string digest, CancellationToken stop) => (await All(stop)).ContainsKey(digest);
 
     public async Task<IReadOnlyList<UnconfirmedRule>> Missing(IReadOnlyCollection<string> digests, CancellationToken stop)
     {
@@ -54,5 +61,5 @@ internal sealed class RuleConfirmations(MonitoringDb db, Rulebook book) : IRuleC
     }
 
     public async Task<IReadOnlyDictionary<string, RuleConfirmation>> All(CancellationToken stop) =>
-        await db.Confirmations.AsNoTracking().ToDictionaryAsync(c => c.Digest, stop);
+        (await db.Confirmations.AsNoTracking().ToListAsync(stop)).Where(c => !c.HasLapsed(book)).ToDictionary(c => c.Digest);
 }

@@ -204,12 +204,15 @@ internal static class RuleEndpoints
             return Refusal.OfField("source-missing", "source", "请写明对照的是哪份文件，例如：生态环境部公告2014年第35号原文。").ToProblem();
         if (string.IsNullOrWhiteSpace(request.Note))
             return Refusal.OfField("note-missing", "note", "请写明核对的内容和结论，例如：逐项核对表4各限值，与原文一致。").ToProblem();
-        if (await db.Confirmations.FindAsync([digest], stop) is { } before)
+        var before = await db.Confirmations.FindAsync([digest], stop);
+        if (before?.HasLapsed(book) == false)
             return Refusal
                 .Of("already-confirmed", $"“{rule.Title}”已由{before.PersonName}于{BeijingTime.ClockOf(before.ConfirmedAt):yyyy-MM-dd}确认，不需要再次确认。")
                 .ToProblem(StatusCodes.Status409Conflict);
         var caller = db.Caller;
-        db.Confirmations.Add(RuleConfirmation.Of(digest, rule.Path, rule.Title, request.Source, request.Note, db));
+        if (before is not null)
+            db.Confirmations.Remove(before);
+        db.Confirmations.Add(RuleConfirmation.Of(digest, rule.Path, rule.Title, request.Source, request.Note, db, book.ChangesSince(rule).Count()));
         await db.Commit(
             new Act("rule.confirm", "rule", digest, $"确认规则“{rule.Title}”（{rule.Document}）") { Reason = request.Note.Trim() }.Enter(
                 "config",

@@ -13,7 +13,9 @@ internal static class SeedStandards
         var rules = standards.SelectMany(number => book.Rules.Where(rule => rule.Id == number).Concat(book.SupplementsOf(number)));
         foreach (var rule in rules.Where(rule => rule.IsShippedStandard && !confirmed.Contains(rule.Digest)))
         {
-            db.Confirmations.Add(RuleConfirmation.Of(rule.Digest, rule.Path, rule.Title, "演示数据", "演示用的确认，未核对原文", db));
+            db.Confirmations.Add(
+                RuleConfirmation.Of(rule.Digest, rule.Path, rule.Title, "演示数据", "演示用的确认，未核对原文", db, book.ChangesSince(rule).Count())
+            );
             await db.Commit(new Act("rule.confirm", "rule", rule.Digest, $"确认规则“{rule.Title}”（{rule.Document}）"), cancellationToken);
         }
     }

@@ -18,14 +18,15 @@ internal sealed class JudgedLimits
     public bool DifferOn(DateOnly day, IReadOnlyList<LimitSpan> others) =>
         Spans.Last(span => span.From <= day).Digest != others.Last(span => span.From <= day).Digest;
 
-    /// <summary>The days on which a version of a standard begins, begins for some sources, or has ended, by its number.</summary>
+    /// <summary>The days on which a version of a standard begins, begins for some sources, is amended or has ended, by its number.</summary>
     public static ILookup<string, DateOnly> DaysOfStandards(Rulebook book) =>
         (
             from rule in book.Rules
             where rule.Kind == "limits"
             let version = book.StandardsOn(rule.InForceFrom).FirstOrDefault(each => each.Rule.Id == rule.Id)
             let ended = rule.InForceUntil < DateOnly.MaxValue ? rule.InForceUntil?.AddDays(1) : null
-            from day in new[] { rule.InForceFrom, ended, version?.InForceNew, version?.InForceExisting }.OfType<DateOnly>()
+            let moved = book.MovesOf(rule.Id).Select(move => move.Since)
+            from day in new[] { rule.InForceFrom, ended, version?.InForceNew, version?.InForceExisting }.OfType<DateOnly>().Concat(moved)
             select (rule.Id, Day: day)
         ).ToLookup(each => each.Id, each => each.Day);
 

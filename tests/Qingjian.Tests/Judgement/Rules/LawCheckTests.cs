@@ -59,10 +59,13 @@ public sealed class LawCheckTests
     [InlineData("GB 28662-2012", "链篦机回转窑/带式球团焙烧机(2020年修改单)", 135, false)]
     [InlineData("GB 28662-2012", "钢铁烧结机/球团焙烧设备", 180, false)]
     [InlineData("GB 29620-2013", "砖瓦-人工干燥及焙烧(2020年修改单)", 135, false)]
-    [InlineData("GB 29620-2013", "砖瓦-人工干燥及焙烧", 180, false)]
+    [InlineData("GB 29620-2013", "砖瓦-人工干燥及焙烧", 135, false)]
+    [InlineData("GB 29620-2013", "砖瓦-人工干燥及焙烧(2020年修改单)", 180, false, "2021-01-07")]
     [InlineData("GB 4915-2013", "水泥-烘干设备(独立热源，2025年修改单)", 135, true)]
-    [InlineData("GB 4915-2013", "水泥-烘干设备(独立热源)", 585, false)]
-    public void Only_the_amended_categories_convert_by_the_amended_oxygen(string standard, string category, int value, bool exceeded)
+    [InlineData("GB 4915-2013", "水泥-烘干设备(独立热源)", 135, true, "2026-04-01")]
+    [InlineData("GB 4915-2013", "水泥-烘干设备(独立热源)", 585, false, "2026-03-31")]
+    [InlineData("GB 4915-2013", "水泥-烘干设备(独立热源，2025年修改单)", 585, false, "2026-03-31")]
+    public void The_amended_oxygen_holds_from_the_day_of_the_amendment(string standard, string category, int value, bool exceeded, string day = "2026-07-01")
     {
         var hour = new HourValue("a21026", Law.At(1))
         {
@@ -70,7 +73,7 @@ public sealed class LawCheckTests
             Oxygen = 17m,
             ValidMinutes = 60,
         };
-        var verdict = Judge.Hour("o", hour, Law.On(Medium.Air, standard, category, "2026-07-01"));
+        var verdict = Judge.Hour("o", hour, Law.On(Medium.Air, standard, category, day));
         verdict.Value.ShouldBe((decimal?)value);
         (verdict.Outcome == VerdictOutcome.Exceeded).ShouldBe(exceeded);
     }

@@ -1,5 +1,7 @@
+using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Monitoring.Supervision.Orders;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
 using Xunit;
@@ -41,6 +43,14 @@ public abstract class HeldOrderTests(HostFixture host)
         scene.Dust(8, 45, day: 25);
         await scene.Judge();
         (await scene.Orders(officer)).Each("items", "id").Count.ShouldBe(2);
+
+        // The standard was confirmed under a release that did not name its amendment yet.
+        await host.Services.GetRequiredService<HouseStore>().Execute("UPDATE monitoring_rule_confirmation SET known_changes = 0", default);
+        (await State()).ShouldBe("waiting");
+        await legal.PostAsJsonAsync($"/api/rules/{standard.Text("digest")}/confirm", new { source = "新的修改单", note = "限值不变" }).Done();
+        (await State()).ShouldBe("confirmed");
+
+        async Task<string> State() => (await officer.Read("/api/rules/needed")).EnumerateArray().Single(rule => rule.Text("kind") == "limits").Text("state");
     }
 }
 

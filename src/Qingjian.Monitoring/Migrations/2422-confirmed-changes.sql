@@ -1,0 +1,1 @@
+ALTER TABLE monitoring_rule_confirmation ADD COLUMN known_changes INTEGER;
