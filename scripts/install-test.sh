@@ -86,6 +86,7 @@ try "it is healthy" page /health/ready '"status":"healthy"'
 try "it lives" page /health/live healthy
 try "it serves the office and the public site" eval "page /sign-in '<form' && page /inbox '<div id=' && page /public '<div id='"
 try "it serves the description of the interface that the build wrote" eval "curl -sf $pages/openapi/v1.json | cmp - web/src/api/openapi.json"
+try "it serves that of the stable interface too" eval "curl -sf $pages/openapi/stable.json | cmp - web/src/api/openapi_stable.json"
 try "it knows no other health page" eval "! curl -sf $pages/health/nonsense"
 qingjian() { bare PATH="$work/bin:/usr/bin:/bin" "$root/usr/bin/qingjian" "$@"; }
 first_administrator() {

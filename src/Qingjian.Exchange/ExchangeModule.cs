@@ -35,6 +35,12 @@ public static class ExchangeModule
         changes.MapGet("/site-values", ListSiteChanges.Handle).Requires(Duty.ReadReports).WithSummary("变更流：环境质量点位的数据");
         changes.MapGet("/things", ListThingChanges.Handle).Requires(Duty.ReadReports).WithSummary("变更流：事项的状态变化");
 
+        // Each kind has its own permission, which the handler checks.
+        app.MapGet("/api/matters/{kind}/{id}", ReadMatter.Handle)
+            .WithTags("exchange")
+            .Requires(Duty.SignedIn)
+            .WithSummary("一个事项的编号、标题、状态、时间和链接");
+
         app.MapUpward();
     }
 }

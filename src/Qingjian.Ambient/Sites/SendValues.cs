@@ -9,13 +9,17 @@ internal static class SendValues
 
     /// <param name="At">Start of the period.</param>
     /// <param name="Values">By code, in the units of <c>law/site-factors</c>.</param>
+    [StableSchema("SiteValues")]
     internal sealed record Row(DateTimeOffset At, IReadOnlyDictionary<string, decimal> Values);
 
+    [StableSchema("SiteValuesRequest")]
     internal sealed record Request(IReadOnlyList<Row> Rows, SitePeriod Period = SitePeriod.Hour);
 
     /// <param name="Impossible">Values that were kept and do not count.</param>
+    [StableSchema("SiteValuesResult")]
     internal sealed record Taken(IReadOnlyList<Flawed> Impossible);
 
+    [StableSchema("ImpossibleValue")]
     internal sealed record Flawed(DateTimeOffset At, string Code);
 
     public static async Task<Results<Ok<Taken>, ProblemHttpResult>> Handle(

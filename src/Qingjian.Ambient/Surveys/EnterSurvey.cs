@@ -7,6 +7,7 @@ internal static class EnterSurvey
 {
     /// <param name="Factors">With <paramref name="Rows"/>, instead of a file.</param>
     /// <param name="Columns">Columns of the file that are to be taken otherwise than proposed.</param>
+    [StableSchema("SurveyRequest")]
     internal sealed record Request(
         [Asks<Survey>(Example = "例如：工业园夜间走航")] string Name,
         [Asks<Survey>] SurveyCraft Craft,
@@ -17,9 +18,10 @@ internal static class EnterSurvey
             double? WindFrom = null,
         IReadOnlyList<TrackFactor>? Factors = null,
         IReadOnlyList<TrackRow>? Rows = null,
-        IReadOnlyList<TrackChoice>? Columns = null
+        [property: PagesOnly] IReadOnlyList<TrackChoice>? Columns = null
     );
 
+    [StableSchema("CreatedSurvey")]
     internal sealed record Entered(string Id);
 
     public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(

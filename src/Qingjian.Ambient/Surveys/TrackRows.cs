@@ -3,12 +3,14 @@ using Qingjian.Platform.Shapes;
 namespace Qingjian.Ambient.Surveys;
 
 /// <summary>A factor of a track, e.g. TVOC in ppb.</summary>
+[StableSchema("SurveyFactor")]
 internal sealed record TrackFactor(string Name, string Unit);
 
 /// <summary>One point as the instrument gave it.</summary>
 /// <param name="Values">In the order of the factors; null where one was not measured.</param>
 /// <param name="WindFrom">Degrees from north, of the true wind.</param>
 /// <param name="WindSpeed">Metres a second.</param>
+[StableSchema("SurveyPoint")]
 internal sealed record TrackRow(
     DateTimeOffset At,
     double Longitude,

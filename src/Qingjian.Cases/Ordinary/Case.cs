@@ -12,7 +12,7 @@ namespace Qingjian.Cases.Ordinary;
 /// registry knows is typed again. Papers, evidence and deadlines are rows of their own.
 /// </summary>
 [SearchIndex(nameof(Number), nameof(ClueNumber), nameof(Title))]
-internal sealed class Case : ILiving<CaseState>, IOfEnterprise
+internal sealed class Case : ILiving<CaseState>, INumbered, IOfEnterprise
 {
     [UnderSeal]
     public required string Id { get; init; }

@@ -4,6 +4,7 @@ namespace Qingjian.Exchange.Changes;
 /// <param name="Changes">In order; may be empty although there are more, since what is not the reader's is left out.</param>
 /// <param name="Cursor">To be sent as <c>after</c> next time.</param>
 /// <param name="More">Ask again at once.</param>
+[StableSchema("Page")]
 internal sealed record ChangePage<T>(IReadOnlyList<T> Changes, long Cursor, bool More);
 
 /// <summary>How a feed goes on from a cursor, or why it cannot.</summary>

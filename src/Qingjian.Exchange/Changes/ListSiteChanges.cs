@@ -5,10 +5,14 @@ namespace Qingjian.Exchange.Changes;
 /// <summary>Periods of the reader's sites that came, were corrected, declared void or restored.</summary>
 internal static class ListSiteChanges
 {
+    /// <param name="Time">Start of the period.</param>
+    /// <param name="Values">All that is valid now, by code of the factor. What is missing does not count, even if it did before.</param>
+    [StableSchema("SiteChange")]
+    internal sealed record Change(string SiteId, SitePeriod Period, DateTimeOffset Time, IReadOnlyDictionary<string, decimal> Values);
+
     /// <param name="after">The cursor of the last answer; without it the feed begins with the first value of the house.</param>
-    public static async Task<Results<Ok<ChangePage<SiteValuesChanged>>, ProblemHttpResult>> Handle(
-        ISiteChanges sites,
-        CancellationToken stop,
-        long after = 0
-    ) => await Cursors.Next(after, await sites.Last(stop), cursor => sites.Between(after, cursor, stop));
+    public static async Task<Results<Ok<ChangePage<Change>>, ProblemHttpResult>> Handle(ISiteChanges sites, CancellationToken stop, long after = 0) =>
+        await Cursors.Next<Change>(after, await sites.Last(stop), async cursor =>
+            [.. (await sites.Between(after, cursor, stop)).Select(each => new Change(each.SiteId, each.Period, each.Time, each.Values))]
+        );
 }

@@ -1,6 +1,6 @@
 namespace Qingjian.Exchange.Changes;
 
-/// <summary>Things of the reader's area that moved. What they hold he reads at their own addresses, by his own duties.</summary>
+/// <summary>Things of the reader's area that moved. <see cref="ReadMatter"/> says what each is.</summary>
 internal static class ListThingChanges
 {
     private const string Episode = "episode";
@@ -25,8 +25,13 @@ internal static class ListThingChanges
         [Episode] = Duty.ReadReports,
     };
 
+    /// <param name="Act">The action, such as <c>order.accept</c>.</param>
+    /// <param name="FromState">The state before; null where the matter began.</param>
+    [StableSchema("MatterChange")]
+    internal sealed record Change(string Kind, string Id, string Act, DateTimeOffset At, string Division, string? FromState, string? ToState);
+
     /// <param name="after">The cursor of the last answer; without it the feed begins with the first step of the house.</param>
-    public static async Task<Results<Ok<ChangePage<ThingMoved>>, ProblemHttpResult>> Handle(
+    public static async Task<Results<Ok<ChangePage<Change>>, ProblemHttpResult>> Handle(
         StepFeed steps,
         CallerContext caller,
         IServiceScopeFactory scopes,
@@ -35,8 +40,12 @@ internal static class ListThingChanges
     )
     {
         List<string> kinds = [.. Told.Where(kind => caller.Current.May(kind.Value)).Select(kind => kind.Key)];
-        return await Cursors.Next<ThingMoved>(after, await steps.Length(stop), async cursor =>
-            [.. await steps.Between(after, cursor, kinds, stop), .. await FromAbove(cursor)]
+        return await Cursors.Next<Change>(after, await steps.Length(stop), async cursor =>
+            [
+                .. (await steps.Between(after, cursor, kinds, stop))
+                    .Concat(await FromAbove(cursor))
+                    .Select(step => new Change(step.Kind, step.Id, step.Act, step.At, step.Division, step.FromState, step.ToState)),
+            ]
         );
 
         // The episode of a city binds its counties, which watch it.

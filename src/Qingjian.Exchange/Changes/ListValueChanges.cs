@@ -10,10 +10,12 @@ internal static class ListValueChanges
 
     /// <param name="OfRecord">The logger is the one whose values count for the outlet.</param>
     /// <param name="Revised">An earlier value of it was replaced.</param>
+    [StableSchema("ChangedValue")]
     internal sealed record Figure(string OutletId, string Factor, decimal? Value, decimal? Converted, char Flag, bool OfRecord, bool Revised, string FlagText);
 
     /// <param name="Time">Start of the period.</param>
     /// <param name="Late">补传.</param>
+    [StableSchema("ValueChange")]
     internal sealed record Change(string Mn, PeriodKind Period, DateTimeOffset Time, bool Late, IReadOnlyList<Figure> Values);
 
     /// <param name="after">The cursor of the last answer; without it the feed begins with the oldest change that is kept.</param>

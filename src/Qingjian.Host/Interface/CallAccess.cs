@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Microsoft.AspNetCore.Mvc.ApiExplorer;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;
 using Qingjian.Registry;
@@ -17,6 +18,9 @@ internal static class CallAccess
         document.AddComponent(Key, Bearer("接口密钥，以 qjk_ 开头，由安全管理员签发给其他系统。只能调用列有 key 的接口，并须获授相应的权限。"));
     }
 
+    /// <summary>Writes a call as its method and route, without the constraints of parameters.</summary>
+    public static string FormatCall(ApiDescription call) => $"{call.HttpMethod} /{Regex.Replace(call.RelativePath!.TrimEnd('/'), @":\w+", "")}";
+
     public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken stop)
     {
         var call = context.Description;
@@ -25,7 +29,7 @@ internal static class CallAccess
             operation.Description = "无须登录。";
             return Task.CompletedTask;
         }
-        var keys = SignInModule.OpensToKeys($"{call.HttpMethod} /{call.RelativePath?.TrimEnd('/')}", duty);
+        var keys = SignInModule.OpensToKeys(FormatCall(call), duty);
         operation.Description = duty == Duty.SignedIn ? "须登录，不要求其他职责。" : $"所需职责：{DutyWords.All.First(each => each.Duty == duty).Words}。";
         (operation.Extensions ??= new Dictionary<string, IOpenApiExtension>())["x-duty"] = new JsonNodeExtension(
             JsonValue.Create(JsonNamingPolicy.CamelCase.ConvertName(duty.ToString()))

@@ -9,118 +9,131 @@ using Qingjian.Platform.EvidenceLog;
 
 namespace Qingjian.Host.Interface;
 
-/// <summary>The documented interface at <c>/openapi/v1.json</c>, from which the pages' typed client is made.</summary>
+/// <summary>The full description at <c>/openapi/v1.json</c>, from which the pages' typed client is made, and what <see cref="StableDescription"/> shares
+/// with it.</summary>
 internal static class InterfaceDescription
 {
+    public const string Name = "v1";
+
     private static readonly ConcurrentDictionary<string, Type> Named = new();
 
     public static IServiceCollection AddInterfaceDescription(this IServiceCollection services) =>
         services
             .AddSingleton<KeptDocument>()
-            .AddOpenApi("v1", options =>
+            .AddOpenApi(Name, options =>
             {
-                options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
+                ConfigureBoth(options);
                 options.CreateSchemaReferenceId = NameOf;
-                options.AddOperationTransformer(CallAccess.Describe);
-                options.AddOperationTransformer(
-                    (operation, context, _) =>
-                    {
-                        foreach (var parameter in (operation.Parameters ?? []).OfType<OpenApiParameter>().Where(p => p.In == ParameterLocation.Query))
-                            Speak(
-                                parameter,
-                                context.Description.ParameterDescriptions.FirstOrDefault(d => d.Name == parameter.Name)?.ParameterDescriptor?.ParameterType
-                            );
-                        return Task.CompletedTask;
-                    }
-                );
                 options.AddOperationTransformer(DescribeShown);
-                options.AddSchemaTransformer(
-                    (schema, context, _) =>
-                    {
-                        var words = Says.Of(Nullable.GetUnderlyingType(context.JsonTypeInfo.Type) ?? context.JsonTypeInfo.Type);
-                        if (words.Count > 0)
-                            Add(
-                                schema.Extensions ??= new Dictionary<string, IOpenApiExtension>(),
-                                "x-words",
-                                words.ToDictionary(
-                                    value => JsonNamingPolicy.CamelCase.ConvertName(value.Key),
-                                    value => new { value.Value.Word, Tone = JsonNamingPolicy.CamelCase.ConvertName(value.Value.Tone.ToString()) }
-                                )
-                            );
-                        return Task.CompletedTask;
-                    }
-                );
-                options.AddSchemaTransformer(
-                    (schema, context, _) =>
-                    {
-                        if (AskedFields.Of(context.JsonTypeInfo.Type) is { Count: > 0 } fields)
-                            Add(
-                                schema.Extensions ??= new Dictionary<string, IOpenApiExtension>(),
-                                "x-fields",
-                                fields.ToDictionary(
-                                    field => JsonNamingPolicy.CamelCase.ConvertName(field.Property.Name),
-                                    field => new
-                                    {
-                                        field.Asks.Label,
-                                        field.Asks.Optional,
-                                        field.Asks.Most,
-                                        field.Asks.Hint,
-                                        field.Asks.Example,
-                                        field.Asks.Past,
-                                        field.Asks.DaysAhead,
-                                        Money = field.Property.PropertyType == typeof(Money) || field.Property.PropertyType == typeof(Money?),
-                                        Picks = field.Asks.Picks == Picker.None ? null : JsonNamingPolicy.CamelCase.ConvertName($"{field.Asks.Picks}"),
-                                    }
-                                )
-                            );
-                        return Task.CompletedTask;
-                    }
-                );
-                options.AddSchemaTransformer(
-                    (schema, context, _) =>
-                    {
-                        var (type, plain) = (context.JsonTypeInfo.Type, Nullable.GetUnderlyingType(context.JsonTypeInfo.Type));
-                        // An amount of money is written as a number of yuan.
-                        if ((plain ?? type) == typeof(Money))
-                            (schema.Type, schema.Format) = (plain is null ? JsonSchemaType.Number : JsonSchemaType.Number | JsonSchemaType.Null, "double");
-                        // One schema serves a word that must be there and one that may be missing; which it is stands where the schema is used.
-                        if (plain is { IsEnum: true })
-                            schema.Enum = WordsOf(plain);
-                        // What is only read is taken for nullable, because nothing says that it cannot be set to null.
-                        if (context.JsonPropertyInfo is { Set: null, IsGetNullable: false })
-                            schema.Type &= ~JsonSchemaType.Null;
-                        if (
-                            context.JsonPropertyInfo?.AttributeProvider?.GetCustomAttributes(typeof(AllowedValuesAttribute), false)
-                            is [AllowedValuesAttribute known]
-                        )
-                            schema.Enum = [.. known.Values.Select(word => (JsonNode)word!.ToString()!)];
-                        return Task.CompletedTask;
-                    }
-                );
-                options.AddDocumentTransformer(
-                    (document, context, _) =>
-                    {
-                        AnswersAreWhole(document);
-                        Add(
-                            document.Extensions ??= new Dictionary<string, IOpenApiExtension>(),
-                            "x-kinds",
-                            context.ApplicationServices.GetRequiredService<ObjectWords>().All
-                        );
-                        Add(document.Extensions, "x-files", new { FileKinds.Most, FileKinds.Endings });
-                        Add(document.Extensions, "x-topics", LiveTopics.With(context.ApplicationServices.GetServices<ILife>().Select(life => life.Topic)));
-                        document.Info.Title = "清鉴 Qingjian";
-                        document.Info.Description =
-                            "每次写入须带请求头 X-Requested-With: qingjian，或以个人令牌、接口密钥调用（Authorization: Bearer 令牌）。错误按 RFC 9457，另有 code 与 errors。"
-                            + "各项办理条件对所有调用同样校验。POST 带上请求头 Idempotency-Key（至少 16 个随机字符），一天内重发只办理一次，并得到同样的答复。"
-                            + "示例只表明格式，其中的编号和取值是虚构的。";
-                        document.Servers?.Clear();
-                        CallAccess.AddSchemes(document);
-                        Summaries.Write(document);
-                        Examples.Write(document);
-                        return Task.CompletedTask;
-                    }
-                );
+                options.AddOperationTransformer(StableDescription.MarkOperation);
+                options.AddDocumentTransformer(AddTablesOfPages);
+            })
+            .AddOpenApi(StableDescription.Name, options =>
+            {
+                ConfigureBoth(options);
+                StableDescription.Configure(options);
             });
+
+    private static Task AddTablesOfPages(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken stop)
+    {
+        Add(document.Extensions ??= new Dictionary<string, IOpenApiExtension>(), "x-kinds", context.ApplicationServices.GetRequiredService<ObjectWords>().All);
+        Add(document.Extensions, "x-files", new { FileKinds.Most, FileKinds.Endings });
+        Add(document.Extensions, "x-topics", LiveTopics.With(context.ApplicationServices.GetServices<ILife>().Select(life => life.Topic)));
+        return Task.CompletedTask;
+    }
+
+    private static void ConfigureBoth(OpenApiOptions options)
+    {
+        options.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
+        options.AddOperationTransformer(CallAccess.Describe);
+        options.AddOperationTransformer(
+            (operation, context, _) =>
+            {
+                foreach (var parameter in (operation.Parameters ?? []).OfType<OpenApiParameter>().Where(p => p.In == ParameterLocation.Query))
+                    Speak(
+                        parameter,
+                        context.Description.ParameterDescriptions.FirstOrDefault(d => d.Name == parameter.Name)?.ParameterDescriptor?.ParameterType
+                    );
+                return Task.CompletedTask;
+            }
+        );
+        options.AddSchemaTransformer(
+            (schema, context, _) =>
+            {
+                var words = Says.Of(Nullable.GetUnderlyingType(context.JsonTypeInfo.Type) ?? context.JsonTypeInfo.Type);
+                if (words.Count > 0)
+                    Add(
+                        schema.Extensions ??= new Dictionary<string, IOpenApiExtension>(),
+                        "x-words",
+                        words.ToDictionary(
+                            value => JsonNamingPolicy.CamelCase.ConvertName(value.Key),
+                            value => new { value.Value.Word, Tone = JsonNamingPolicy.CamelCase.ConvertName(value.Value.Tone.ToString()) }
+                        )
+                    );
+                return Task.CompletedTask;
+            }
+        );
+        options.AddSchemaTransformer(
+            (schema, context, _) =>
+            {
+                if (AskedFields.Of(context.JsonTypeInfo.Type) is { Count: > 0 } fields)
+                    Add(
+                        schema.Extensions ??= new Dictionary<string, IOpenApiExtension>(),
+                        "x-fields",
+                        fields.ToDictionary(
+                            field => JsonNamingPolicy.CamelCase.ConvertName(field.Property.Name),
+                            field => new
+                            {
+                                field.Asks.Label,
+                                field.Asks.Optional,
+                                field.Asks.Most,
+                                field.Asks.Hint,
+                                field.Asks.Example,
+                                field.Asks.Past,
+                                field.Asks.DaysAhead,
+                                Money = field.Property.PropertyType == typeof(Money) || field.Property.PropertyType == typeof(Money?),
+                                Picks = field.Asks.Picks == Picker.None ? null : JsonNamingPolicy.CamelCase.ConvertName($"{field.Asks.Picks}"),
+                            }
+                        )
+                    );
+                return Task.CompletedTask;
+            }
+        );
+        options.AddSchemaTransformer(
+            (schema, context, _) =>
+            {
+                var (type, plain) = (context.JsonTypeInfo.Type, Nullable.GetUnderlyingType(context.JsonTypeInfo.Type));
+                // An amount of money is written as a number of yuan.
+                if ((plain ?? type) == typeof(Money))
+                    (schema.Type, schema.Format) = (plain is null ? JsonSchemaType.Number : JsonSchemaType.Number | JsonSchemaType.Null, "double");
+                // One schema serves a word that must be there and one that may be missing; which it is stands where the schema is used.
+                if (plain is { IsEnum: true } && context.DocumentName == Name)
+                    schema.Enum = WordsOf(plain);
+                // What is only read is taken for nullable, because nothing says that it cannot be set to null.
+                if (context.JsonPropertyInfo is { Set: null, IsGetNullable: false })
+                    schema.Type &= ~JsonSchemaType.Null;
+                if (context.JsonPropertyInfo?.AttributeProvider?.GetCustomAttributes(typeof(AllowedValuesAttribute), false) is [AllowedValuesAttribute known])
+                    schema.Enum = [.. known.Values.Select(word => (JsonNode)word!.ToString()!)];
+                return Task.CompletedTask;
+            }
+        );
+        options.AddDocumentTransformer(
+            (document, _, _) =>
+            {
+                AnswersAreWhole(document);
+                document.Info.Title = "清鉴 Qingjian";
+                document.Info.Description =
+                    "每次写入须带请求头 X-Requested-With: qingjian，或以个人令牌、接口密钥调用（Authorization: Bearer 令牌）。错误按 RFC 9457，另有 code 与 errors。"
+                    + "各项办理条件对所有调用同样校验。POST 带上请求头 Idempotency-Key（至少 16 个随机字符），一天内重发只办理一次，并得到同样的答复。"
+                    + "示例只表明格式，其中的编号和取值是虚构的。";
+                document.Servers?.Clear();
+                CallAccess.AddSchemes(document);
+                Summaries.Write(document);
+                Examples.Write(document);
+                return Task.CompletedTask;
+            }
+        );
+    }
 
     // There are some 1,500 columns, and most say little.
     private static readonly JsonSerializerOptions Brief = new(JsonSerializerOptions.Web)
@@ -129,10 +142,11 @@ internal static class InterfaceDescription
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
-    public static void MapInterfaceDescription(this WebApplication app) =>
-        app.MapGet("/openapi/v1.json", (KeptDocument document, HttpContext http) => document.Serve(http.Request, http.Response))
-            .ExcludeFromDescription()
-            .Open();
+    public static void MapInterfaceDescription(this WebApplication app)
+    {
+        foreach (var name in new[] { Name, StableDescription.Name })
+            app.MapGet($"/openapi/{name}.json", (KeptDocument documents, HttpContext http) => documents.Serve(name, http)).ExcludeFromDescription().Open();
+    }
 
     private static Task DescribeShown(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken stop)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.IO.Compression;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.Net.Http.Headers;
@@ -5,15 +6,17 @@ using Microsoft.OpenApi;
 
 namespace Qingjian.Host.Interface;
 
-/// <summary>Anybody may ask for the description, and making it takes half a minute. So the one that the build wrote is served; where the
+/// <summary>Anybody may ask for a description, and making it takes half a minute. So the one that the build wrote is served; where the
 /// build wrote none, it is made for whoever asks first. Either is kept.</summary>
-internal sealed class KeptDocument([FromKeyedServices("v1")] IOpenApiDocumentProvider provider)
+internal sealed class KeptDocument
 {
-    private readonly Lazy<Task<Forms>> kept = new(() => Task.Run(() => Make(provider)));
+    private readonly ConcurrentDictionary<string, Lazy<Task<Forms>>> kept = new();
 
-    public async Task<IResult> Serve(HttpRequest request, HttpResponse response)
+    public async Task<IResult> Serve(string name, HttpContext http)
     {
-        var (plain, packed, digest) = await kept.Value.WaitAsync(request.HttpContext.RequestAborted);
+        var (request, response) = (http.Request, http.Response);
+        var provider = http.RequestServices.GetRequiredKeyedService<IOpenApiDocumentProvider>(name);
+        var (plain, packed, digest) = await kept.GetOrAdd(name, _ => new(() => Task.Run(() => Make(name, provider)))).Value.WaitAsync(http.RequestAborted);
         var packs = request.GetTypedHeaders().AcceptEncoding.Any(each => each.Value == "gzip" && each.Quality != 0);
         (response.Headers.Vary, response.Headers.CacheControl) = (HeaderNames.AcceptEncoding, "no-cache");
         if (packs)
@@ -21,9 +24,9 @@ internal sealed class KeptDocument([FromKeyedServices("v1")] IOpenApiDocumentPro
         return TypedResults.Bytes(packs ? packed : plain, "application/json; charset=utf-8", entityTag: new($"\"{digest}\"", isWeak: true));
     }
 
-    private static async Task<Forms> Make(IOpenApiDocumentProvider provider)
+    private static async Task<Forms> Make(string name, IOpenApiDocumentProvider provider)
     {
-        var built = Path.Combine(AppContext.BaseDirectory, "openapi.json");
+        var built = Path.Combine(AppContext.BaseDirectory, name == InterfaceDescription.Name ? "openapi.json" : $"openapi_{name}.json");
         var plain = File.Exists(built) ? await File.ReadAllBytesAsync(built) : await Describe(provider);
         using var packed = new MemoryStream();
         await using (var zip = new GZipStream(packed, CompressionLevel.Optimal, leaveOpen: true))

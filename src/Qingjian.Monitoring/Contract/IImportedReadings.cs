@@ -48,7 +48,6 @@ public sealed record ImportedReading(
 )
 {
     /// <summary>Each factor with its own flag and its converted value.</summary>
-    [System.Text.Json.Serialization.JsonIgnore]
     public IReadOnlyList<FactorReading> Factors { get; init; } = [];
 
     /// <summary>Converted values by code of the factor.</summary>

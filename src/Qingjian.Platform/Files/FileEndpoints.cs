@@ -6,6 +6,7 @@ namespace Qingjian.Platform.Files;
 internal static class FileEndpoints
 {
     /// <summary>What a page learns of a stored file.</summary>
+    [StableSchema("StoredFile")]
     internal sealed record FileView(string Id, string Name, long Size, string Sha256, string Type)
     {
         public static FileView Of(StoredFile file) => new(file.Id, file.Name, file.Size, file.Sha256, file.Type);

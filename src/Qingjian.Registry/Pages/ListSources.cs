@@ -12,6 +12,7 @@ namespace Qingjian.Registry.Pages;
 /// <summary>企业列表: filters, state tabs, export of what is shown.</summary>
 internal static class ListSources
 {
+    [StableSchema("SourceSummary")]
     internal sealed record Row(
         string Id,
         string Name,
@@ -28,7 +29,7 @@ internal static class ListSources
         int Monitors,
         EnterpriseState State,
         string Condition,
-        [property: ToneWord] string ConditionTone,
+        [property: ToneWord, PagesOnly] string ConditionTone,
         IReadOnlyList<string> Tags,
         IReadOnlyList<string> Labels,
         RiskLevel? Risk,

@@ -8,6 +8,7 @@ namespace Qingjian.Registry.Pages;
 /// <summary>企业档案: the enterprise with its outlets, monitors and duties.</summary>
 internal static class ShowSource
 {
+    [StableSchema("Source")]
     internal sealed record View(
         string Id,
         string Name,
@@ -29,7 +30,7 @@ internal static class ShowSource
         string Note,
         long Version,
         string Condition,
-        [property: ToneWord] string ConditionTone,
+        [property: ToneWord, PagesOnly] string ConditionTone,
         IReadOnlyList<OutletView> Outlets,
         IReadOnlyList<MonitorView> Monitors,
         string Kind,
@@ -41,17 +42,20 @@ internal static class ShowSource
         string LegalName,
         bool CreditCodeUnknown,
         IReadOnlyList<Sister> Sisters,
-        IReadOnlyList<string> Lacks,
+        [property: PagesOnly] IReadOnlyList<string> Lacks,
         IReadOnlyList<string> FormerNames
     );
 
     /// <summary>Another plant of the same company, within the caller's area.</summary>
+    [StableSchema("RelatedSource")]
     internal sealed record Sister(string Id, string Name, string? PermitNo, string DivisionName);
 
     /// <param name="Id">Its entry on the list.</param>
     /// <param name="ExemptsFromVisit">Without a clue it is not visited.</param>
+    [StableSchema("SourceListing")]
     internal sealed record OnList(string Id, string Name, DateOnly? Until, bool ExemptsFromVisit);
 
+    [StableSchema("Outlet")]
     internal sealed record OutletView(
         string Id,
         string Code,
@@ -67,13 +71,32 @@ internal static class ShowSource
         string Note,
         long Version,
         IReadOnlyList<FactorView> Factors,
-        IReadOnlyList<AppliedStandard> Standards,
-        IReadOnlyList<OwnLimit> Limits,
-        IReadOnlyList<ShownLimit> InForce
+        IReadOnlyList<StandardView> Standards,
+        IReadOnlyList<LimitView> Limits,
+        [property: PagesOnly] IReadOnlyList<ShownLimit> InForce
     );
 
+    [StableSchema("OutletFactor")]
     internal sealed record FactorView(string Code, string Name, string Unit, int Decimals, decimal? YearlyTonnes);
 
+    [StableSchema("OutletStandard")]
+    internal sealed record StandardView(string StandardNo, string Category, UnitAge Units, DateOnly From, DateOnly? Until);
+
+    /// <summary>A limit that holds for this outlet alone, such as one of its permit.</summary>
+    [StableSchema("OutletLimit")]
+    internal sealed record LimitView(
+        string Code,
+        LimitPeriod Period,
+        decimal? Lower,
+        decimal? Upper,
+        string Unit,
+        LimitBasis Basis,
+        string Reference,
+        DateOnly From,
+        DateOnly? Until
+    );
+
+    [StableSchema("Logger")]
     internal sealed record MonitorView(
         string Id,
         string Mn,
@@ -96,6 +119,7 @@ internal static class ShowSource
         IReadOnlyList<BindingView> Bindings
     );
 
+    [StableSchema("LoggerBinding")]
     internal sealed record BindingView(
         string Id,
         string OutletId,
@@ -190,16 +214,12 @@ internal static class ShowSource
                     o.Note,
                     o.Version,
                     [.. file.Factors[o.Id].Select(f => new FactorView(f.Code, rules.Factor(f.Code)?.Name ?? f.Code, f.Unit, f.Decimals, f.YearlyTonnes))],
-                    [
-                        .. file.Standards[o.Id]
-                            .OrderByDescending(s => s.From)
-                            .Select(s => new AppliedStandard(s.StandardNo, s.Category, s.Units, s.From, s.Until)),
-                    ],
+                    [.. file.Standards[o.Id].OrderByDescending(s => s.From).Select(s => new StandardView(s.StandardNo, s.Category, s.Units, s.From, s.Until))],
                     [
                         .. file.Limits[o.Id]
                             .OrderBy(l => l.Code, StringComparer.Ordinal)
                             .ThenByDescending(l => l.From)
-                            .Select(l => new OwnLimit(l.Code, l.Period, l.Lower, l.Upper, l.Unit, l.Basis, l.Reference, l.From, l.Until)),
+                            .Select(l => new LimitView(l.Code, l.Period, l.Lower, l.Upper, l.Unit, l.Basis, l.Reference, l.From, l.Until)),
                     ],
                     rules.LimitsOf(file.DutiesOf(o, day))
                 )),

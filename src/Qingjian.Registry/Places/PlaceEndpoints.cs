@@ -6,8 +6,10 @@ namespace Qingjian.Registry.Places;
 /// <summary>Divisions, borders and industries for pickers and maps.</summary>
 internal static class PlaceEndpoints
 {
+    [StableSchema("Division")]
     internal sealed record Node(string Code, string Name, IReadOnlyList<Node>? Children);
 
+    [StableSchema("Industry")]
     internal sealed record IndustryNode(string Code, string Name, string? Parent, string Level);
 
     public static void Map(IEndpointRouteBuilder app)

@@ -5,6 +5,7 @@ using Qingjian.Registry.Stations;
 namespace Qingjian.Registry.Sources;
 
 /// <summary>What was written, and what should be looked at all the same.</summary>
+[StableSchema("Saved")]
 internal sealed record Saved(string Id, long Version, IReadOnlyList<FormNote> Notes);
 
 /// <summary>新增企业、修改企业.</summary>

@@ -30,15 +30,17 @@ internal static class KeepSuppliers
     internal sealed record Made(string Id, string Key);
 
     /// <summary>What a platform may be given: an administrator reads no sources.</summary>
-    internal sealed record Offer(IReadOnlyList<EntryOrigin> Origins, IReadOnlyList<Offer.Kind> Kinds)
+    [StableSchema("EntryCodes")]
+    internal sealed record Offer(IReadOnlyList<Offer.Kind> Origins, IReadOnlyList<Offer.Kind> Kinds)
     {
+        [StableSchema("EntryCode")]
         internal sealed record Kind(string Code, string Name);
     }
 
     public static Ok<Offer> Offered(EntryLaw law) =>
         TypedResults.Ok(
             new Offer(
-                [.. law.Now.Origins.Where(origin => origin.Code is not ("bureau" or "enterprise"))],
+                [.. law.Now.Origins.Where(origin => origin.Code is not ("bureau" or "enterprise")).Select(origin => new Offer.Kind(origin.Code, origin.Name))],
                 [.. law.Now.Entries.Select(kind => new Offer.Kind(kind.Code, kind.Name))]
             )
         );

@@ -19,6 +19,7 @@ internal static class TakeSupply
     /// <param name="Until">Last day.</param>
     /// <param name="PermitNo">排污许可证编号: says which plant is meant where the company has several.</param>
     /// <param name="Plant">Name of the plant, to the same end.</param>
+    [StableSchema("EntryRequest")]
     internal sealed record Sent(
         string CreditCode,
         string Kind,
@@ -31,10 +32,13 @@ internal static class TakeSupply
 
     /// <param name="Outcome">added, changed, same or refused.</param>
     /// <param name="Why">Why it was refused, by field.</param>
+    [StableSchema("EntryResult")]
     internal sealed record Result(string CreditCode, string Kind, string? Name, string Outcome, IReadOnlyDictionary<string, string[]>? Why);
 
+    [StableSchema("Entry")]
     internal sealed record Held(string Kind, string Name, IReadOnlyDictionary<string, string> Answers, string Origin, DateOnly? From, DateOnly? Until);
 
+    [StableSchema("SourceEntries")]
     internal sealed record Source(string Name, string CreditCode, string Division, string Address, string State, IReadOnlyList<Held> Entries);
 
     public static void Map(RouteGroupBuilder supply)

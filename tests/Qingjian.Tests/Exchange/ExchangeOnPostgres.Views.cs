@@ -81,20 +81,13 @@ public sealed partial class ExchangeOnPostgres
             SELECT n.nspname || '.' || c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
             WHERE n.nspname NOT IN ('pg_catalog', 'information_schema', 'pg_toast') AND c.relkind IN ('r', 'p', 'v') AND has_table_privilege(c.oid, 'SELECT')
             """;
-        string[] views =
-        [
-            "clues",
-            "decided_cases",
-            "enterprises",
-            "imported_values",
-            "inspections",
-            "orders",
-            "outlet_days",
-            "outlets",
-            "site_values",
-            "sites",
-            "verdicts",
-        ];
+        const string columns = """
+            SELECT table_name || ': ' || string_agg(column_name || ' ' || udt_name, ', ' ORDER BY ordinal_position)
+            FROM information_schema.columns WHERE table_schema = 'analytics' GROUP BY table_name
+            """;
+        var promised = await File.ReadAllLinesAsync(Path.Combine(HostFixture.Repository, "tests", "released", "views.txt"));
+        (await Rows(analyst, columns)).ShouldBe(promised, ignoreOrder: true, "A view only gains columns, at its end. Add them to tests/released/views.txt.");
+        var views = promised.Select(line => line.Split(':')[0]).ToList();
         (await Rows(analyst, readable)).ShouldBe(views.Select(view => $"analytics.{view}"), ignoreOrder: true);
         foreach (var view in views)
         {

@@ -12,7 +12,6 @@ internal static class CompiledEndpoints
 {
     private static readonly Lock Gate = new();
     private static DefaultEndpointDataSource? compiled;
-    private static KeptDocument? described;
     private static IOptions<JsonOptions>? json;
 
     /// <summary>Puts the compiled endpoints in the place of those that the host mapped.</summary>
@@ -25,12 +24,8 @@ internal static class CompiledEndpoints
         return compiled;
     }
 
-    /// <summary>Their description, made by the host that is asked first.</summary>
-    public static KeptDocument Description(IServiceProvider host)
-    {
-        lock (Gate)
-            return described ??= ActivatorUtilities.CreateInstance<KeptDocument>(host);
-    }
+    /// <summary>Their descriptions, each made by the host that is asked for it first.</summary>
+    public static KeptDocument Description { get; } = new();
 
     /// <summary>How they read and write JSON. Each set of options compiles its own access to every field of every answer.</summary>
     public static IOptions<JsonOptions> Json(IServiceProvider host)

@@ -9,7 +9,6 @@ using Json.Schema;
 using Qingjian.Platform.Access;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Platform.Facts;
-using Qingjian.Tests.Released;
 using Shouldly;
 using Xunit;
 
@@ -57,14 +56,14 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
     }
 
     [Fact]
-    [Trait("run", "quick")]
-    public async Task A_program_written_against_the_released_interface_misses_nothing()
+    public async Task Each_operation_is_marked_as_stable_or_as_belonging_to_the_pages()
     {
-        var changed = (await File.ReadAllLinesAsync(Path.Combine(ReleasedFormat.Folder, "changed.txt"))).Where(line => line is [not '#', ..]);
-        new ReleasedInterface(ReleasedFormat.All[^1], await Document())
-            .Broken()
-            .Except(changed)
-            .ShouldBeEmpty("What is changed on purpose stands in tests/released/changed.txt, and its upgrade step in the changelog.");
+        using var anyone = host.Anonymous();
+        var stable =
+            from path in (await anyone.Read("/openapi/stable.json")).GetProperty("paths").EnumerateObject()
+            from method in path.Value.EnumerateObject()
+            select (method.Name.ToUpperInvariant(), path.Name);
+        (await Calls()).Where(call => (bool)call.Operation["x-stable"]!).Select(call => (call.Method, call.Path)).ShouldBe(stable, ignoreOrder: true);
     }
 
     [Fact]
@@ -79,8 +78,13 @@ public sealed class InterfaceDescriptionTests(SqliteHost host) : IClassFixture<S
         rows.ShouldContain("Case");
         // The answer of this name is the report of an investigation, and not the row of the same name in Insight.
         rows.Remove("Report");
-        new ReleasedInterface(ReleasedFormat.All[^1], await Document())
-            .Leaked(rows)
+        var known = await File.ReadAllLinesAsync(Path.Combine(HostFixture.Repository, "tests/Qingjian.Tests/Host/answered-rows.txt"));
+        var allowed = known.Select(line => line.Split(' ')).SelectMany(words => words.Skip(1).Select(field => $"{words[0]}.{field}"));
+        var schemas = JsonObject.Create(await Document())!["components"]!["schemas"]!.AsObject();
+        schemas
+            .Where(schema => rows.Contains(schema.Key))
+            .SelectMany(schema => (schema.Value!["properties"]?.AsObject() ?? []).Select(field => $"{schema.Key}.{field.Key}"))
+            .Except(allowed)
             .ShouldBeEmpty("Answer with a record that names what its readers may see, or keep the field from the answer with [JsonIgnore].");
     }
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Reflection;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Exchange.Changes;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Lives;
@@ -124,6 +125,23 @@ public abstract class NewestFormatTests(ReleasedHost host) : LaterFormatTests(ho
     [Fact]
     public void No_later_migration_changes_a_table_without_rows() =>
         Fixture.Untried.ShouldBeEmpty("Add rows that the released program wrote, as tests/released/README.md says under \"More rows\".");
+
+    [Fact]
+    public async Task A_matter_of_each_kind_that_webhooks_tell_is_read_with_the_title_and_link_of_its_inbox_entry()
+    {
+        using var reader = await Fixture.As(Role.SuperiorReader);
+        var matters = await Fixture.InScope(all => all.GetRequiredService<PlatformDb>().AllThings().ToListAsync());
+        foreach (var kind in ListThingChanges.Told.Keys)
+        {
+            Fixture.Services.GetServices<EntityLookup>().ShouldContain(lookup => lookup.Type == kind);
+            // The oldest is no visit that is still planned, which this reader may not know of.
+            foreach (var matter in matters.Where(each => each.Type == kind).OrderBy(each => each.Title, StringComparer.Ordinal).Take(1))
+            {
+                var read = await reader.Read($"/api/matters/{kind}/{matter.Id}");
+                (read.Text("title"), read.Text("link")).ShouldBe((matter.Title, matter.Path));
+            }
+        }
+    }
 }
 
 [Trait("run", "full")]

@@ -132,8 +132,8 @@ export function list(path: string, query: Query) { return exchange('GET', path +
 export function file<Thing>(path: string): Promise<LifeFile<Thing>>
 export function file(path: string) { return exchange('GET', path) }
 
-/** The interface document itself. */
-export const interfaceDescription = () => exchange('GET', '/openapi/v1.json')
+/** An OpenAPI description of the server, by its address. */
+export const interfaceDescription = (address: string) => exchange('GET', address)
 
 /** Sends a form that the server itself described by its fields. */
 export const post = (path: string, body: Readonly<Record<string, unknown>>) => exchange('POST', path, body)

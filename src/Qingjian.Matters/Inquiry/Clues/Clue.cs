@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>线索 (DOC01). A sign of a violation that somebody must look into; the start of the filing clock.</summary>
 [SearchIndex(nameof(Number), nameof(OrderNumber), nameof(Target), nameof(Content))]
-internal sealed class Clue : ILiving<ClueState>, IHoldsFiles, IWithdrawable
+internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdrawable
 {
     /// <summary>The source 上级转办.</summary>
     public const string FromAbove = "superior_transfer";

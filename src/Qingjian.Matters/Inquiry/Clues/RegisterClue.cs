@@ -4,6 +4,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal static class RegisterClue
 {
     /// <param name="PatrolId">The round on which it was found: the area is then that of its grid, and whoever is unknown is named by the place.</param>
+    [StableSchema("ClueRequest")]
     internal sealed record Request(
         string SourceCode,
         string? SourceSubcode,
@@ -16,11 +17,12 @@ internal static class RegisterClue
         string Element,
         [Asks<Clue>] string Content,
         IReadOnlyList<string>? FileIds,
-        string? PatrolId = null,
+        [property: PagesOnly] string? PatrolId = null,
         double? Longitude = null,
         double? Latitude = null
     );
 
+    [StableSchema("CreatedClue")]
     internal sealed record Answer(string Id, string Number);
 
     public static void Map(RouteGroupBuilder clues) => clues.MapPost("/", Handle).Requires(Duty.RegisterClues).WithSummary("登记线索");

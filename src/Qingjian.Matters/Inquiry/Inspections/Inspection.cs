@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>现场检查（勘察）笔录 (DOC04). A draft until it is sealed; afterwards only amendments.</summary>
 [Vouched("inspection", nameof(Id))]
 [SearchIndex(nameof(Number), nameof(Target))]
-internal sealed class Inspection : ILiving<InspectionState>, IHoldsFiles
+internal sealed class Inspection : ILiving<InspectionState>, INumbered, IHoldsFiles
 {
     [UnderSeal]
     public required string Id { get; init; }

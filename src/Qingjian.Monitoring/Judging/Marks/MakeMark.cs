@@ -12,6 +12,7 @@ internal static class MakeMark
     /// <param name="Factors">Factor codes of a device mark; absent means all.</param>
     /// <param name="FileIds">Attachments already uploaded.</param>
     /// <param name="Key">The plant system's own id of this request, at most 64 characters: sent again it is no second mark.</param>
+    [StableSchema("MarkRequest")]
     internal sealed record Request(
         string Kind,
         [Called("自")] DateTimeOffset From,
@@ -27,6 +28,7 @@ internal static class MakeMark
     /// <param name="Marks">One, or two where a part was late.</param>
     /// <param name="Sentence">Chinese: what became of them.</param>
     /// <param name="Again">The same request had been taken before; nothing was changed.</param>
+    [StableSchema("CreatedMarks")]
     internal sealed record Made(IReadOnlyList<MarkView> Marks, string Sentence, bool Again);
 
     public static void Map(RouteGroupBuilder marks) => marks.MapPost("/", Handle).Requires(Duty.MarkData).WithSummary("标记数据");

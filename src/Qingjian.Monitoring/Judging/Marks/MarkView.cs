@@ -3,6 +3,7 @@ using Qingjian.Judgement;
 namespace Qingjian.Monitoring.Judging.Marks;
 
 /// <summary>A mark as pages and plant systems see it.</summary>
+[StableSchema("Mark")]
 internal sealed record MarkView(
     string Id,
     string OutletId,
@@ -34,11 +35,12 @@ internal sealed record MarkView(
     string? OrderId,
     string? Replaces,
     long Version,
-    IReadOnlyList<string> Acts,
-    IReadOnlyList<NextAct> Next
+    [property: PagesOnly] IReadOnlyList<string> Acts,
+    [property: PagesOnly] IReadOnlyList<NextAct> Next
 )
 {
     /// <summary>Something that does not fit.</summary>
+    [StableSchema("MarkDoubt")]
     internal sealed record Doubt(string Code, bool Doubtful, string Say);
 
     public static MarkView Of(Mark mark, IReadOnlyList<NextAct> next) =>

@@ -7,10 +7,13 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>标记台: what may be marked on an outlet and day, until when, and what is marked already. The values come from the readings' own series.</summary>
 internal static class ShowDesk
 {
+    [StableSchema("MarkableOutlet")]
     internal sealed record OutletChoice(string OutletId, string Outlet, string EnterpriseId, string Enterprise, string Mn);
 
+    [StableSchema("MarkableFactor")]
     internal sealed record FactorWord(string Code, string Name);
 
+    [StableSchema("MarkKind")]
     internal sealed record Kind(
         string Code,
         string Name,
@@ -29,6 +32,7 @@ internal static class ShowDesk
     /// <param name="DueAt">Until when the day is marked in time.</param>
     /// <param name="Late">That is past.</param>
     /// <param name="LatestAt">How far a mark may reach now.</param>
+    [StableSchema("MarkingDay")]
     internal sealed record Desk(
         string OutletId,
         string OutletName,
@@ -39,14 +43,14 @@ internal static class ShowDesk
         string IndustryName,
         string RuleTitle,
         string RuleDocument,
-        Trust Trust,
+        [property: PagesOnly] Trust Trust,
         DateTimeOffset DueAt,
         bool Late,
         DateTimeOffset LatestAt,
         IReadOnlyList<FactorWord> Factors,
         IReadOnlyList<Kind> Kinds,
         IReadOnlyList<MarkView> Marks,
-        bool MayMark
+        [property: PagesOnly] bool MayMark
     );
 
     public static void Map(RouteGroupBuilder marks)

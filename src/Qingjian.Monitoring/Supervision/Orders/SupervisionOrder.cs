@@ -22,7 +22,7 @@ internal sealed record Occurrence(
 
 /// <summary>电子督办单. Repeats of one outlet, factor and rule within a natural day are one order with growing occurrences.</summary>
 [SearchIndex(nameof(Number), nameof(EnterpriseName), nameof(OutletName), nameof(Title))]
-internal sealed class SupervisionOrder : ILiving<OrderState>, IOfEnterprise
+internal sealed class SupervisionOrder : ILiving<OrderState>, INumbered, IOfEnterprise
 {
     public required string Id { get; init; }
     public required string Number { get; init; }

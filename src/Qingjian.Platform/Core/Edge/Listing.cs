@@ -79,15 +79,17 @@ public sealed record ListQuery(
 /// <param name="Number">Page number from 1.</param>
 /// <param name="Size">Rows a page.</param>
 /// <param name="Counts">Rows per state, for the tabs.</param>
+[StableSchema("Page")]
 public sealed record Page<T>(
     IReadOnlyList<T> Items,
     int Total,
     [property: System.Text.Json.Serialization.JsonPropertyName("page")] int Number,
     int Size,
-    IReadOnlyDictionary<string, int>? Counts = null
+    [property: PagesOnly] IReadOnlyDictionary<string, int>? Counts = null
 )
 {
     /// <summary>For each row what its page shows beyond its fields; only where the query says <c>cells=true</c>.</summary>
+    [PagesOnly]
     public IReadOnlyList<RowCells>? Cells { get; init; }
 
     /// <summary>The same page with each row as it is shown.</summary>

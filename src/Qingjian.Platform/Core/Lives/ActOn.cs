@@ -1,4 +1,5 @@
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Papers;
 using Qingjian.Platform.Rules;
 using Qingjian.Platform.Storage;
@@ -26,6 +27,7 @@ public sealed record Plain(long Version) : IAsk;
 /// <summary>An act that takes a reason alone.</summary>
 /// <param name="Version">Version the page was shown.</param>
 /// <param name="Reason">Why; kept on the time line.</param>
+[StableSchema("ReasonRequest")]
 public sealed record Reasoned(long Version, string Reason) : IAsk, IReasoned;
 
 /// <summary>

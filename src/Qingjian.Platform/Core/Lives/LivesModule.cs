@@ -29,6 +29,7 @@ public static class LivesModule
             .AddSingleton(new LifeStore(typeof(T), life.Type, life.Word, scope => scope.GetRequiredService<TDb>()))
             .AddSingleton(new KindWord(life.Type, life.Word))
             .AddSingleton(PreviewAct.Of(life))
+            .AddSingleton(EntityLookup.CreateFor(life))
             .AddSingleton<IManyActs>(new ManyActs<T>(life))
             .AddSingleton(new ActsOnRows(typeof(T), new ManyActs<T>(life).Duties))
             .AddSingleton(new TurnsOf((scope, stop) => CatchUp.Turns<T>(scope.GetRequiredService<TDb>(), stop)));

@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Lives;
@@ -14,11 +13,9 @@ namespace Qingjian.Platform.Lives;
 public sealed record ThingMoved(string Kind, string Id, string Act, DateTimeOffset At, string Division, string? FromState, string? ToState)
 {
     /// <summary>Id of the step: the same however often it is read.</summary>
-    [JsonIgnore]
     public string StepId { get; init; } = "";
 
     /// <summary>Page of the thing in the console.</summary>
-    [JsonIgnore]
     public string Path { get; init; } = "";
 }
 

@@ -42,6 +42,7 @@ internal static class EvidenceEndpoints
     );
 
     /// <summary>A public key as it is published.</summary>
+    [StableSchema("LogKey")]
     internal sealed record KeyView(string Key);
 
     public static void Map(IEndpointRouteBuilder app)

@@ -10,6 +10,7 @@ internal static class FindPublished
 {
     /// <param name="Index">Place in the log; null while the entry waits for its checkpoint.</param>
     /// <param name="At">When it was published.</param>
+    [StableSchema("LogPosition")]
     internal sealed record Place(long? Index, DateTimeOffset At);
 
     public static void Map(RouteGroupBuilder log) => log.MapGet("/find", Handle).WithSummary("按摘要查找公开文本在存证日志中的位置");

@@ -1,4 +1,5 @@
 using Qingjian.Evidence.Notes;
+using Qingjian.Platform.Edge;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.EvidenceLog;
@@ -21,10 +22,12 @@ internal static class KeptCheckpoints
     /// <param name="Size">Entries that it signs.</param>
     /// <param name="At">When it was signed.</param>
     /// <param name="Note">The signed note.</param>
+    [StableSchema("Checkpoint")]
     internal sealed record Published(long Size, DateTimeOffset At, string Note);
 
     /// <param name="Checkpoints">Newest first.</param>
     /// <param name="More">There are earlier ones: ask with <c>before</c> and the time of the last.</param>
+    [StableSchema("Checkpoints")]
     internal sealed record Earlier(IReadOnlyList<Published> Checkpoints, bool More);
 
     public static void Map(RouteGroupBuilder log) => log.MapGet("/checkpoints", List).WithSummary("存证日志以往的检查点");

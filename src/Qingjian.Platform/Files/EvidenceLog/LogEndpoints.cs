@@ -8,9 +8,11 @@ namespace Qingjian.Platform.EvidenceLog;
 internal static class LogEndpoints
 {
     /// <summary>A proof with the sizes it is for; hashes in base64, lowest first.</summary>
+    [StableSchema("InclusionProof")]
     internal sealed record InclusionView(long Index, long Size, IReadOnlyList<string> Hashes);
 
     /// <summary>A proof that the log of one size begins the log of another.</summary>
+    [StableSchema("ConsistencyProof")]
     internal sealed record ConsistencyView(long Old, long New, IReadOnlyList<string> Hashes);
 
     public static void Map(IEndpointRouteBuilder app)

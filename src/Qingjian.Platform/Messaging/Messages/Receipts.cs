@@ -16,6 +16,7 @@ internal static class Receipts
     private static readonly TimeSpan Latest = TimeSpan.FromDays(4);
 
     /// <summary>What the services want to read: Aliyun a number in code, Tencent a 0 in result.</summary>
+    [StableSchema("ReceiptAnswer")]
     internal sealed record Heard(int Code, string Msg, int Result, string Errmsg);
 
     public static void Map(RouteGroupBuilder receipts) =>

@@ -4,6 +4,7 @@ namespace Qingjian.Registry.People.SignIn;
 internal static class OpenSession
 {
     /// <param name="Code">A code of the authenticator or a recovery code. An account with a second factor is answered <c>code-wanted</c> without it.</param>
+    [StableSchema("SignInRequest")]
     internal sealed record Request(string Name, string Password, string? Code = null);
 
     public static async Task<Results<Ok<SessionView>, ProblemHttpResult>> Handle(

@@ -25,6 +25,7 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Version">The version shown; 0 for a new one.</param>
 /// <param name="Kind">Kind of source; null leaves the stored one, and is an enterprise for a new one.</param>
 /// <param name="LegalName">Name on the business licence where it is not <paramref name="Name"/>; null leaves the stored one.</param>
+[StableSchema("SourceRequest")]
 internal sealed record EnterpriseForm(
     [Asks<Enterprise>] string Name,
     string? CreditCode,

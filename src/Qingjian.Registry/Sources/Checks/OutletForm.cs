@@ -16,6 +16,7 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Closed">No longer used.</param>
 /// <param name="Note">Free text.</param>
 /// <param name="Version">The version shown; 0 for a new one.</param>
+[StableSchema("OutletRequest")]
 internal sealed record OutletForm(
     string Code,
     string Name,

@@ -8,6 +8,7 @@ internal static class ConfirmIdentity
     private static readonly TimeSpan Lasts = TimeSpan.FromMinutes(5);
 
     /// <param name="Secret">The password, or a code of six digits.</param>
+    [StableSchema("ConfirmationRequest")]
     internal sealed record Request(string Secret);
 
     public static bool Stops(this AskAgain ask, Session session, SignInPolicy policy, DateTimeOffset now) =>

@@ -30,14 +30,14 @@ internal static class KeyRights
         (Duty.RegisterClues, "报送线索和附件", ["POST /api/clues", "POST /api/files"]),
     ];
 
-    // Of what everybody may who is signed in, a key has the lists of codes alone; and files, where it reads evidence.
-    private static readonly string[] Codes = ["GET /api/divisions/tree", "GET /api/industries"],
+    // Of what everybody may who is signed in, a key has the lists of codes, the matters that its duties read, and files if it reads evidence.
+    private static readonly string[] ForEveryKey = ["GET /api/divisions/tree", "GET /api/industries", "GET /api/matters/{kind}/{id}"],
         Files = ["GET /api/files/{id}", "GET /api/files/{id}/about"];
 
     public static IReadOnlyList<Duty> Offered { get; } = [.. Reading, .. Writing.Select(each => each.Duty)];
 
     /// <summary>Every call that is named here, as method and route.</summary>
-    public static IEnumerable<string> Named => [.. Writing.SelectMany(each => each.Calls), .. Codes, .. Files];
+    public static IEnumerable<string> Named => [.. Writing.SelectMany(each => each.Calls), .. ForEveryKey, .. Files];
 
     public static bool Writes(Duty duty) => !Reading.Contains(duty);
 
@@ -58,7 +58,7 @@ internal static class KeyRights
         var reads = Duties.Set(key.Duties.Intersect(Reading));
         var named =
             Writing.Any(each => key.Duties.Contains(each.Duty) && each.Calls.Contains(call))
-            || Codes.Contains(call)
+            || ForEveryKey.Contains(call)
             || (reads.Contains(Duty.ReadEvidence) && Files.Contains(call));
         if (named)
             return reads.Append(asked!.Value).ToFrozenSet();

@@ -11,7 +11,9 @@ import CallDetail from './CallDetail.vue'
 import { callsOf, search, type Description } from './description'
 
 const size = 30
-const load = useLoad(async () => await interfaceDescription() as Description)
+const withPages = ref(false)
+const address = computed(() => (withPages.value ? '/openapi/v1.json' : '/openapi/stable.json'))
+const load = useLoad(async () => await interfaceDescription(address.value) as Description)
 const [text, forKeys, group, page, opened] = [ref(''), ref(false), ref(''), ref(1), ref('')]
 const all = computed(() => (load.data.value ? callsOf(load.data.value) : []))
 const found = computed(() => search(all.value, text.value).filter(call => call.forKeys || !forKeys.value))
@@ -19,7 +21,8 @@ const groups = computed(() => [...new Set(found.value.map(call => call.group))].
   .map(name => ({ name, count: found.value.filter(call => call.group === name).length })))
 const chosen = computed(() => found.value.filter(call => !group.value || call.group === group.value))
 const shown = computed(() => chosen.value.slice((page.value - 1) * size, page.value * size).map(call => ({ call, key: call.method + call.path })))
-watch([text, forKeys], () => { group.value = '' })
+watch(address, () => load.reload())
+watch([text, forKeys, address], () => { group.value = '' })
 watch(chosen, () => { page.value = 1 })
 </script>
 
@@ -27,10 +30,12 @@ watch(chosen, () => { page.value = 1 })
   <PageTitle />
   <div class="card">
     <header>
-      <el-input v-model="text" clearable placeholder="按用途或地址查找，例如：督办 导出" aria-label="查找接口" />
+      <el-input v-model="text" clearable placeholder="按用途或地址查找，例如：登记 企业" aria-label="查找接口" />
       <el-checkbox v-model="forKeys">只看接口密钥可以调用的</el-checkbox>
-      <a href="/openapi/v1.json" download="qingjian-openapi.json">下载 <span lang="en">OpenAPI</span> 文档</a>
+      <el-checkbox v-model="withPages">也看页面专用的</el-checkbox>
+      <a :href="address" download="qingjian-openapi.json">下载 <span lang="en">OpenAPI</span> 文档</a>
     </header>
+    <p class="hint">对接其他系统请只用<RouterLink to="/manual/interface">稳定接口</RouterLink>，它们升级后不变；页面专用的接口可能改变。</p>
     <p class="hint">示例只表明格式，其中的编号和取值是虚构的。修改一个事项时，<code>version</code> 填刚读到的版本。被拒绝时，答复中有原因和<a href="/help" target="_blank">编号</a>。</p>
     <LoadState :load="load">
       <template #default="{ data }">
@@ -47,6 +52,7 @@ watch(chosen, () => { page.value = 1 })
               <button type="button" :aria-expanded="opened === key" @click="opened = opened === key ? '' : key">
                 <code class="method" :class="{ writes: call.method !== 'GET' }">{{ call.method }}</code>
                 <span class="summary">{{ call.summary }}<code class="code">{{ call.path }}</code></span>
+                <StateTag v-if="call.forPages" word="页面专用" tone="near" />
                 <StateTag v-if="call.forKeys" word="接口密钥可用" tone="accent" />
               </button>
               <CallDetail v-if="opened === key" :description="data" :call="call" />

@@ -38,6 +38,12 @@ describe('the page of the interface', () => {
     expect(search(calls, '督办 get')).toEqual([])
   })
 
+  it('takes a call for one of the pages only where the description says that it is not stable', () => {
+    const call = { tags: [], description: '', responses: {} }
+    const [ofPages, stable] = [{ ...call, 'x-stable': false }, { ...call, 'x-stable': true }]
+    expect(callsOf({ ...description, paths: { '/a': { get: ofPages, put: stable, post: call } } }).map(one => one.forPages)).toEqual([true, false, false])
+  })
+
   it('writes a call that a shell reads as it is meant', () => {
     expect(curlOf(description, calls[1]!, 'https://house').split(' \\\n  ')).toEqual([
       `curl -X POST 'https://house/api/orders/a1/answer?at=09%3A30%2B08%3A00'`, '-H "Authorization: Bearer $TOKEN"',

@@ -27,7 +27,7 @@ export interface Description {
   paths: Record<string, Record<string, Operation>>
   components: { schemas: Record<string, Schema>, examples: Record<string, { value: unknown }> }
 }
-export interface Call extends Operation { method: string, path: string, group: string, forKeys: boolean }
+export interface Call extends Operation { method: string, path: string, group: string, forKeys: boolean, forPages: boolean }
 
 const nameIn = (reference: string) => reference.slice(reference.lastIndexOf('/') + 1)
 
@@ -35,6 +35,7 @@ export function callsOf({ tags, paths }: Description): Call[] {
   const groups = new Map(tags.map(tag => [tag.name, tag.description]))
   return Object.keys(paths).sort().flatMap(path => Object.entries(paths[path]!).map(([method, call]) => ({
     ...call, method: method.toUpperCase(), path, group: groups.get(call.tags[0]!) ?? '其他', forKeys: call.security?.some(by => 'key' in by) ?? false,
+    forPages: 'x-stable' in call && !call['x-stable'],
   })))
 }
 

@@ -63,7 +63,7 @@ const copy = () => copyText(made.value)
     </section>
     <section class="card">
       <h2>新建个人令牌</h2>
-      <p class="hint">令牌让脚本以您当前岗位的权限调用接口（请求头 Authorization: Bearer 令牌）；接口说明在 <a href="/openapi/v1.json" target="_blank" rel="noopener">/openapi/v1.json</a>。</p>
+      <p class="hint">令牌让脚本以您当前岗位的权限调用接口（请求头 Authorization: Bearer 令牌）；可用的接口和示例见<RouterLink to="/manual/interface">供其他系统调用的接口</RouterLink>。</p>
       <div v-if="made" class="made" role="status">
         <p>新令牌只显示这一次，请立即保存：</p>
         <code>{{ made }}</code> <el-button size="small" @click="copy">复制</el-button>

@@ -1,45 +1,21 @@
-using System.IO.Compression;
 using System.Text.Json;
 
 namespace Qingjian.Tests.Released;
 
-/// <summary>Holds the released description of the interface (OpenAPI) against today's: what a client may send can only grow, and what it reads
-/// can only become richer.</summary>
-internal sealed class ReleasedInterface(ReleasedFormat format, JsonElement now)
+/// <summary>Compares two OpenAPI descriptions. What a client may send can only grow, and what it reads can only become richer.</summary>
+internal sealed class BreakingChanges(JsonElement released, JsonElement now)
 {
     private const string Anything = "anything";
 
-    private readonly JsonElement released = Read(format.PathOf("openapi.json.gz"));
     private readonly HashSet<(string, string, bool)> compared = [];
 
-    private static JsonElement Read(string file)
-    {
-        using var packed = new GZipStream(File.OpenRead(file), CompressionMode.Decompress);
-        return JsonSerializer.Deserialize<JsonElement>(packed);
-    }
-
     /// <summary>A sentence for each thing that a program written against the released interface would miss.</summary>
-    public IReadOnlyList<string> Broken() =>
+    public IReadOnlyList<string> Find() =>
         [
             .. Fields(released, "paths")
                 .SelectMany(path =>
                     Fields(path.Value)
                         .SelectMany(call => OfCall(call.Value, At(now, "paths", path.Name, call.Name), $"{call.Name.ToUpperInvariant()} {path.Name}"))
-                ),
-        ];
-
-    /// <summary>Fields of stored rows that go out now and did not then: a row is sent to all who may read the thing, so a new field has to be meant
-    /// for them.</summary>
-    /// <param name="rows">Names of the classes that are stored.</param>
-    public IReadOnlyList<string> Leaked(IReadOnlySet<string> rows) =>
-        [
-            .. Fields(now, "components", "schemas")
-                .Where(schema => rows.Contains(schema.Name))
-                .SelectMany(schema =>
-                    Fields(schema.Value, "properties")
-                        .Select(field => field.Name)
-                        .Except(Fields(released, "components", "schemas", schema.Name, "properties").Select(field => field.Name))
-                        .Select(field => $"{schema.Name}.{field}")
                 ),
         ];
 
@@ -50,6 +26,8 @@ internal sealed class ReleasedInterface(ReleasedFormat format, JsonElement now)
         var (before, after) = (Parameters(old), Parameters(later));
         return
         [
+            .. ListSchemes(old).Except(ListSchemes(later)).Select(scheme => $"{call} takes no {scheme} any more"),
+            .. Words(old, "x-duty").SetEquals(Words(later, "x-duty")) ? Array.Empty<string>() : [$"{call} needs another permission"],
             .. before.Keys.Except(after.Keys).Select(name => $"{call} takes no {name} any more"),
             .. before.Keys.Intersect(after.Keys).SelectMany(name => OfSchema(At(before[name], "schema"), At(after[name], "schema"), true, $"{call} {name}")),
             .. after
@@ -57,7 +35,12 @@ internal sealed class ReleasedInterface(ReleasedFormat format, JsonElement now)
                 .Select(name => $"{call} must be given {name} now"),
             .. OfContent(At(old, "requestBody"), At(later, "requestBody"), true, call),
             .. IsRequired(At(later, "requestBody")) && !IsRequired(At(old, "requestBody")) ? [$"{call} must be given a body now"] : Array.Empty<string>(),
-            .. Fields(old, "responses").SelectMany(answer => OfContent(answer.Value, At(later, "responses", answer.Name), false, $"{call} {answer.Name}")),
+            .. Fields(old, "responses")
+                .SelectMany(answer =>
+                    At(later, "responses", answer.Name) is { ValueKind: JsonValueKind.Object } there
+                        ? OfContent(answer.Value, there, false, $"{call} {answer.Name}")
+                        : [$"{call} does not answer {answer.Name} any more"]
+                ),
         ];
     }
 
@@ -80,6 +63,8 @@ internal sealed class ReleasedInterface(ReleasedFormat format, JsonElement now)
             // A named schema is looked at once for each direction, and its faults bear its name.
             if (!compared.Add((old.ToString(), later.ToString(), sent)))
                 return [];
+            if (NameOf(later) != name)
+                return [$"{name} is now {NameOf(later)}"];
             where = name;
         }
         var (before, types) = Resolve(released, old);
@@ -118,8 +103,6 @@ internal sealed class ReleasedInterface(ReleasedFormat format, JsonElement now)
         }
         if (NameOf(schema) is { } name)
             return Resolve(document, At(document, "components", "schemas", name));
-        if (Words(schema, "enum").Count > 0)
-            return (schema, ["string"]);
         var form = string.Concat(Words(schema, "format").Select(word => $" ({word})"));
         return (schema, [.. Words(schema, "type").Select(type => type == "null" ? type : type + form).DefaultIfEmpty(Anything)]);
     }
@@ -134,6 +117,9 @@ internal sealed class ReleasedInterface(ReleasedFormat format, JsonElement now)
         At(call, "parameters") is not { ValueKind: JsonValueKind.Array } all
             ? []
             : all.EnumerateArray().ToDictionary(one => $"{one.GetProperty("name")} ({one.GetProperty("in")})");
+
+    private static List<string> ListSchemes(JsonElement call) =>
+        At(call, "security") is { ValueKind: JsonValueKind.Array } all ? [.. all.EnumerateArray().Select(scheme => Fields(scheme)[0].Name)] : [];
 
     private static bool IsRequired(JsonElement part) => At(part, "required").ValueKind == JsonValueKind.True;
 

@@ -1,0 +1,66 @@
+using Microsoft.Extensions.Configuration;
+
+namespace Qingjian.Exchange.Changes;
+
+/// <summary>Answers what a webhook or the feed of steps is about, in the same form for every kind.</summary>
+internal static class ReadMatter
+{
+    /// <param name="Number">Null if the matter has none, or none yet.</param>
+    /// <param name="State">The code that webhooks send.</param>
+    /// <param name="StateName">The state in Chinese.</param>
+    /// <param name="CreatedAt">The time of the first entry of its history.</param>
+    /// <param name="ChangedAt">The time of the last.</param>
+    /// <param name="DueAt">The earliest deadline of a step that waits.</param>
+    /// <param name="Link">Its page in the console.</param>
+    [StableSchema("Matter")]
+    internal sealed record Answer(
+        string Kind,
+        string Id,
+        string? Number,
+        string Title,
+        string State,
+        string StateName,
+        string Division,
+        DateTimeOffset? CreatedAt,
+        DateTimeOffset? ChangedAt,
+        DateTimeOffset? DueAt,
+        string Link
+    );
+
+    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+        string kind,
+        string id,
+        CallerContext caller,
+        IConfiguration settings,
+        IServiceProvider services,
+        CancellationToken stop
+    )
+    {
+        // Titles and deadlines are written for the bureau. Enterprises and other authorities have pages that show them less.
+        if (
+            caller.Current is not { EnterpriseId: null, IsOutside: false }
+            || !ListThingChanges.Told.TryGetValue(kind, out var duty)
+            || !caller.Current.May(duty)
+        )
+            return Problems.NotFound();
+        if (await services.GetServices<EntityLookup>().Single(lookup => lookup.Type == kind).Find(services, id, stop) is not var (entity, state, history))
+            return Problems.NotFound();
+        var inbox = entity.Standing();
+        var times = history.Where(entry => entry.ObjectId == id).Select(entry => (DateTimeOffset?)entry.At).ToList();
+        return TypedResults.Ok(
+            new Answer(
+                kind,
+                id,
+                entity is INumbered { Number: [_, ..] number } ? number : null,
+                inbox.Title,
+                JsonNamingPolicy.CamelCase.ConvertName(state),
+                inbox.State,
+                entity.Division,
+                times.Min()?.ToOffset(BeijingTime.Offset),
+                times.Max()?.ToOffset(BeijingTime.Offset),
+                inbox.Turns.Min(item => item.Due)?.ToOffset(BeijingTime.Offset),
+                settings["Site:PublicAddress"]?.TrimEnd('/') + inbox.Path
+            )
+        );
+    }
+}
