@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { Document, Grid, Help, OfficeBuilding, Reading, Search, User } from '@element-plus/icons-vue'
-import { computed, nextTick, onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import { useEventListener } from '@vueuse/core'
+import { computed, nextTick, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import CodeLink from '@/ui/CodeLink.vue'
 import DueClock from '@/ui/DueClock.vue'
@@ -65,8 +66,7 @@ function shortcut(event: KeyboardEvent) {
     if (![...document.querySelectorAll('.el-dialog .form-page, .el-drawer .form-page')].some(form => form.getClientRects().length > 0)) show()
   }
 }
-onMounted(() => addEventListener('keydown', shortcut))
-onBeforeUnmount(() => removeEventListener('keydown', shortcut))
+useEventListener('keydown', shortcut)
 </script>
 
 <template>

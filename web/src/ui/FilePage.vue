@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { inject, onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import { useResizeObserver } from '@vueuse/core'
+import { inject, ref, watch } from 'vue'
 import { routeLocationKey } from 'vue-router'
 import ActButtons from './ActButtons.vue'
 import CorrectionBar from './correct/CorrectionBar.vue'
@@ -37,12 +38,7 @@ const emit = defineEmits<{ act: [key: string] }>()
 // The band grows when a long title wraps; what sticks below it follows.
 const band = ref<HTMLElement>()
 const height = ref(72)
-let watching: ResizeObserver | undefined
-onMounted(() => {
-  watching = new ResizeObserver(() => { height.value = band.value?.offsetHeight ?? 72 })
-  if (band.value) watching.observe(band.value)
-})
-onBeforeUnmount(() => watching?.disconnect())
+useResizeObserver(band, () => { height.value = band.value?.offsetHeight ?? 72 })
 
 function goTo(key: string, behavior: 'smooth' | 'instant' = 'smooth') {
   const section = document.getElementById(`section-${key}`)

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import 'ol/ol.css'
+import { useResizeObserver } from '@vueuse/core'
 import { containsCoordinate, createEmpty, extend, isEmpty } from 'ol/extent'
 import type Feature from 'ol/Feature'
 import type Polygon from 'ol/geom/Polygon'
@@ -84,7 +85,6 @@ signs.setZIndex(11)
 const clickable = (layer: unknown) => layer === dots || layer === signs
 const view = new View({ center: fromLonLat([104, 36]), zoom: 4, minZoom: 4, maxZoom: 18 })
 let map: OlMap | undefined
-let sizes: ResizeObserver | undefined
 // Shows the whole area until somebody moves the map; a window of another size then shows the whole again.
 let moved = false
 
@@ -236,8 +236,6 @@ onMounted(() => {
   map.on('dblclick', event => { if (Date.now() - drawnAt < 500) event.stopPropagation(); else moved = true })
   map.on('pointerdrag', () => { moved = true })
   box.value!.addEventListener('wheel', () => { moved = true }, { passive: true })
-  sizes = new ResizeObserver(() => { map?.updateSize(); if (!moved) whole() })
-  sizes.observe(box.value!)
   stand()
   place()
   ask()
@@ -246,8 +244,8 @@ onMounted(() => {
   flow()
   underlay()
 })
+useResizeObserver(box, () => { map?.updateSize(); if (!moved) whole() })
 onBeforeUnmount(() => {
-  sizes?.disconnect()
   map?.setTarget(undefined)
 })
 

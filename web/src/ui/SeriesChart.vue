@@ -1,11 +1,13 @@
 <script setup lang="ts">
+import { useEventListener } from '@vueuse/core'
 import { CustomChart, LineChart } from 'echarts/charts'
 import { BrushComponent, DataZoomComponent, GridComponent, LegendComponent, MarkAreaComponent, MarkLineComponent, TooltipComponent } from 'echarts/components'
-import { init, use, type EChartsType } from 'echarts/core'
+import { use } from 'echarts/core'
 import { CanvasRenderer } from 'echarts/renderers'
-import { computed, onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { describe, fromAxis } from './chart/option'
 import { bandWords, type ChartBand, type ChartSeries, type LimitLine } from './chart/series'
+import { useChart } from './chart/useChart'
 
 use([
   LineChart, CustomChart, GridComponent, TooltipComponent, LegendComponent, MarkLineComponent, MarkAreaComponent, DataZoomComponent,
@@ -27,8 +29,6 @@ const props = withDefaults(defineProps<{
 const emit = defineEmits<{ select: [from: number, to: number] }>()
 
 const box = ref<HTMLElement>()
-const chart = shallowRef<EChartsType>()
-let sizes: ResizeObserver | undefined
 
 const spoken = computed(() => props.label ?? [
   `曲线图：${props.series.map(one => one.name).join('、')}`,
@@ -48,18 +48,15 @@ function draw() {
   if (props.selectable) chart.value?.dispatchAction({ type: 'takeGlobalCursor', key: 'brush', brushOption: { brushType: 'lineX', brushMode: 'single' } })
 }
 
-onMounted(() => {
-  chart.value = init(box.value!, undefined, { renderer: 'canvas', locale: 'ZH' })
-  chart.value.on('brushEnd', event => {
+const chart = useChart(box, made => {
+  made.on('brushEnd', event => {
     const range = (event as { areas?: { coordRange?: [number, number] }[] }).areas?.[0]?.coordRange
     if (range) emit('select', fromAxis(range[0]), fromAxis(range[1]))
   })
-  chart.value.getZr().on('mousedown', () => { held = props.selectable })
-  window.addEventListener('mouseup', release)
+  made.getZr().on('mousedown', () => { held = props.selectable })
   draw()
-  sizes = new ResizeObserver(() => chart.value?.resize())
-  sizes.observe(box.value!)
 })
+useEventListener('mouseup', release)
 // After the chart's own listeners, which end the brush.
 function release() {
   if (!held) return
@@ -68,11 +65,6 @@ function release() {
     if (late) { late = false; draw() }
   })
 }
-onBeforeUnmount(() => {
-  window.removeEventListener('mouseup', release)
-  sizes?.disconnect()
-  chart.value?.dispose()
-})
 watch(() => [props.series, props.limits, props.bands, props.range], draw)
 </script>
 

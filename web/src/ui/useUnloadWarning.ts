@@ -1,13 +1,11 @@
-import { onScopeDispose } from 'vue'
+import { useEventListener } from '@vueuse/core'
 
 /** The browser asks before it reloads or closes the window while something would be lost. */
 export function useUnloadWarning(wouldLose: () => boolean) {
-  function warn(event: BeforeUnloadEvent) {
+  useEventListener('beforeunload', event => {
     if (!wouldLose()) return
     event.preventDefault()
     // Chromium before 119 looks at this alone.
     event.returnValue = '有内容没有保存'
-  }
-  window.addEventListener('beforeunload', warn)
-  onScopeDispose(() => window.removeEventListener('beforeunload', warn))
+  })
 }

@@ -1,4 +1,5 @@
-import { computed, ref, watch, type Ref } from 'vue'
+import { useEventListener, useResizeObserver } from '@vueuse/core'
+import { computed, ref, type Ref } from 'vue'
 
 /** The rows of a long table that can be seen, and the room above and below that the others would take. Rows are all of one height. */
 export function useRows<Row>(box: Readonly<Ref<HTMLElement | undefined>>, rows: () => readonly Row[], height: number) {
@@ -8,12 +9,8 @@ export function useRows<Row>(box: Readonly<Ref<HTMLElement | undefined>>, rows: 
   const first = computed(() => Math.max(0, Math.min(Math.floor(top.value / height) - spare, rows().length - 1)))
   const last = computed(() => Math.min(rows().length, Math.ceil((top.value + room.value) / height) + spare))
 
-  const look = () => { top.value = box.value?.scrollTop ?? 0 }
-  const sizes = new ResizeObserver(([entry]) => { if (entry && entry.contentRect.height > 0) room.value = entry.contentRect.height })
-  watch(box, (now, before) => {
-    if (before) { before.removeEventListener('scroll', look); sizes.unobserve(before) }
-    if (now) { now.addEventListener('scroll', look, { passive: true }); sizes.observe(now) }
-  })
+  useEventListener(box, 'scroll', () => { top.value = box.value?.scrollTop ?? 0 }, { passive: true })
+  useResizeObserver(box, ([entry]) => { if (entry && entry.contentRect.height > 0) room.value = entry.contentRect.height })
 
   return {
     seen: computed(() => rows().slice(first.value, last.value)),

@@ -1,4 +1,5 @@
-import { onScopeDispose, ref, watch, type Ref } from 'vue'
+import { useResizeObserver } from '@vueuse/core'
+import { ref, type Ref } from 'vue'
 
 type Element = Readonly<Ref<HTMLElement | undefined>>
 
@@ -11,11 +12,6 @@ export const useHeight = (element: Element) => useSize(element, 'height')
 function useSize(element: Element, side: 'width' | 'height'): Readonly<Ref<number>> {
   const size = ref(0)
   // A tab in the background has no size: it keeps the one it had.
-  const watcher = new ResizeObserver(([entry]) => { if (entry && entry.contentRect[side] > 0) size.value = entry.contentRect[side] })
-  watch(element, (now, before) => {
-    if (before) watcher.unobserve(before)
-    if (now) watcher.observe(now)
-  })
-  onScopeDispose(() => watcher.disconnect())
+  useResizeObserver(element, ([entry]) => { if (entry && entry.contentRect[side] > 0) size.value = entry.contentRect[side] })
   return size
 }

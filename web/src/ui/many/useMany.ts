@@ -1,4 +1,5 @@
-import { computed, onActivated, onScopeDispose, reactive, ref, shallowRef } from 'vue'
+import { useTimeoutFn } from '@vueuse/core'
+import { computed, onActivated, reactive, ref, shallowRef } from 'vue'
 import { call } from '@/api/client'
 import type { AskedField } from '@/api/forms'
 import { asProblem, Problem } from '@/api/problem'
@@ -64,9 +65,9 @@ export function useMany(how: ManyHow = {}) {
   }
 
   let turn = 0
-  let timer: ReturnType<typeof setTimeout> | undefined
+  const delayedCheck = useTimeoutFn(() => void check(), 200, { immediate: false })
   async function check() {
-    clearTimeout(timer)
+    delayedCheck.stop()
     const mine = ++turn
     checking.value = ticked.value.size > 0 && how.checks?.() !== false
     if (!checking.value) return
@@ -82,7 +83,6 @@ export function useMany(how: ManyHow = {}) {
   }
   // Whoever comes back from reading one of them may have acted on it.
   onActivated(() => { fetched.clear(); if (!running.value) void check() })
-  onScopeDispose(() => clearTimeout(timer))
 
   function hold(next: ReadonlyMap<string, Picked>) {
     if (ticked.value.size === 0) fetched.clear()
@@ -101,8 +101,7 @@ export function useMany(how: ManyHow = {}) {
     hold(next)
     turn++
     checking.value = next.size > 0 && how.checks?.() !== false
-    clearTimeout(timer)
-    timer = setTimeout(() => void check(), 200)
+    delayedCheck.start()
   }
 
   function choose(key: string) { [wanted.value, failed.value, outcome.value] = [key, new Map(), ''] }

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { BarChart, LineChart } from 'echarts/charts'
 import { GridComponent, LegendComponent, TooltipComponent } from 'echarts/components'
-import { init, use, type EChartsType } from 'echarts/core'
+import { use } from 'echarts/core'
 import { CanvasRenderer } from 'echarts/renderers'
-import { onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import { ref, watch } from 'vue'
 import type { Answer } from '@/api/served'
+import { useChart } from '@/ui/chart/useChart'
 import { numberText } from '@/ui/words'
 
 use([BarChart, LineChart, GridComponent, LegendComponent, TooltipComponent, CanvasRenderer])
@@ -47,18 +48,10 @@ function described() {
 }
 
 const box = ref<HTMLElement>()
-let chart: EChartsType | undefined
-const sizes = new ResizeObserver(() => chart?.resize())
-const draw = () => chart?.setOption(described(), { notMerge: true })
-onMounted(() => {
-  chart = init(box.value!, undefined, { renderer: 'canvas', locale: 'ZH' })
-  draw()
-  sizes.observe(box.value!)
-})
-onBeforeUnmount(() => {
-  sizes.disconnect()
-  chart?.dispose()
-})
+const chart = useChart(box, draw)
+function draw() {
+  chart.value?.setOption(described(), { notMerge: true })
+}
 watch(() => [props.found, props.lines], draw)
 </script>
 

@@ -1,4 +1,5 @@
-import { onActivated, onDeactivated, onScopeDispose } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
+import { onActivated, onDeactivated } from 'vue'
 import { byItself } from '@/api/client'
 import type { Load } from '@/ui/useLoad'
 
@@ -7,6 +8,5 @@ export function useRenewed(load: Load<unknown>) {
   let behind = false
   onActivated(() => { behind = false })
   onDeactivated(() => { behind = true })
-  const timer = setInterval(() => { if (!behind && !document.hidden) void byItself(() => void load.reload()) }, 5 * 60_000)
-  onScopeDispose(() => clearInterval(timer))
+  useIntervalFn(() => { if (!behind && !document.hidden) void byItself(() => void load.reload()) }, 5 * 60_000)
 }

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue'
+import { useEventListener, useTimeoutFn } from '@vueuse/core'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { marked } from '@/ui/marked'
@@ -39,12 +40,8 @@ const load = useLoad(async () => {
   }))
   return articles
 })
-let timer: ReturnType<typeof setTimeout> | undefined
-watch(() => JSON.stringify([cited.value, read.value?.day, query.value]), () => {
-  clearTimeout(timer)
-  timer = setTimeout(() => void load.reload(), 250)
-})
-onBeforeUnmount(() => clearTimeout(timer))
+const delayedLoad = useTimeoutFn(() => void load.reload(), 250, { immediate: false })
+watch(() => JSON.stringify([cited.value, read.value?.day, query.value]), () => delayedLoad.start())
 
 const lit = computed(() => (read.value?.tiers ?? []).flatMap((tier, at) => [
   ...tier.lit.map(text => ({ text, tag: tierName(at).slice(1), hot: at === props.chosen.tier })),
@@ -76,8 +73,7 @@ function select() {
   const line = range.startContainer.parentElement?.closest<HTMLElement>('[data-cited]')
   if (line && pane.value?.contains(line)) selected.value = { words: range.toString().trim(), cited: line.dataset.cited! }
 }
-document.addEventListener('selectionchange', select)
-onBeforeUnmount(() => document.removeEventListener('selectionchange', select))
+useEventListener(document, 'selectionchange', select)
 
 const uses = computed<[Use, string][]>(() => [
   ['tier', tierName(props.chosen.tier)], ['newTier', '新的一档'], ['further', '其他处罚'], ['persons', '责任人罚款'], ['duty', '违反的条款'], ['penalty', '处罚依据'],

@@ -1,3 +1,4 @@
+import { useTimeoutFn } from '@vueuse/core'
 import { computed, onBeforeUnmount, onDeactivated, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
@@ -20,14 +21,14 @@ export function useCause(code: string) {
   const text = computed(() => JSON.stringify(entry.value))
   const unsaved = computed(() => editing.value && text.value !== saved.value.text)
   const problem = shallowRef<Problem>()
-  let checking: ReturnType<typeof setTimeout> | undefined
-  let saving: ReturnType<typeof setTimeout> | undefined
-  let waiting: ReturnType<typeof setTimeout> | undefined
+  const checking = useTimeoutFn(() => void check(), 350, { immediate: false })
+  const saving = useTimeoutFn(() => void save(), 1500, { immediate: false })
+  const waiting = useTimeoutFn(() => void load.reload(), 1500, { immediate: false })
   let queue = Promise.resolve()
 
   watch(load.data, data => {
     if (!data) return
-    if (data.enacting) waiting = setTimeout(() => void load.reload(), 1500)
+    if (data.enacting) waiting.start()
     // The server's tidied copy must not take the place of what somebody is typing.
     if (editing.value && shown.value?.id === saved.value.id && (unsaved.value || shown.value.version <= saved.value.version)) return
     entry.value = copyOf(data.entry)
@@ -37,11 +38,11 @@ export function useCause(code: string) {
   }, { flush: 'sync' })
 
   watch(text, () => {
-    clearTimeout(checking)
-    clearTimeout(saving)
+    checking.stop()
+    saving.stop()
     if (!editing.value) return
-    checking = setTimeout(() => void check(), 350)
-    saving = setTimeout(() => void save(), 1500)
+    checking.start()
+    saving.start()
   })
 
   async function check() {
@@ -79,10 +80,7 @@ export function useCause(code: string) {
     return true
   })
   onDeactivated(() => void save())
-  onBeforeUnmount(() => {
-    for (const timer of [checking, saving, waiting]) clearTimeout(timer)
-    void save()
-  })
+  onBeforeUnmount(() => void save())
   useLive(['rules', 'cause-drafts'], () => void load.reload())
   return { load, entry, reading, shown, editing, saved, unsaved, problem, save, show }
 }

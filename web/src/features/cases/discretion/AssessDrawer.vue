@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, ref, shallowRef, watch } from 'vue'
+import { useTimeoutFn } from '@vueuse/core'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
@@ -93,13 +94,12 @@ const asked = computed(() => ({
     optionId ? [{ factorId, optionId, evidenceIds: model.value.evidence[factorId] ?? [] }] : []),
   adjustment: model.value.adjustment, adjustmentPercent: model.value.percent ?? 0,
 }))
-let timer: ReturnType<typeof setTimeout> | undefined
+const delayedAsk = useTimeoutFn((mine: number) => void ask(mine), 200, { immediate: false })
 let turn = 0
-onBeforeUnmount(() => clearTimeout(timer))
 watch([table, asked], () => {
-  clearTimeout(timer)
+  delayedAsk.stop()
   const mine = ++turn
-  if (table.value) timer = setTimeout(() => void ask(mine), 200)
+  if (table.value) delayedAsk.start(mine)
   else [suggestion.value, refused.value] = [undefined, '']
 })
 async function ask(mine: number) {

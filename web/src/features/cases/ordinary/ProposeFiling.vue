@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, ref, shallowRef, toRaw, watch } from 'vue'
+import { useTimeoutFn } from '@vueuse/core'
+import { computed, ref, shallowRef, toRaw, watch } from 'vue'
 import { useRouter } from 'vue-router'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
@@ -101,12 +102,8 @@ const body = computed(() => {
 })
 const outlook = useLoad(() => call('POST', `/api/clues/${clue}/case-preview`, body.value), false)
 watch(outlook.data, seen => { if (JSON.stringify(seen?.doubles ?? []) !== JSON.stringify(doubles.value)) doubles.value = seen?.doubles ?? [] })
-let timer: ReturnType<typeof setTimeout> | undefined
-watch([body, load.data], () => {
-  clearTimeout(timer)
-  timer = setTimeout(() => void outlook.reload(), outlook.data.value ? 500 : 50)
-}, { deep: true })
-onBeforeUnmount(() => clearTimeout(timer))
+const delayedPreview = useTimeoutFn(() => void outlook.reload(), () => (outlook.data.value ? 500 : 50), { immediate: false })
+watch([body, load.data], () => delayedPreview.start(), { deep: true })
 const sheetOpen = ref(false)
 
 function meetAll() {
@@ -132,7 +129,7 @@ const check = (now: Model) => ({
   reason: fault(!now.reason.trim() && '请写明立案理由'), conditions: fault(!Object.values(now.conditions).every(Boolean) && '立案须同时具备四项条件，请逐项确认'),
 })
 async function save() {
-  clearTimeout(timer)
+  delayedPreview.stop()
   const done = await call('POST', `/api/clues/${clue}/case`, body.value)
   forget()
   await router.push(`/cases/${done.id}`)

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { BarChart, LineChart, PieChart } from 'echarts/charts'
 import { GridComponent, LegendComponent, TooltipComponent } from 'echarts/components'
-import { init, use, type EChartsType } from 'echarts/core'
+import { use } from 'echarts/core'
 import { CanvasRenderer } from 'echarts/renderers'
-import { onBeforeUnmount, onMounted, ref, watch } from 'vue'
+import { ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
+import { useChart } from '@/ui/chart/useChart'
 import { chartOf } from './chart'
 import type { Analysed } from './question'
 
@@ -14,23 +15,16 @@ use([BarChart, LineChart, PieChart, GridComponent, LegendComponent, TooltipCompo
 const props = defineProps<{ answer: Analysed }>()
 const router = useRouter()
 const box = ref<HTMLElement>()
-let chart: EChartsType | undefined
-const sizes = new ResizeObserver(() => chart?.resize())
-const draw = () => chart?.setOption(chartOf(props.answer), { notMerge: true })
-
-onMounted(() => {
-  chart = init(box.value!, undefined, { renderer: 'canvas', locale: 'ZH' })
-  chart.on('click', ({ seriesIndex = 0, dataIndex }) => {
+const chart = useChart(box, made => {
+  made.on('click', ({ seriesIndex = 0, dataIndex }) => {
     const cell = props.answer.plot.series[seriesIndex]?.cells[dataIndex]
     if (cell?.rows) void router.push(cell.path)
   })
   draw()
-  sizes.observe(box.value!)
 })
-onBeforeUnmount(() => {
-  sizes.disconnect()
-  chart?.dispose()
-})
+function draw() {
+  chart.value?.setOption(chartOf(props.answer), { notMerge: true })
+}
 watch(() => props.answer, draw)
 </script>
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import './screen.css'
-import { computed, onScopeDispose, provide, ref, watch } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
+import { computed, provide, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { getUnattended } from '@/api/client'
 import { words } from '@/api/words'
@@ -50,8 +51,7 @@ watch(() => area.data, (scene, before) => {
 })
 
 const tick = ref(Date.now())
-const clock = setInterval(() => { tick.value = Date.now() }, 1_000)
-onScopeDispose(() => clearInterval(clock))
+useIntervalFn(() => { tick.value = Date.now() }, 1_000)
 const ahead = computed(() => (area.data ? toMillis(area.data.now) - area.at! : 0))
 const now = computed(() => tick.value + ahead.value)
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, onBeforeUnmount, ref, watch } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { byItself, call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { metresText } from '@/features/matters/tracks/outing'
@@ -25,11 +26,10 @@ const keyOf = (one: Row) => `${one.id} ${one.rungAt} ${one.missed}`
 const shown = computed(() => calls.value.filter(one => one.id === answered.value || !ignored.value.includes(keyOf(one))))
 
 // A tab in the background hears no live signals. Only a call that he has answered keeps the person signed in.
-const asking = setInterval(() => {
+useIntervalFn(() => {
   if (answered.value) void load.reload()
   else if (load.data.value?.enabled && (document.hidden || calls.value.some(one => !one.missed))) void byItself(() => void load.reload())
 }, 10_000)
-onBeforeUnmount(() => clearInterval(asking))
 
 watch(() => !answered.value && shown.value.some(one => one.rings), (rings, _, cleanUp) => {
   if (!rings) return

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { onBeforeUnmount, ref, watch } from 'vue'
+import { useTimeoutFn } from '@vueuse/core'
+import { ref, watch } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
 import StateTag from '@/ui/StateTag.vue'
@@ -13,12 +14,8 @@ const { query } = defineProps<{ query: string }>()
 const atOnce = 10
 const most = ref(atOnce)
 const load = useLoad(() => get('/api/statutes/search', { q: query }))
-let timer: ReturnType<typeof setTimeout> | undefined
-watch(() => query, () => {
-  clearTimeout(timer)
-  timer = setTimeout(() => { most.value = atOnce; void load.reload() }, 300)
-})
-onBeforeUnmount(() => clearTimeout(timer))
+const delayedSearch = useTimeoutFn(() => { most.value = atOnce; void load.reload() }, 300, { immediate: false })
+watch(() => query, () => delayedSearch.start())
 </script>
 
 <template>

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { BarChart } from 'echarts/charts'
 import { GridComponent, LegendComponent, TooltipComponent } from 'echarts/components'
-import { init, use, type EChartsType } from 'echarts/core'
+import { use } from 'echarts/core'
 import { CanvasRenderer } from 'echarts/renderers'
-import { onBeforeUnmount, onMounted, ref, shallowRef, watch } from 'vue'
+import { ref, watch } from 'vue'
+import { useChart } from '@/ui/chart/useChart'
 import { numberText } from '@/ui/words'
 import type { Bar } from './amount'
 
@@ -13,8 +14,10 @@ use([BarChart, GridComponent, LegendComponent, TooltipComponent, CanvasRenderer]
 const props = defineProps<{ bars: readonly Bar[], byMonth: boolean }>()
 const emit = defineEmits<{ select: [day: string] }>()
 const box = ref<HTMLElement>()
-const chart = shallowRef<EChartsType>()
-let sizes: ResizeObserver | undefined
+const chart = useChart(box, made => {
+  made.on('click', event => { if (typeof event.dataIndex === 'number') emit('select', props.bars[event.dataIndex]!.from) })
+  draw()
+})
 
 const label = (day: string) => (props.byMonth ? `${Number(day.slice(5, 7))}月` : `${Number(day.slice(5, 7))}-${day.slice(8)}`)
 const spoken = () => `柱状图：${props.bars.map(bar => `${label(bar.from)} ${numberText(bar.measured + bar.substituted, 2)} kg`).slice(-7).join('，')}`
@@ -44,17 +47,6 @@ function draw() {
   )
 }
 
-onMounted(() => {
-  chart.value = init(box.value!, undefined, { renderer: 'canvas', locale: 'ZH' })
-  chart.value.on('click', event => { if (typeof event.dataIndex === 'number') emit('select', props.bars[event.dataIndex]!.from) })
-  draw()
-  sizes = new ResizeObserver(() => chart.value?.resize())
-  sizes.observe(box.value!)
-})
-onBeforeUnmount(() => {
-  sizes?.disconnect()
-  chart.value?.dispose()
-})
 watch(() => [props.bars, props.byMonth], draw)
 </script>
 

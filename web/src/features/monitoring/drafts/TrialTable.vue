@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onUnmounted, ref, watch } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
+import { computed, ref, watch } from 'vue'
 import DateTimeText from '@/ui/DateTimeText.vue'
 import ListPage from '@/ui/ListPage.vue'
 import TableColumn from '@/ui/TableColumn.vue'
@@ -14,12 +15,8 @@ const chosen = ref<string>()
 const shown = computed(() => props.trials.find(trial => trial.id === chosen.value) ?? props.trials.find(trial => trial.doneAt))
 const running = computed(() => props.trials.some(trial => !trial.doneAt))
 
-let clock: ReturnType<typeof setInterval> | undefined
-watch(running, (now) => {
-  clearInterval(clock)
-  if (now) clock = setInterval(() => emit('lookAgain'), 1500)
-}, { immediate: true })
-onUnmounted(() => clearInterval(clock))
+const polling = useIntervalFn(() => emit('lookAgain'), 1500)
+watch(running, now => (now ? polling.resume() : polling.pause()), { immediate: true })
 
 const changes = changesOf(props.ofClues)
 const looks = {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onBeforeUnmount, onMounted } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
 import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
@@ -9,9 +9,7 @@ import { minuteText, numberText, plainText, shortText, unitText } from '@/ui/wor
 /** The public display of one plant; others may show it within their own pages. */
 const route = useRoute()
 const load = useLoad(() => get(`/api/public/incineration/${String(route.params.id)}`))
-let timer: ReturnType<typeof setInterval> | undefined
-onMounted(() => { timer = setInterval(() => void load.reload(), 60_000) })
-onBeforeUnmount(() => clearInterval(timer))
+useIntervalFn(() => void load.reload(), 60_000)
 const figure = (value: number | null | undefined) => (value === null || value === undefined ? '暂缺' : numberText(Number(value), 2))
 </script>
 

@@ -1,4 +1,5 @@
-import { computed, onActivated, onDeactivated, onScopeDispose, ref, shallowRef, watch } from 'vue'
+import { useTimeoutFn } from '@vueuse/core'
+import { computed, onActivated, onDeactivated, ref, shallowRef, watch } from 'vue'
 import { call, get } from '@/api/client'
 import { asProblem, type Problem } from '@/api/problem'
 import type { Answer } from '@/api/served'
@@ -51,7 +52,7 @@ export function useCorrection(id: string, first: { field?: string, withdraws: bo
   }))
 
   let turn = 0
-  let timer: ReturnType<typeof setTimeout> | undefined
+  const delayedAsk = useTimeoutFn((mine: number) => void ask(mine), 300, { immediate: false })
   async function ask(mine: number) {
     const answer = await call('POST', '/api/corrections/preview', wish.value).then(shown => ({ shown }), (thrown: unknown) => ({ why: asProblem(thrown) }))
     if (mine !== turn) return
@@ -59,10 +60,10 @@ export function useCorrection(id: string, first: { field?: string, withdraws: bo
     if (problem.value?.changedByOther) void load.reload()
   }
   watch(wish, now => {
-    clearTimeout(timer)
+    delayedAsk.stop()
     const mine = ++turn
     asking.value = Boolean(load.data.value?.thing) && (now.purpose === 'withdraw' ? Boolean(load.data.value?.withdraws) : now.values.length > 0)
-    if (asking.value) timer = setTimeout(() => void ask(mine), 300)
+    if (asking.value) delayedAsk.start(mine)
     else [preview.value, problem.value] = [undefined, undefined]
   })
   let visible = true
@@ -72,7 +73,6 @@ export function useCorrection(id: string, first: { field?: string, withdraws: bo
   })
   onDeactivated(() => { visible = false })
   useUnloadWarning(() => visible && changed.value.length > 0)
-  onScopeDispose(() => clearTimeout(timer))
 
   return { load, fields, purpose, opened, open, values, declined, wish, preview, problem, asking }
 }

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onUnmounted, watch } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
+import { computed, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useSession } from '@/frame/session'
 import { useLoad } from '@/ui/useLoad'
@@ -15,8 +16,7 @@ const step = computed(() => at.value ?? 0)
 const stop = computed(() => stops.value?.[step.value])
 const last = computed(() => step.value + 1 === stops.value?.length)
 
-const waiting = setInterval(() => { if (may && !stop.value && !loading.value) void reload() }, 5_000)
-onUnmounted(() => clearInterval(waiting))
+useIntervalFn(() => { if (may && !stop.value && !loading.value) void reload() }, 5_000)
 
 // Who loads another page in the middle of the tour stays on it.
 watch(stop, (now, before) => { if (now && (before || step.value === 0)) void router.push(now.path) })

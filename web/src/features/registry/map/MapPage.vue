@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { useTimeoutFn } from '@vueuse/core'
 import { computed, defineAsyncComponent, onActivated, onDeactivated, ref, watch } from 'vue'
 import { get } from '@/api/client'
 import LoadState from '@/ui/LoadState.vue'
@@ -31,11 +32,8 @@ const view = useMapView()
 const filter = computed(() => filterOf(view))
 const load = useLoad(() => readSources(filter.value))
 useLive('sources', () => void load.reload())
-let timer: ReturnType<typeof setTimeout> | undefined
-watch(filter, () => {
-  clearTimeout(timer)
-  timer = setTimeout(() => void load.reload(), 250)
-})
+const delayedLoad = useTimeoutFn(() => void load.reload(), 250, { immediate: false })
+watch(filter, () => delayedLoad.start())
 const tags = useLoad(() => get('/api/sources/tags'))
 const bases = useLoad(() => get('/api/base-maps'))
 const base = computed(() => bases.data.value?.find(one => String(one.number) === view.base))

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onDeactivated, ref, watch } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
+import { computed, onDeactivated, watch } from 'vue'
 import { dayOfCell, today } from '@/ui/words'
 
 /** The hours of one day: pulled by hand, or one after the other. */
@@ -16,24 +17,22 @@ const at = computed({
   get: () => (hour.value === '' ? Math.max(0, props.hours - 1) : Number(hour.value)),
   set: now => { hour.value = String(now) },
 })
-const timer = ref<ReturnType<typeof setInterval>>()
-function stop() { clearInterval(timer.value); timer.value = undefined }
+const { isActive: playing, pause: stop, resume } = useIntervalFn(() => {
+  if (at.value >= props.hours - 1) stop()
+  else at.value += 1
+}, 700, { immediate: false })
 function play() {
-  if (timer.value) { stop(); return }
+  if (playing.value) { stop(); return }
   if (at.value >= props.hours - 1) at.value = 0
-  timer.value = setInterval(() => {
-    if (at.value >= props.hours - 1) stop()
-    else at.value += 1
-  }, 700)
+  resume()
 }
 watch(() => props.hours, stop)
 onDeactivated(stop)
-onBeforeUnmount(stop)
 </script>
 
 <template>
   <div class="bar" role="group" aria-label="时间轴">
-    <button type="button" :aria-label="timer ? '暂停' : '播放'" :disabled="hours < 2" @click="play">{{ timer ? '停' : '▶' }}</button>
+    <button type="button" :aria-label="playing ? '暂停' : '播放'" :disabled="hours < 2" @click="play">{{ playing ? '停' : '▶' }}</button>
     <el-date-picker :model-value="shownDay" type="date" size="small" value-format="YYYY-MM-DD" :clearable="false" aria-label="日期" class="day"
       :disabled-date="(date: Date) => dayOfCell(date) > today()" @update:model-value="(now: string) => { [day, hour] = [now, ''] }" />
     <input v-model.number="at" type="range" min="0" :max="Math.max(0, hours - 1)" step="1" aria-label="小时" :aria-valuetext="`${at}时`" @input="stop">

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onScopeDispose } from 'vue'
+import { useEventListener } from '@vueuse/core'
 import { useRoute, useRouter } from 'vue-router'
 import { get } from '@/api/client'
 import { useSession } from '@/frame/session'
@@ -19,8 +19,7 @@ const load = useLoad(async () => {
 
 // A machine that slept has lost count of the time.
 function lookAgain() { if (document.visibilityState === 'visible' && load.data.value?.sitting.state === 'writing') void load.reload() }
-document.addEventListener('visibilitychange', lookAgain)
-onScopeDispose(() => document.removeEventListener('visibilitychange', lookAgain))
+useEventListener(document, 'visibilitychange', lookAgain)
 </script>
 
 <template>

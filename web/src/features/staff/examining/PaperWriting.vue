@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref, watch } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
+import { computed, ref, watch } from 'vue'
 import { call } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -24,9 +25,8 @@ const over = computed(() => left.value === 0 || problem.value?.code === 'sitting
 const answered = computed(() => given.filter(text => text.trim()).length)
 
 // At the end the house hands in by itself; the pages ask for the result at different moments.
-const ticking = setInterval(count, 250)
-const asking = setInterval(() => { if (over.value) void props.reload() }, 8_000 + Math.random() * 8_000)
-onScopeDispose(() => [ticking, asking].forEach(clearInterval))
+useIntervalFn(count, 250)
+useIntervalFn(() => { if (over.value) void props.reload() }, 8_000 + Math.random() * 8_000)
 
 function pick(place: number, letter: string) {
   const before = given[place]!

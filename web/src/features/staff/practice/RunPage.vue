@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import { useIntervalFn } from '@vueuse/core'
+import { computed, ref, watch } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { words } from '@/api/words'
@@ -59,13 +60,12 @@ async function end() {
 const left = ref(0)
 let [endsAt, ended] = [Infinity, false]
 watch(run, now => { [endsAt, left.value] = [Date.now() + now!.secondsLeft * 1000, now!.secondsLeft] })
-const timer = setInterval(() => {
+useIntervalFn(() => {
   if (!run.value || over.value || ended) return
   left.value = Math.max(0, (endsAt - Date.now()) / 1000)
   ended = left.value === 0
   if (ended) void finish()
 }, 1000)
-onBeforeUnmount(() => clearInterval(timer))
 </script>
 
 <template>
