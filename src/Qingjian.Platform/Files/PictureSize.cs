@@ -1,4 +1,7 @@
-using System.Buffers.Binary;
+using MetadataExtractor;
+using MetadataExtractor.Formats.Jpeg;
+using MetadataExtractor.Formats.Png;
+using MetadataExtractor.IO;
 
 namespace Qingjian.Platform.Files;
 
@@ -8,39 +11,22 @@ namespace Qingjian.Platform.Files;
 public readonly record struct PictureSize(int Width, int Height)
 {
     /// <summary>The size of a JPEG or PNG; null for anything else and for a broken head.</summary>
-    /// <param name="picture">The bytes, which can be sought in.</param>
-    public static PictureSize? Of(Stream picture)
+    public static PictureSize? Of(byte[] picture)
     {
-        ArgumentNullException.ThrowIfNull(picture);
-        Span<byte> head = stackalloc byte[24];
-        if (picture.ReadAtLeast(head, head.Length, throwOnEndOfStream: false) < head.Length)
-            return null;
-        if (head.StartsWith((ReadOnlySpan<byte>)[0x89, 0x50, 0x4E, 0x47]) && head[12..16].SequenceEqual("IHDR"u8))
-            return Sized(BinaryPrimitives.ReadUInt32BigEndian(head[16..]), BinaryPrimitives.ReadUInt32BigEndian(head[20..]));
-        if (!head.StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF]))
-            return null;
-        picture.Position = 2;
-        return Frame(picture);
-    }
-
-    // Segment by segment to the one that begins the frame (SOF0 to SOF15 without DHT, JPG and DAC).
-    private static PictureSize? Frame(Stream picture)
-    {
-        Span<byte> segment = stackalloc byte[9];
-        while (picture.ReadAtLeast(segment[..4], 4, throwOnEndOfStream: false) == 4 && segment[0] == 0xFF)
+        try
         {
-            var (marker, length) = (segment[1], BinaryPrimitives.ReadUInt16BigEndian(segment[2..]));
-            if (marker is >= 0xC0 and <= 0xCF and not (0xC4 or 0xC8 or 0xCC))
-                return picture.ReadAtLeast(segment[4..], 5, throwOnEndOfStream: false) == 5
-                    ? Sized(BinaryPrimitives.ReadUInt16BigEndian(segment[7..]), BinaryPrimitives.ReadUInt16BigEndian(segment[5..]))
-                    : null;
-            if (length < 2)
-                return null;
-            picture.Seek(length - 2, SeekOrigin.Current);
+            // The library's reader of whole PNG files reserves whatever memory a chunk claims, so it gets the header alone.
+            if (picture is [0x89, 0x50, 0x4E, 0x47, ..] and { Length: >= 29 } && new PngHeader(picture[16..29]) is var png)
+                return Sized(png.ImageWidth, png.ImageHeight);
+            var reader = new JpegReader();
+            var frames = JpegSegmentReader.ReadSegments(new SequentialByteArrayReader(picture), ((IJpegSegmentMetadataReader)reader).SegmentTypes);
+            return frames.Select(reader.Extract).FirstOrDefault() is { } frame ? Sized(frame.GetImageWidth(), frame.GetImageHeight()) : null;
         }
-        return null;
+        catch (Exception fault) when (fault is ImageProcessingException or MetadataException or IOException)
+        {
+            return null;
+        }
     }
 
-    private static PictureSize? Sized(uint width, uint height) =>
-        width is > 0 and < 100_000 && height is > 0 and < 100_000 ? new((int)width, (int)height) : null;
+    private static PictureSize? Sized(int width, int height) => width is > 0 and < 100_000 && height is > 0 and < 100_000 ? new(width, height) : null;
 }

@@ -21,7 +21,7 @@ internal static partial class SealPlacement
 
     public static Outcome<SealPlace> Find(IReadOnlyList<PrintedPage> pages, SealPicture picture, string agency)
     {
-        if (PictureSize.Of(new MemoryStream(picture.Png)) is not { } size)
+        if (PictureSize.Of(picture.Png) is not { } size)
             return Refusal.Of("seal-picture-damaged", "印章的图样打不开。请重新上传印模。");
         var (width, height) = ((double)picture.Millimetres, (double)picture.Millimetres * size.Height / size.Width);
         if (pages.Any(page => page.Width < width + 2 * Edge || page.Height < height + 2 * Edge))

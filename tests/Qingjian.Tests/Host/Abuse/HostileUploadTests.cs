@@ -119,7 +119,7 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
             Measure("template", () => TemplateFaults.Of(file.Bytes, ["正文"], []));
             Measure("viewer", () => Examination.Of(new MemoryStream(file.Bytes), FileKinds.Of(file.Bytes, file.Name) ?? FileKinds.Unknown));
             Measure("paper", () => PaperFileText.Read(file.Bytes));
-            Measure("size", () => PictureSize.Of(new MemoryStream(file.Bytes)));
+            Measure("size", () => PictureSize.Of(file.Bytes));
 
             void Measure(string reader, Action read)
             {

@@ -71,7 +71,7 @@ internal static class Pictures
         var jpeg = picture.AsSpan().StartsWith((ReadOnlySpan<byte>)[0xFF, 0xD8, 0xFF]);
         if (!jpeg && !picture.AsSpan().StartsWith((ReadOnlySpan<byte>)[0x89, 0x50, 0x4E, 0x47]))
             return null;
-        var (width, height) = Fitted(PictureSize.Of(new MemoryStream(picture)) ?? new(5, 2), 50, 12);
+        var (width, height) = Fitted(PictureSize.Of(picture) ?? new(5, 2), 50, 12);
         var id = Next(main);
         var part = main.AddImagePart(jpeg ? ImagePartType.Jpeg : ImagePartType.Png);
         var graphic = Graphic(part, picture, main, width, height, id, "签名");
@@ -81,7 +81,7 @@ internal static class Pictures
     /// <summary>A photo in its own proportions, at most 150 mm wide and 82 mm high, a large one 115. Nothing for bytes that are no PNG or JPEG.</summary>
     public static Run? Photo(MainDocumentPart main, byte[] picture, bool large = false)
     {
-        if (PictureSize.Of(new MemoryStream(picture)) is not { } size)
+        if (PictureSize.Of(picture) is not { } size)
             return null;
         var (width, height) = Fitted(size, 150, large ? 115 : 82);
         var id = Next(main);
