@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Reflection;
+using System.Runtime.InteropServices;
 using System.Text;
 
 namespace Qingjian.Hj212.Tests;
@@ -17,7 +18,7 @@ public class PublicApiTests
 
     [Fact]
     public void The_library_depends_on_the_framework_only() =>
-        typeof(Packet).Assembly.GetReferencedAssemblies().ShouldAllBe(a => a.Name!.StartsWith("System", StringComparison.Ordinal));
+        typeof(Packet).Assembly.GetReferencedAssemblies().ShouldAllBe(a => File.Exists($"{RuntimeEnvironment.GetRuntimeDirectory()}{a.Name}.dll"));
 
     internal static string Describe()
     {

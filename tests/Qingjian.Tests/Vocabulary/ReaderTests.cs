@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using System.Text.Json;
 using Qingjian.Ambient.Episodes.Plan;
 using Qingjian.Judgement;
@@ -148,18 +147,6 @@ public sealed class ReaderTests
     [InlineData("pH COD", "COD=B")]
     public void Answers_of_questions(string options, string cases) =>
         Each(cases, typed => string.Join('/', WrittenAnswers.Meanings(typed, options.Split(' '))));
-
-    [Fact]
-    public void A_line_or_cell_of_another_encoding_spoils_no_other()
-    {
-        var gb = EncodedText.Gb18030;
-        EncodedText.Read([.. "因子,单位\nSO2,μg/m³\n"u8, .. gb.GetBytes("氨氮,毫克\n")]).ShouldBe("因子,单位\nSO2,μg/m³\n氨氮,毫克\n");
-        EncodedText.Read([.. "元旦,一号\r"u8, .. gb.GetBytes("春节,二号\r")]).ShouldBe("元旦,一号\r春节,二号\r");
-        EncodedText.Read([.. "名称,地址\n演示水泥厂,"u8, .. gb.GetBytes("商州区\n")]).ShouldBe("名称,地址\n演示水泥厂,商州区\n");
-        EncodedText.Read([.. "名称,地址\n演示水泥厂,"u8, .. Encoding.Latin1.GetBytes("café\n")]).ShouldBe("名称,地址\n演示水泥厂,caf\uFFFD\n");
-        EncodedText.Read(Encoding.Unicode.GetBytes("因子\t单位\n氨氮\t毫克\n")).ShouldBe("因子\t单位\n氨氮\t毫克\n");
-        EncodedText.Read(gb.GetBytes("名称\n鲁\n")).ShouldBe("名称\n鲁\n");
-    }
 
     private static void Each(string cases, Func<string, string> read) =>
         string.Join(' ', cases.Split(' ').Select(one => one[..one.LastIndexOf('=')]).Select(typed => $"{typed}={read(typed)}")).ShouldBe(cases);

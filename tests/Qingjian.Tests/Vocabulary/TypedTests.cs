@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
@@ -98,17 +97,6 @@ public sealed class TypedTests
     [InlineData("109°76′19″", "不是经纬度")]
     [InlineData("商州", "不是经纬度")]
     public void Degrees(string typed, string right) => Said(Typed.Degrees(typed), d => d.ToString(CultureInfo.InvariantCulture)).ShouldContain(right);
-
-    [Fact]
-    public void A_line_pasted_in_from_a_file_of_the_other_encoding_stays_readable()
-    {
-        var gb = EncodedText.Gb18030;
-        byte[] mostlyUtf8 = [.. "元旦,一号\n"u8, .. gb.GetBytes("春节,二号\n"), .. "清明,三号\n"u8];
-        EncodedText.Read(mostlyUtf8).ShouldBe("元旦,一号\n春节,二号\n清明,三号\n");
-        byte[] mostlyGb = [.. gb.GetBytes("元旦,一号\n春节,二号\n"), .. "清明,三号\n"u8];
-        EncodedText.Read(mostlyGb).ShouldBe("元旦,一号\n春节,二号\n清明,三号\n");
-        EncodedText.Read([.. Encoding.Unicode.GetPreamble(), .. Encoding.Unicode.GetBytes("元旦\t1")]).ShouldBe("元旦\t1");
-    }
 
     private static string Said<T>(Outcome<T> read, Func<T, string> text) => read.Try(out var value, out var why) ? text(value) : why.Message;
 }

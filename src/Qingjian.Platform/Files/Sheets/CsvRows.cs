@@ -1,93 +1,51 @@
+using CsvHelper;
+
 namespace Qingjian.Platform.Sheets;
 
-/// <summary>Cuts text into rows (RFC 4180; any line end). The sign between cells is the one the first lines use most: comma, tab or semicolon.</summary>
+/// <summary>Reads the rows of a CSV text. CsvHelper finds the separator: a comma, tab, semicolon or vertical bar.</summary>
 internal static class CsvRows
 {
-    private const int FirstLines = 20;
+    // The longest cell takes 3 MB in Chinese.
+    private const int MostBytesInRow = 4 << 20;
 
-    /// <summary>Rows that are not empty, at most one more than <paramref name="most"/>; refused for an open quotation mark or an overlong cell.</summary>
+    /// <summary>Returns the rows that are not empty, at most one more than <paramref name="most"/>. An open quotation mark, an overlong cell and an
+    /// overlong row are refused.</summary>
     public static Outcome<List<SheetRow>> Read(string text, int most)
     {
-        var between = Between(text);
-        var rows = new List<SheetRow>();
-        var cells = new List<string>();
-        var cell = new StringBuilder();
-        var (line, start, quoted) = (1, 1, 0);
-        for (var at = 0; at < text.Length && rows.Count <= most; at++)
+        Refusal? openQuote = null;
+        var options = new CsvReaderOptions
         {
-            var c = text[at];
-            var ends = c == '\n' || (c == '\r' && (at + 1 == text.Length || text[at + 1] != '\n'));
-            if (ends)
-                line++;
-            if (quoted > 0)
-            {
-                if (c != '"')
-                    cell.Append(c);
-                else if (at + 1 < text.Length && text[at + 1] == '"')
-                {
-                    cell.Append('"');
-                    at++;
-                }
-                else
-                    quoted = 0;
-            }
-            else if (c == '"' && cell.Length == 0)
-                quoted = start;
-            else if (c == between)
-                Take();
-            else if (ends)
-            {
-                Take();
-                Close();
-            }
-            else if (c != '\r')
-                cell.Append(c);
-            if (cell.Length > SheetReader.LongestCell)
-                return SheetReader.CellTooLong($"第{start}行");
-        }
-        if (quoted > 0)
-            return Refusal.Of("sheet-quotation", $"第{quoted}行的引号没有成对，后面的内容会读错。请用Excel或WPS打开，另存为xlsx后再上传。");
-        if (cell.Length > 0 || cells.Count > 0)
-        {
-            Take();
-            Close();
-        }
-        return rows;
-
-        void Take()
-        {
-            if (cells.Count < SheetReader.MostColumns)
-                cells.Add(SheetText.Read(cell.ToString()));
-            cell.Clear();
-        }
-
-        void Close()
-        {
-            var row = new SheetRow(start, cells);
-            if (!row.IsEmpty && !(rows.Count == 0 && cells is [var told] && told.StartsWith("sep=", StringComparison.OrdinalIgnoreCase)))
-                rows.Add(row);
-            (cells, start) = ([], line);
-        }
-    }
-
-    private static char Between(string text)
-    {
-        var counts = new Dictionary<char, int>
-        {
-            [','] = 0,
-            ['\t'] = 0,
-            [';'] = 0,
+            HasHeader = false,
+            TrackLineNumbers = true,
+            MaxRecordSize = MostBytesInRow,
+            OnMalformedRecord = record => openQuote = RefuseOpenQuote(record),
         };
-        var (lines, quoted) = (0, false);
-        foreach (var c in text)
+        using var csv = CsvReader.Create(new StringReader(text + "\n"), options);
+        List<SheetRow> rows = [];
+        try
         {
-            if (c == '"')
-                quoted = !quoted;
-            else if (!quoted && counts.TryGetValue(c, out var count))
-                counts[c] = count + 1;
-            else if (c is '\n' or '\r' && ++lines > FirstLines)
-                break;
+            while (rows.Count <= most && csv.Read())
+            {
+                if (openQuote is not null)
+                    return openQuote;
+                var cells = Enumerable.Range(0, Math.Min(csv.FieldCount, SheetReader.MostColumns)).Select(csv.GetString).ToList();
+                if (cells.Exists(cell => cell.Length > SheetReader.LongestCell))
+                    return SheetReader.CellTooLong($"第{csv.LineNumber}行");
+                if (new SheetRow((int)csv.LineNumber, cells.ConvertAll(SheetText.Read)) is { IsEmpty: false } row)
+                    rows.Add(row);
+            }
+            return rows;
         }
-        return counts.MaxBy(pair => pair.Value).Key;
+        catch (CsvFormatException fault)
+        {
+            return Refusal.Of("sheet-too-large", $"第{fault.LineNumber}行超过{MostBytesInRow >> 20} MB。请检查引号是否成对；较长的边界请改用地图文件上传。");
+        }
     }
+
+    // A stray quotation mark, as in ="012", does no harm. One that is left open takes the next lines into its cell, up to another mark or to the end.
+    // Only a record's first fault is reported, so the second case is known by the line break that Read appends.
+    private static Refusal? RefuseOpenQuote(CsvMalformedRecord record) =>
+        (record.Reason == CsvMalformedReason.TextAfterClosingQuote && record.RawRecord.AsSpan().ContainsAny('\r', '\n')) || record.RawRecord.EndsWith('\n')
+            ? Refusal.Of("sheet-quotation", $"第{record.LineNumber}行的引号没有成对，后面的内容会读错。请用Excel或WPS打开，另存为xlsx后再上传。")
+            : null;
 }

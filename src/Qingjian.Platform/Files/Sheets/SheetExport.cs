@@ -1,3 +1,4 @@
+using CsvHelper;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Sheets;
@@ -7,6 +8,9 @@ public static class SheetExport
 {
     // Characters. A wider sheet would be printed at less than half its size.
     private const int WidestOnOnePage = 260;
+
+    // A reader could take these characters for the separator.
+    private static readonly CsvWriterOptions CsvOptions = new() { WriteByteOrderMark = true, ShouldQuote = (text, _, _, _) => text.ContainsAny(";\t|") };
 
     /// <summary>Writes the rows into a temporary file and answers with it.</summary>
     /// <param name="format"><c>csv</c>, or anything else for xlsx.</param>
@@ -73,10 +77,10 @@ public static class SheetExport
     {
         ArgumentNullException.ThrowIfNull(columns);
         ArgumentNullException.ThrowIfNull(rows);
-        using var writer = new StreamWriter(target, new UTF8Encoding(true), 1 << 16, leaveOpen: true) { NewLine = "\r\n" };
-        writer.WriteLine(string.Join(',', columns.Select(c => Quoted(Text(c.Title)))));
+        using var csv = CsvWriter.Create(target, CsvOptions, leaveOpen: true);
+        csv.WriteRecord(columns.Select(c => Text(c.Title)).ToArray());
         foreach (var row in rows)
-            writer.WriteLine(string.Join(',', columns.Select(c => Quoted(Text(c.Value(row))))));
+            csv.WriteRecord(columns.Select(c => Text(c.Value(row))).ToArray());
     }
 
     private static string Text(object? value) =>
@@ -89,9 +93,4 @@ public static class SheetExport
             string text => SheetText.Safe(text),
             _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
         };
-
-    // A semicolon or a tab could be taken for what parts the cells.
-    private static readonly System.Buffers.SearchValues<char> Parting = System.Buffers.SearchValues.Create(",;\t\"\r\n");
-
-    private static string Quoted(string text) => text.AsSpan().ContainsAny(Parting) ? $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"" : text;
 }

@@ -62,7 +62,10 @@ public static class SheetReader
             return TooLarge();
         var bytes = Whole(content);
         if (EncodedText.Read(bytes) is not { } text || text.Contains('\0', StringComparison.Ordinal))
-            throw new FormatException("No text.");
+            return Refusal.Of(
+                "sheet-unreadable",
+                "文件的文字编码无法识别，可能混用了几种编码，或者不是表格。请用Excel或WPS打开，改正乱码，另存为xlsx后再上传。"
+            );
         if (text.AsSpan().TrimStart() is ['<', ..])
         {
             if (ShapeReader.IsXmlMap(text))

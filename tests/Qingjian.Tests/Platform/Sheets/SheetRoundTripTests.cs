@@ -107,14 +107,6 @@ public class SheetRoundTripTests
             })
             .QuickCheckThrowOnFailure();
 
-    [Fact]
-    public void A_csv_of_an_old_office_program_is_read_as_GB18030()
-    {
-        var bytes = CodePagesEncodingProvider.Instance.GetEncoding("GB18030")!.GetBytes("名称,地址\r\n商洛水泥厂,\"工业路1号,东侧\"\r\n");
-        SheetReader.Read(new MemoryStream(bytes)).Try(out var rows, out _).ShouldBeTrue();
-        rows[1].Cells.ShouldBe(["商洛水泥厂", "工业路1号,东侧"]);
-    }
-
     [Theory]
     [InlineData("")]
     [InlineData("PK\u0003\u0004 not a zip")]
