@@ -3,7 +3,7 @@ using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Bench;
 
-/// <summary>The public series on which models and forecasts are measured, as <c>NAME.csv</c> or <c>NAME.csv.gz</c>.</summary>
+/// <summary>The public series on which the models are measured, as <c>NAME.csv</c> or <c>NAME.csv.gz</c>.</summary>
 internal static class MeasuredSeries
 {
     private const string Name = "series";
@@ -19,7 +19,7 @@ internal static class MeasuredSeries
         return true;
     }
 
-    public static string? Find(string folder, string name) =>
+    private static string? Find(string folder, string name) =>
         Array.Find([Path.Combine(folder, $"{name}.csv"), Path.Combine(folder, $"{name}.csv.gz")], File.Exists);
 
     public static StreamReader Open(string folder, string name) =>

@@ -21,7 +21,6 @@ return args.FirstOrDefault() switch
     "alarm" => AlarmBench.Run(args),
     "desk" => DeskBench.Run(args),
     "exam" => ExamBench.Run(args),
-    "forecast" => ForecastBench.Run(args),
     "screen" => ScreenBench.Run(args),
     "tracing" => TracingBench.Run(args),
     "judge" => JudgeBench.Run(args),
@@ -55,7 +54,6 @@ static int Usage()
     Console.WriteLine("alarm [loggers] [alarms]");
     Console.WriteLine("desk");
     Console.WriteLine("exam [examinees] [postgres connection]");
-    Console.WriteLine("forecast [folder of the series]");
     Console.WriteLine("screen [loggers]");
     Console.WriteLine("tracing [outfalls]");
     Console.WriteLine("judge [outlets]");

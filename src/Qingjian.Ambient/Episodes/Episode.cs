@@ -46,8 +46,10 @@ internal sealed class Episode : ILiving<EpisodeState>, INumbered, IShared
     [Asks("会商意见", Most = 1000)]
     public required string Reason { get; init; }
 
-    /// <summary>The forecast that it was proposed on, and what that said.</summary>
+    /// <summary>Set only where it was proposed on a forecast of the model of an earlier release.</summary>
     public string? ForecastId { get; init; }
+
+    /// <summary>What the forecast said when it was proposed.</summary>
     public required string ForecastSaid { get; init; }
     public required string ProposedById { get; init; }
     public required string ProposedBy { get; init; }

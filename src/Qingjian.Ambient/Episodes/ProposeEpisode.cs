@@ -1,9 +1,8 @@
 using Qingjian.Ambient.Forecasts;
-using Qingjian.Ambient.Forecasts.Method;
 
 namespace Qingjian.Ambient.Episodes;
 
-/// <summary>提请启动预警. The official forecast gives the level, or else the model; people may ask for another, and the episode shows both.</summary>
+/// <summary>提请启动预警. The official forecast gives the level; people may ask for another, and the episode shows both.</summary>
 internal static class ProposeEpisode
 {
     private const int RecordedDaysBack = 366;
@@ -38,19 +37,12 @@ internal static class ProposeEpisode
         )
             return Refusal.OfField("episode-area", "division", "请选择本辖区内的地区。").ToProblem();
         var day = BeijingTime.DayOf(request.FromAt < db.Now ? request.FromAt : db.Now);
-        var since = day.AddDays(1 - Forecaster.Days);
-        var forecast = await db
-            .Forecasts.Where(each => each.SubjectId == area.Code && each.Given && each.Day <= day && each.Day >= since)
-            .OrderByDescending(each => each.Day)
-            .Select(ListForecasts.View)
-            .FirstOrDefaultAsync(stop);
         var official = (await outlook.From(day, db.Now, stop))[area.Code].ToList();
         // Pollution that is forecast for the days after the proposed end is no ground.
         var meant = official.FindAll(each => BeijingTime.StartOf(each.Day) < request.UntilAt);
-        var decides = meant.Count > 0 && outlook.Decides(official, day);
-        var suggested = decides ? grading.Level(meant, day) : forecast?.Level;
+        var suggested = grading.Level(meant, day);
         if ((request.Level ?? suggested) is not { } level || !Enum.IsDefined(level))
-            return Refusal.OfField("episode-level", "level", "没有达到预警条件的预报；按会商意见提请的，请选择预警级别。").ToProblem();
+            return Refusal.OfField("episode-level", "level", "没有达到预警条件的正式预报；按会商意见提请的，请选择预警级别。").ToProblem();
         var year = db.Today.Year;
         // With the number taken others wait, so no two find the same time free.
         var episode = new Episode
@@ -65,8 +57,7 @@ internal static class ProposeEpisode
             UntilAt = request.UntilAt,
             Recorded = request.Recorded,
             Reason = Typed.Text(request.Reason),
-            ForecastId = forecast?.Id,
-            ForecastSaid = decides ? $"{Reaches(suggested)}：{OfficialOutlook.InWords(meant)}" : InWords(forecast),
+            ForecastSaid = meant.Count > 0 ? $"{Reaches(suggested)}：{OfficialOutlook.InWords(meant)}" : "没有本地区的正式预报",
             ProposedById = db.Caller.PersonId,
             ProposedBy = db.Caller.Name,
             ProposedAt = db.Now,
@@ -85,11 +76,6 @@ internal static class ProposeEpisode
             ? Refusal.OfField("episode-from", "fromAt", "启动时间离现在太远，请核对。")
         : !request.Recorded && request.UntilAt <= now ? Refusal.OfField("episode-past", "untilAt", "预计解除时间已经过去；已经另行发布过的预警，请打开“补录”。")
         : null;
-
-    private static string InWords(ListForecasts.Row? forecast) =>
-        forecast is null
-            ? "没有本地区的预报"
-            : $"{(forecast.Reforecast ? "事后回算，" : "")}{Reaches(forecast.Level)}：{RaiseWarning.InWords(forecast.Days)}。据统计模型，仅供参考";
 
     private static string Reaches(ControlLevel? level) => level is { } met ? $"达到{met.InChinese()}预警条件" : "未达到预警条件";
 }

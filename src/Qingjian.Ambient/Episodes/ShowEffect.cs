@@ -1,5 +1,4 @@
 using Qingjian.Ambient.Episodes.Plan;
-using Qingjian.Ambient.Forecasts;
 
 namespace Qingjian.Ambient.Episodes;
 
@@ -25,8 +24,7 @@ internal static class ShowEffect
     /// <param name="Plants">Those whose stacks measure it.</param>
     internal sealed record Pollutant(string Name, decimal? Planned, IReadOnlyList<Plant> Plants);
 
-    /// <param name="ForecastId">Before approval the forecast that it was proposed on; then that of its first day, which knows nothing of its
-    /// measures.</param>
+    /// <param name="ForecastId">The stored forecast of the former model that it was proposed on.</param>
     internal sealed record Effect(
         IReadOnlyList<Stage> Stages,
         IReadOnlyList<ControlKept> Orders,
@@ -69,7 +67,6 @@ internal static class ShowEffect
                 change => change.Factor,
                 change => new Plant(change.EnterpriseId, names[change.EnterpriseId], Math.Round(change.Usual, 1), Math.Round(change.Emitted, 1))
             );
-        string?[] wanted = [stages.Count > 0 ? Forecast.IdOf(episode.Division, first) : null, episode.ForecastId];
         return TypedResults.Ok(
             new Effect(
                 stages.ConvertAll(stage => new Stage(
@@ -82,11 +79,7 @@ internal static class ShowEffect
                 await results.Of(stages.ConvertAll(stage => stage.Id), stop),
                 BaselineDays,
                 [.. Pollutants.Select(each => new Pollutant(each.Name, each.Of(planned), [.. plants[each.Code]]))],
-                await db
-                    .Forecasts.Where(each => each.Given && wanted.Contains(each.Id))
-                    .OrderByDescending(each => each.Day)
-                    .Select(each => each.Id)
-                    .FirstOrDefaultAsync(stop)
+                episode.ForecastId
             )
         );
     }

@@ -1,19 +1,16 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Ambient.Forecasts.Method;
 using Qingjian.Ambient.Quality;
-using Qingjian.Ambient.Standards;
 using Qingjian.Platform.Law;
 
 namespace Qingjian.Ambient.Forecasts;
 
-/// <summary>Official forecasts and the model of one area side by side, against the same measured days.</summary>
+/// <summary>Scores the official forecasts of one area against the measured days.</summary>
 internal sealed class CompareForecasts(
     AmbientDb db,
     QualityAreas areas,
     SiteDays siteDays,
     AirEvaluation air,
     AreaAir together,
-    AmbientLaw law,
     LawTable<ForecastRules> rules,
     Grading grading
 )
@@ -25,7 +22,7 @@ internal sealed class CompareForecasts(
     /// <param name="Lead">Days ahead; 0 for the same day.</param>
     /// <param name="Path">Its page.</param>
     /// <param name="Heavy">It forecast heavy pollution.</param>
-    internal sealed record Said(ForecastMaker By, int Lead, string Path, string Text, bool Heavy, bool? RangeHit, bool? GradeHit, bool? PrimaryHit);
+    internal sealed record Said(int Lead, string Path, string Text, bool Heavy, bool? RangeHit, bool? GradeHit, bool? PrimaryHit);
 
     /// <summary>A day with a measured index.</summary>
     internal sealed record OfDay(DateOnly Day, AirVerdict Came, bool Heavy, IReadOnlyList<Said> Forecasts);
@@ -33,23 +30,21 @@ internal sealed class CompareForecasts(
     internal sealed record Accuracy(int Hits, int Days);
 
     /// <param name="Unforecast">Heavy days of which there was no such forecast.</param>
-    internal sealed record Score(ForecastMaker By, int Lead, HeavyDays Heavy, int Unforecast, Accuracy Range, Accuracy Grade, Accuracy Primary);
+    internal sealed record Score(int Lead, HeavyDays Heavy, int Unforecast, Accuracy Range, Accuracy Grade, Accuracy Primary);
 
     /// <param name="Late">Official forecasts and revisions that were stored too late to count.</param>
     internal sealed record Answer(string Name, ForecastRules Rules, int Late, IReadOnlyList<Score> Scores, IReadOnlyList<OfDay> Days);
 
     /// <param name="from">First day that was forecast; a month before the last without it.</param>
-    /// <param name="paired">Counts only what both the forecaster and the model forecast.</param>
     public static Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string? division,
         DateOnly? from,
         DateOnly? to,
         CompareForecasts compare,
-        CancellationToken stop,
-        bool paired = false
-    ) => compare.Of(division, from, to, paired, stop);
+        CancellationToken stop
+    ) => compare.Of(division, from, to, stop);
 
-    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Of(string? division, DateOnly? from, DateOnly? to, bool paired, CancellationToken stop)
+    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Of(string? division, DateOnly? from, DateOnly? to, CancellationToken stop)
     {
         var last = to < db.Today ? to.Value : db.Today.AddDays(-1);
         if (last.Year < EarliestYear || from > to || from > db.Today || last.DayNumber - from?.DayNumber >= MostDays)
@@ -57,33 +52,24 @@ internal sealed class CompareForecasts(
         if (!(await areas.Of(division, stop)).Try(out var area, out var why))
             return why.ToProblem();
         var first = from ?? last.AddMonths(-1);
-        var since = first.AddDays(1 - Forecaster.Days);
         var entered = await db
             .OfficialForecasts.AsNoTracking()
             .Where(each => each.Division == area.Code && each.Day >= first && each.Day <= last)
             .ToListAsync(stop);
-        var models = await db
-            .Forecasts.Where(each => each.SubjectId == area.Code && each.Given && each.Day >= since && each.Day <= last)
-            .Select(ListForecasts.View)
-            .ToDictionaryAsync(each => each.Day, stop);
         var official = entered.ToLookup(each => each.Day);
         var measured = air.OfDays(together.Days(area, await siteDays.Of(area.Evaluated(SiteKind.Air), first, last, stop)));
         var days = measured
             .Where(day => day.Air.Index is not null)
-            .Select(day => new OfDay(day.Day, day.Air, grading.IsHeavy(day.Air.Index, day.Day) == true, [.. All(day)]))
+            .Select(day => new OfDay(day.Day, day.Air, grading.IsHeavy(day.Air.Index, day.Day), [.. All(day)]))
             .ToList();
         var late = entered.Sum(each => each.Wordings.Count(said => said.At > rules.On(each.Day).Body.Deadline(each.Day, 0)));
         return TypedResults.Ok(new Answer(area.Name, rules.On(last).Body, late, [.. Scores(days)], days));
 
         IEnumerable<Said> All(AirOfDay day) =>
-            Enumerable
-                .Range(0, OfficialForecast.MostLead + 1)
-                .Select(lead => new[] { OfForecaster(official[day.Day], lead, day), OfModel(models.GetValueOrDefault(day.Day.AddDays(-lead)), lead, day) })
-                .Where(both => !paired || both is [not null, not null])
-                .SelectMany(both => both.OfType<Said>());
+            Enumerable.Range(0, OfficialForecast.MostLead + 1).Select(lead => CompareDay(official[day.Day], lead, day)).OfType<Said>();
     }
 
-    private Said? OfForecaster(IEnumerable<OfficialForecast> same, int lead, AirOfDay came)
+    private Said? CompareDay(IEnumerable<OfficialForecast> same, int lead, AirOfDay came)
     {
         var rule = rules.On(came.Day).Body;
         var deadline = rule.Deadline(came.Day, lead);
@@ -91,31 +77,13 @@ internal sealed class CompareForecasts(
             return null;
         var said = forecast.Wordings.Last(each => each.At <= deadline);
         return new(
-            ForecastMaker.Forecaster,
             lead,
             $"/official-forecasts/{forecast.Id}",
             said.InWords(),
-            grading.IsHeavy(grading.Upper(said, came.Day), came.Day) == true,
+            grading.IsHeavy(grading.Upper(said, came.Day), came.Day),
             said is { Low: { } low, High: { } high } ? Within(came.Air.Index, low == high ? rule.Around(low) : (low, high)) : null,
             Within(came.Air.Grade?.Level, (said.Best.Level, said.Worst.Level)),
             said.Primary is [] && said.Worst.Level > 1 ? null : Shares(said.Primary, came.Air)
-        );
-    }
-
-    private Said? OfModel(ListForecasts.Row? forecast, int lead, AirOfDay came)
-    {
-        if (forecast?.Days.ElementAtOrDefault(lead) is not { Likely.Index: { } index } said)
-            return null;
-        var (range, scale) = (rules.On(came.Day).Body.Around(index), law.Air(came.Day).Body);
-        return new(
-            forecast.Reforecast ? ForecastMaker.Reforecast : ForecastMaker.Model,
-            lead,
-            $"/forecasts/{forecast.Id}",
-            $"{said.Likely.Grade.Name}，AQI {index}",
-            grading.IsHeavy(index, came.Day) == true,
-            Within(came.Air.Index, range),
-            Within(came.Air.Grade?.Level, (scale.GradeOf(range.Low).Level, scale.GradeOf(Math.Min(range.High, scale.Steps[^1])).Level)),
-            Shares(said.Primary, came.Air)
         );
     }
 
@@ -127,12 +95,11 @@ internal sealed class CompareForecasts(
     private static IEnumerable<Score> Scores(List<OfDay> days) =>
         from day in days
         from said in day.Forecasts
-        group (Said: said, Came: day.Heavy) by (said.Lead, said.By) into same
+        group (Said: said, Came: day.Heavy) by said.Lead into same
         orderby same.Key
         select new Score(
-            same.Key.By,
-            same.Key.Lead,
-            HeavyDays.Of(same.Select(each => ((bool?)each.Said.Heavy, (bool?)each.Came))),
+            same.Key,
+            HeavyDays.Of([.. same.Select(each => (each.Said.Heavy, each.Came))]),
             days.Count(day => day.Heavy) - same.Count(each => each.Came),
             Counted([.. same.Select(each => each.Said.RangeHit)]),
             Counted([.. same.Select(each => each.Said.GradeHit)]),
@@ -140,16 +107,4 @@ internal sealed class CompareForecasts(
         );
 
     private static Accuracy Counted(List<bool?> hits) => new(hits.Count(hit => hit == true), hits.Count(hit => hit is not null));
-}
-
-internal enum ForecastMaker
-{
-    [Says("正式预报")]
-    Forecaster,
-
-    [Says("模型")]
-    Model,
-
-    [Says("模型回算")]
-    Reforecast,
 }

@@ -1,5 +1,4 @@
 using Qingjian.Ambient.Contract;
-using Qingjian.Ambient.Forecasts.Method;
 
 namespace Qingjian.Ambient.Forecasts;
 
@@ -19,13 +18,11 @@ internal enum ForecastScale
     Province,
 }
 
-/// <summary>预报 of one site or area, from the beginning of a day. What it says never changes; only what came is added.</summary>
+/// <summary>A forecast that the statistical model of an earlier release stored for one site or area. It is only read.</summary>
 internal sealed class Forecast : IScoped
 {
     public const string Type = "forecast";
-    public const string Topic = "forecasts";
 
-    /// <summary>Subject and day, so that no two processes issue the same.</summary>
     public required string Id { get; init; }
 
     /// <summary>Id of the site, or code of the area.</summary>
@@ -34,7 +31,6 @@ internal sealed class Forecast : IScoped
     public required string Division { get; init; }
     public SiteKind Kind { get; init; }
     public ForecastScale Scale { get; init; }
-    public bool Lake { get; init; }
 
     /// <summary>The sites whose mean it is about.</summary>
     public required IReadOnlyList<string> SiteIds { get; init; }
@@ -46,22 +42,14 @@ internal sealed class Forecast : IScoped
     public bool Reforecast { get; init; }
     public int Method { get; init; }
 
-    /// <summary>False where the past was too short: the row then says only that, and may be replaced.</summary>
+    /// <summary>False where the past was too short: the row then says only that.</summary>
     public bool Given { get; init; }
     public required IReadOnlyList<ForecastCurve> Curves { get; init; }
     public required IReadOnlyList<ForecastDay> Days { get; init; }
 
     /// <summary>The warning whose criteria it meets.</summary>
     public ControlLevel? Level { get; init; }
-
-    /// <summary>The class of the day before, which is what persistence says of all its days.</summary>
-    public int? GradeBefore { get; init; }
-    public IReadOnlyList<ForecastCheck> Checks { get; set; } = [];
-
-    /// <summary>When it is next held against what came; null once that is settled.</summary>
-    public DateOnly? CheckOn { get; set; }
-
-    public static string IdOf(string subjectId, DateOnly day) => $"{subjectId}-{day:yyyyMMdd}";
+    public IReadOnlyList<ForecastCheck> Checks { get; init; } = [];
 }
 
 /// <summary>A class of air or water, as the law of its day names and colours it.</summary>
@@ -82,3 +70,16 @@ internal sealed record ForecastDay(DateOnly Day, ForecastState? Likely, Forecast
 /// <param name="Hit">The class was the one forecast; null where either is missing.</param>
 /// <param name="PersistenceHit">The class was that of the day before the forecast.</param>
 internal sealed record ForecastCheck(int Lead, ForecastState? Came, bool? Hit, bool? PersistenceHit, IReadOnlyList<ForecastTally> Tallies);
+
+/// <summary>The sums of the absolute errors of one factor on one day, of the model and of two simple forecasts.</summary>
+/// <param name="Within">Hours whose value lay in the band.</param>
+internal sealed record ForecastTally(string Code, int Hours, double Error, double Persistence, double Seasonal, int Within);
+
+/// <summary>The forecast of one factor.</summary>
+/// <param name="Days">The mean of each day; of ozone the greatest mean of eight hours.</param>
+/// <param name="Last">The latest value that was known.</param>
+/// <param name="LastDay">The latest value that was known of each hour of the day.</param>
+internal sealed record ForecastCurve(string Code, ForecastBands Hours, ForecastBands Days, double Last, IReadOnlyList<double?> LastDay);
+
+/// <summary>Medians with the ends of their 80 % bands; null where none is given.</summary>
+internal sealed record ForecastBands(IReadOnlyList<double?> Low, IReadOnlyList<double?> Mid, IReadOnlyList<double?> High);

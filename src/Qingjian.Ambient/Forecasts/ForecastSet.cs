@@ -3,12 +3,12 @@ using Qingjian.Platform.Datasets;
 
 namespace Qingjian.Ambient.Forecasts;
 
-/// <summary>Forecasts by their first day.</summary>
+/// <summary>The stored forecasts of the former model by their first day. Saved analyses may name this data set.</summary>
 internal sealed class ForecastSet(AmbientDb db) : IDataset
 {
     private sealed record Row(ListForecasts.Row Forecast) : CountedRow(Forecast.Name, $"/forecasts/{Forecast.Id}", Forecast.Division, Forecast.Day);
 
-    private static readonly DatasetModel Described = new("forecasts", "环境质量预报", "起报日期", Duty.ReadReports)
+    private static readonly DatasetModel Described = new("forecasts", "历史模型预报", "起报日期", Duty.ReadReports)
     {
         Dimensions =
         [

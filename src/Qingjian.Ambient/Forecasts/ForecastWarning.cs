@@ -14,13 +14,13 @@ internal enum ForecastWarningState
     Lapsed,
 }
 
-/// <summary>预报提醒: a section will miss its class, or the air of an area meets the criteria of a warning.</summary>
+/// <summary>预报提醒: the forecast air of an area meets the criteria of a warning.</summary>
 internal sealed class ForecastWarning : ILiving<ForecastWarningState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
 
-    /// <summary>That of the model; empty where official forecasts gave cause.</summary>
+    /// <summary>Empty, except in the reminders that the model of an earlier release raised.</summary>
     public required string ForecastId { get; init; }
     public required string SubjectId { get; init; }
     public SiteKind Kind { get; init; }
@@ -30,7 +30,7 @@ internal sealed class ForecastWarning : ILiving<ForecastWarningState>
     /// <summary>Of air.</summary>
     public ControlLevel? Level { get; init; }
 
-    /// <summary>The level, or the class of water: only a worse forecast warns again before <see cref="UntilAt"/>.</summary>
+    /// <summary>The level as a number: only a worse forecast warns again before <see cref="UntilAt"/>.</summary>
     public int Severity { get; init; }
     public DateTimeOffset RaisedAt { get; init; }
 
@@ -38,8 +38,6 @@ internal sealed class ForecastWarning : ILiving<ForecastWarningState>
     public DateTimeOffset UntilAt { get; init; }
     public ForecastWarningState State { get; set; }
     public long Version { get; set; }
-
-    public bool IsOfficial() => ForecastId.Length == 0;
 
     public Standing Standing() =>
         new(

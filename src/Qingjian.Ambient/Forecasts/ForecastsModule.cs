@@ -6,7 +6,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Forecasts;
 
-/// <summary>预报: of air and rivers, held against what came, with the warnings that follow.</summary>
+/// <summary>预报: official forecasts of air quality, their scores, and the reminders that follow from them.</summary>
 internal static class ForecastsModule
 {
     public static IServiceCollection AddForecasts(this IServiceCollection services) =>
@@ -15,9 +15,6 @@ internal static class ForecastsModule
             .AddSingleton(all => new LawTable<ForecastRules>(all.GetRequiredService<IOptions<HouseOptions>>().Value, "forecast-evaluation"))
             .AddSingleton(new KindWord(Forecast.Type, "预报"))
             .AddSingleton<Grading>()
-            .AddSingleton<ForecastDaily.Pace>()
-            .AddScoped<ForecastOffice>()
-            .AddScoped<RaiseWarning>()
             .AddScoped<IDataset, ForecastSet>()
             .AddLife<AmbientDb, ForecastWarning>(ForecastWarningLife.Table)
             .Corrects<ForecastWarning>(it => it.NotCorrected("提醒由预报算出，没有人工填写的内容。").WithdrawnBy("weigh"))
@@ -28,16 +25,13 @@ internal static class ForecastsModule
             .AddScoped<UndoRule, UndoOfficialForecasts>()
             .AddLife<AmbientDb, OfficialForecast>(OfficialForecastLife.Table)
             .Corrects<OfficialForecast>(it => it.CorrectedBy("revise").WithdrawnBy("withdraw"))
-            .AddRecurring<WatchOfficialForecasts>(WatchOfficialForecasts.Every)
-            .AddRecurring<ForecastDaily>(ForecastDaily.Every);
+            .AddRecurring<WatchOfficialForecasts>(WatchOfficialForecasts.Every);
 
     public static void MapForecasts(this ModelBuilder model)
     {
         model.Entity<OfficialForecast>().Property(f => f.Wordings).AsJson();
         model.Entity<Forecast>(forecast =>
         {
-            // Of two who give it late, the second does not overwrite the first.
-            forecast.Property(f => f.Given).IsConcurrencyToken();
             forecast.Property(f => f.SiteIds).AsJson();
             forecast.Property(f => f.Curves).AsJson();
             forecast.Property(f => f.Days).AsJson();
@@ -49,11 +43,9 @@ internal static class ForecastsModule
     {
         var forecasts = app.MapGroup("/api/forecasts").WithTags("forecasts");
         ListForecasts.Map(forecasts);
-        forecasts.MapGet("/skill", ShowSkill.Handle).Requires(Duty.ReadReports).WithSummary("预报检验");
-        forecasts.MapGet("/comparison", CompareForecasts.Handle).Requires(Duty.ReadReports).WithSummary("正式预报、模型与实况对照");
+        forecasts.MapGet("/comparison", CompareForecasts.Handle).Requires(Duty.ReadReports).WithSummary("正式预报与实况对照");
         forecasts.MapGet("/outlook", Outlook).Requires(Duty.ReadReports).WithSummary("现行的正式预报");
         forecasts.MapGet("/{id}", ReadForecast.Handle).Requires(Duty.ReadReports).WithSummary("预报详情");
-        forecasts.MapPost("/", IssueForecasts.Handle).Requires(Duty.WriteReports).WithSummary("发布预报");
         app.MapGroup("/api/forecast-warnings").WithTags("forecasts").MapLife(ForecastWarningLife.Table, ForecastWarningLife.Register);
         var official = app.MapGroup("/api/official-forecasts").WithTags("forecasts");
         official.MapPost("/", EnterOfficialForecast.Handle).Requires(Duty.WriteReports).WithSummary("录入正式预报");

@@ -6,9 +6,6 @@ namespace Qingjian.Ambient.Forecasts;
 /// <param name="FalseAlarms">Forecast, and did not come.</param>
 internal sealed record HeavyDays(int Days, int Hits, int Misses, int FalseAlarms)
 {
-    public static HeavyDays Of(IEnumerable<(bool? Forecast, bool? Came)> days)
-    {
-        var known = days.Where(day => day is (not null, not null)).ToList();
-        return new(known.Count, known.Count(day => day is (true, true)), known.Count(day => day is (false, true)), known.Count(day => day is (true, false)));
-    }
+    public static HeavyDays Of(IReadOnlyList<(bool Forecast, bool Came)> days) =>
+        new(days.Count, days.Count(day => day is (true, true)), days.Count(day => day is (false, true)), days.Count(day => day is (true, false)));
 }

@@ -5,7 +5,7 @@ internal sealed class LapseWarning : ActOn<ForecastWarning, Plain>
 {
     public override Task<Refusal?> Do(ForecastWarning thing, Plain ask, Work work)
     {
-        work.Say(thing.IsOfficial() ? "正式预报已经变化，这条提醒失效" : "已有正式预报，以正式预报为准");
+        work.Say("正式预报已经变化，这条提醒失效");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -1,10 +1,9 @@
 using System.Linq.Expressions;
 using Qingjian.Ambient.Contract;
-using Qingjian.Ambient.Forecasts.Method;
 
 namespace Qingjian.Ambient.Forecasts;
 
-/// <summary>预报记录, and all forecasts of one day side by side.</summary>
+/// <summary>Lists the forecasts that the statistical model of earlier releases stored.</summary>
 internal static class ListForecasts
 {
     internal sealed record Row(
@@ -27,9 +26,6 @@ internal static class ListForecasts
 
     /// <param name="Subject">Id of a site, or code of an area.</param>
     internal sealed record Filter(Word<SiteKind>? Kind = null, Word<ForecastScale>? Scale = null, string? Subject = null, bool? Reforecast = null);
-
-    /// <param name="Day">Null while there is no forecast at all.</param>
-    internal sealed record Board(DateOnly? Day, int LeastDays, int BandPercent, IReadOnlyList<Row> Rows);
 
     /// <summary>Without the curves, which are most of a row.</summary>
     public static readonly Expression<Func<Forecast, Row>> View = f => new Row(
@@ -54,7 +50,6 @@ internal static class ListForecasts
     {
         Texts = [f => f.Name],
         County = f => f.Division,
-        Topic = Forecast.Topic,
         Sort = "-day",
         OnlyOwnOrders = true,
         Orders =
@@ -75,11 +70,7 @@ internal static class ListForecasts
         ["method"] = new("方法版本"),
     };
 
-    public static void Map(RouteGroupBuilder forecasts)
-    {
-        Register.Map<Filter>(forecasts);
-        forecasts.MapGet("/board", OfDay).Requires(Duty.ReadReports).WithSummary("当前的空气和水质预报");
-    }
+    public static void Map(RouteGroupBuilder forecasts) => Register.Map<Filter>(forecasts);
 
     public static IQueryable<Forecast> Found(AmbientDb db, ListQuery query, Filter filter) => Register.Narrowed(Rows(db, query, filter), query);
 
@@ -92,16 +83,8 @@ internal static class ListForecasts
             .Being(f => f.Scale, filter.Scale)
             .Being(f => f.SubjectId, filter.Subject);
 
-    /// <param name="day">Without it the latest that has any.</param>
-    private static async Task<Ok<Board>> OfDay(AmbientDb db, CancellationToken stop, DateOnly? day = null)
-    {
-        day ??= await db.Forecasts.OrderByDescending(f => f.Day).Select(f => (DateOnly?)f.Day).FirstOrDefaultAsync(stop);
-        var rows = await db.Forecasts.AsNoTracking().Where(f => f.Day == day).OrderBy(f => f.Division).ThenBy(f => f.Name).Select(View).ToListAsync(stop);
-        return TypedResults.Ok(new Board(day, Forecaster.LeastDays, Forecaster.BandPercent, [.. rows.OrderByDescending(row => row.Scale)]));
-    }
-
     private static string InWords(Row row, int lead) =>
-        $"预报{InWords(row.Days[lead - 1].Likely)}，实况{(row.Checks.Count < lead ? "未到期" : InWords(row.Checks[lead - 1].Came))}";
+        $"预报{InWords(row.Days[lead - 1].Likely)}，实况{(row.Checks.Count < lead ? "未检验" : InWords(row.Checks[lead - 1].Came))}";
 
     private static string InWords(ForecastState? state) => state is null ? "无类别" : $"{state.Grade.Name}{state.Index}";
 }

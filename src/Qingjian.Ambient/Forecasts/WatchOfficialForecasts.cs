@@ -13,7 +13,7 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
         var (now, today) = (db.Now, db.Today);
         var running = await db
             .ForecastWarnings.AsNoTracking()
-            .Where(each => each.Kind == SiteKind.Air && each.UntilAt > now && each.State != ForecastWarningState.Lapsed)
+            .Where(each => each.ForecastId == "" && each.UntilAt > now && each.State != ForecastWarningState.Lapsed)
             .ToListAsync(stop);
         var areas = await outlook.From(running.Select(each => BeijingTime.DayOf(each.RaisedAt)).Append(today).Min(), now, stop);
         var outdated = running.FindAll(each => IsOutdated(each, areas[each.SubjectId]));
@@ -23,9 +23,7 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
             stop
         );
         // One that was weighed covers its own days at its level and below, even after the forecast has eased.
-        var told = running
-            .Where(each => each.IsOfficial() && (each.State != ForecastWarningState.Open || !outdated.Contains(each)))
-            .ToLookup(each => each.SubjectId);
+        var told = running.Where(each => each.State != ForecastWarningState.Open || !outdated.Contains(each)).ToLookup(each => each.SubjectId);
         foreach (var area in areas)
         {
             var days = area.Where(each => each.Day >= today).ToList();
@@ -53,5 +51,5 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
 
     // Days are counted from that of the reminder, so that their mere passing outdates none.
     private bool IsOutdated(ForecastWarning warning, IEnumerable<OfficialForecast> days) =>
-        warning.IsOfficial() ? grading.Level(days, BeijingTime.DayOf(warning.RaisedAt)) != warning.Level : outlook.Decides(days, db.Today);
+        grading.Level(days, BeijingTime.DayOf(warning.RaisedAt)) != warning.Level;
 }

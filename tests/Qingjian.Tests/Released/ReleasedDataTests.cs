@@ -97,6 +97,22 @@ public abstract class Format1Tests(ReleasedHost host) : ReleasedDataTests(host)
 public abstract class LaterFormatTests(ReleasedHost host) : ReleasedDataTests(host)
 {
     [Fact]
+    public async Task Stored_forecasts_of_the_former_model_open_with_their_values_and_only_in_their_area()
+    {
+        using var reader = await Fixture.As(Role.MonitoringEngineer);
+        using var stranger = await Fixture.As(Role.MonitoringEngineer, "410100");
+        var stored = (await reader.Read("/api/forecasts")).Each("items", "id");
+        stored.ShouldNotBeEmpty();
+        foreach (var id in stored)
+        {
+            var file = await reader.Read($"/api/forecasts/{id}");
+            file.GetProperty("forecast").GetProperty("days").GetArrayLength().ShouldBe(3);
+            file.GetProperty("factors")[0].GetProperty("curve").GetProperty("hours").GetProperty("mid").GetArrayLength().ShouldBe(72);
+            (await stranger.GetAsync($"/api/forecasts/{id}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
+        }
+    }
+
+    [Fact]
     public async Task Each_stored_file_opens_through_what_holds_it_and_for_no_administrator()
     {
         var files = await Fixture.InScope(all => all.GetRequiredService<PlatformDb>().Files.Select(file => file.Id).ToListAsync());

@@ -2,11 +2,10 @@ using Qingjian.Simulator.Sites;
 
 namespace Qingjian.Simulator.People;
 
-/// <summary>The forecaster of the demo city: today's forecasts with some re-forecasts behind them, the plan for heavy pollution, the warning that the plants
+/// <summary>The forecaster of the demo city: the official forecasts, the plan for heavy pollution, the warning that the plants
 /// know of, and one that waits for the leader.</summary>
 internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>> signIn, DateOnly today)
 {
-    private const int DaysBack = 11;
     private const string City = "611000";
 
     /// <summary>By a part of the name: percent cut at yellow, orange and red, and a scale of its daily emissions.</summary>
@@ -24,8 +23,6 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
     public async Task<bool> Work(CancellationToken stop)
     {
         var forecaster = await signIn("jiankong", stop);
-        if (await Total(forecaster, $"api/forecasts?from={today:O}", stop) == 0)
-            await forecaster.Post("api/forecasts", new { from = today, to = today }, stop);
         var haze = await Haze.Find(forecaster, today, stop);
         if ((await forecaster.Get("api/forecasts/outlook", stop)).GetArrayLength() == 0)
             await EnterOfficial(forecaster, City, today, Outlook(haze, today), stop);
@@ -34,14 +31,6 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
         if (await Total(forecaster, "api/episodes", stop) == 0)
             await Warn(forecaster, haze, stop);
         return true;
-    }
-
-    /// <summary>The server issues today's forecasts by itself, but never those of past days.</summary>
-    public async Task Reforecast(CancellationToken stop)
-    {
-        var forecaster = await signIn("jiankong", stop);
-        if (await Total(forecaster, "api/forecasts?reforecast=true", stop) == 0)
-            await forecaster.Post("api/forecasts", new { from = today.AddDays(-DaysBack), to = today.AddDays(-1) }, stop);
     }
 
     private static async Task<int> Total(Person person, string list, CancellationToken stop) => (await person.Get(list, stop)).GetProperty("total").GetInt32();

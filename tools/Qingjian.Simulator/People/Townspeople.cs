@@ -144,7 +144,6 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
     private Chore[] Later(Task history) =>
         [
             new("OtherNetworks", new OtherNetworks(As, gateway, clock).Measure, () => clock.GetUtcNow()),
-            new("Reforecasts", stop => new ForecastRoom(As, Today).Reforecast(stop)),
             new("TalentPool", new TalentPool(As, clock).Fill),
             new("Trackers", stop => new Trackers(As, Today).Track(stop), () => Day),
             new("ReportOffice", stop => new ReportOffice(As, Today).Work(stop)),

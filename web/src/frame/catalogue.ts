@@ -111,7 +111,7 @@ export const catalogue: Record<Group, Declared[]> = {
     f('空气质量', '/air', '环境质量 大气 AQI PM2.5 优良天数 空气站', 'ambient'),
     f('地表水', '/water', '水质 断面 河流 水环境 水站', 'ambient'),
     f('声土壤生态', '/elements', '噪声 土壤 地下水 生态质量', 'ambient'),
-    f('预报预警', '/forecast-board /official-forecasts /forecast-warnings /forecast-comparison /forecast-skill /forecasts', '预报 会商预报 空气预报 水质预报', 'ambient'),
+    f('预报预警', '/forecast-board /official-forecasts /forecast-warnings /forecast-comparison', '预报 会商预报 空气预报', 'ambient'),
     f('污染溯源', '/tracings /surveys /offsite-findings', '溯源 走航 高值 遥感 无人机', 'ambient'),
     f('区县排名', '/quality-ranks /quality-targets /quality-bulletins /dust-periods /emissions', '排名 考核目标 通报 沙尘', 'ambient'),
     f('监测点位', '/sites /site-suspects /site-differences /data-releases', '点位和数据 站点 国控点 省控点 评价点 微站 倒挂 数据发布', 'ambient'),

@@ -15,18 +15,17 @@ const send = (page, path, body) => page.evaluate(async ([address, json]) => {
 
 async function warn() {
   const engineer = await desk('jiankong')
-  const place = { division: '611025', longitude: 109.15, latitude: 33.42 }
-  const site = await send(engineer, '/api/sites', { code: 'A91', name: '镇安河谷', kind: 'air', level: 'county', ...place })
-  const start = Date.parse(`${inDays(-12)}T00:00:00+08:00`)
-  const rows = Array.from({ length: 12 * 24 }, (_, hour) => ({
-    at: new Date(start + hour * 3_600_000).toISOString(),
-    values: { a34004: 170 + Math.round(25 * Math.cos(hour * Math.PI / 12)) + hour * 7 % 19, a34002: 210, a05024: 40, a21004: 55, a21026: 12, a21005: 1.6 },
-  }))
-  await send(engineer, `/api/sites/${site.id}/values`, { rows })
-  await send(engineer, '/api/forecasts', { from: today() })
-  const { items } = await ask(engineer, '/api/inbox?box=todo&kind=预报提醒')
-  await visit(engineer, items.find(item => item.title.startsWith('镇安县')).path)
-  await expectText(engineer, '镇安县预报达到重污染天气橙色预警条件', '重度污染')
+  const days = [today(), inDays(1), inDays(2)].map(day => ({ day, range: '205-235', primary: 'PM2.5' }))
+  const issuedAt = `${inDays(-1)}T16:00:00+08:00`
+  await send(engineer, '/api/official-forecasts', { division: '611025', issuer: '镇安县环境监测站', issuedAt, days })
+  // The job that raises the reminder runs once a minute.
+  let reminder
+  for (let second = 0; second < 90 && !reminder; second++) {
+    await engineer.waitForTimeout(1000)
+    reminder = (await ask(engineer, '/api/inbox?box=todo&kind=预报提醒')).items.find(item => item.title.startsWith('镇安县'))
+  }
+  await visit(engineer, reminder.path)
+  await expectText(engineer, '镇安县正式预报达到重污染天气橙色预警条件', '重度污染')
   await picture(engineer, '90-forecast-warning')
   await press(engineer, '提请启动预警')
   await fill(engineer, '会商意见', '静稳天气持续')
@@ -41,7 +40,7 @@ async function warn() {
 
   const { page, context, take } = await openWindow({ size: { width: 390, height: 844 } })
   await visit(page, '/public/forecast')
-  await expectText(page, '镇安县重污染天气橙色预警', '镇安河谷')
+  await expectText(page, '镇安县重污染天气橙色预警', '镇安县环境监测站')
   await picture(page, '91-public-forecast')
   const faults = [...take(), ...(await Promise.all([leftovers, rawText, overlaps].map(check => check(page)))).flat()]
   await context.close()

@@ -37,7 +37,6 @@ public static class LiveTopics
         "exam-questions",
         "facts",
         "findings",
-        "forecasts",
         "grids",
         "imports",
         "inbox",

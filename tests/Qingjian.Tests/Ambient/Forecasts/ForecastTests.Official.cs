@@ -44,7 +44,7 @@ public abstract partial class ForecastTests
     private static List<string> Paths(JsonElement entered) => All(entered, "ids").ConvertAll(id => $"{Official}/{id}");
 
     [Fact]
-    public async Task The_official_forecast_goes_before_the_model_and_nothing_done_afterwards_improves_its_score()
+    public async Task The_official_forecast_warns_and_nothing_done_afterwards_improves_its_score()
     {
         host.Clock.SetBeijing(2025, 1, 13, 16);
         using var engineer = await host.Engineer("410100");
@@ -52,9 +52,7 @@ public abstract partial class ForecastTests
         using var stranger = await host.Engineer("410300");
         using var nobody = host.Anonymous();
         var site = await Site(engineer, "中原站", "air", "410102");
-        await Send(engineer, site, new(2025, 1, 1), 12, Air(130));
-        await engineer.PostAsJsonAsync("/api/forecasts", new { from = "2025-01-13" }).Done();
-        (await Reminders()).ShouldBe(["郑州市预报达到重污染天气橙色预警条件"]);
+        (await Reminders()).ShouldBeEmpty();
 
         (await Enter(county, "410100", Line(14, "80-110"))).IsSuccessStatusCode.ShouldBeFalse();
         (await Enter(engineer, "410100", Line(14, "80-110"), Line(15, "110-80"))).IsSuccessStatusCode.ShouldBeFalse();
@@ -91,7 +89,7 @@ public abstract partial class ForecastTests
 
         var shown = All(await nobody.Read("/api/public/forecast"), "official").Single(area => area.Text("name") == "郑州市");
         var first = All(shown, "days")[0];
-        (shown.Text("level"), Number(first.GetProperty("said"), "high"), Number(first.GetProperty("model"), "index")).ShouldBe((null!, 220, 172));
+        (shown.Text("level"), Number(first.GetProperty("said"), "high")).ShouldBe((null!, 220));
         (await county.Read("/api/screen/forecast"))[0].Text("level").ShouldBe("yellow");
         (await county.Take(days[0], "withdraw", new { reason = "不准" }).Code()).ShouldBe("guest-watches");
         (await stranger.GetAsync(days[0])).StatusCode.ShouldBe(HttpStatusCode.NotFound);
@@ -117,29 +115,13 @@ public abstract partial class ForecastTests
             )
             .Done();
         var compared = await engineer.Read("/api/forecasts/comparison");
-        Scores(compared)
-            .ShouldBe([
-                "0 forecaster 1 1 1",
-                "0 model 0 1 0",
-                "1 forecaster 1 1 1",
-                "1 model 0 1 0",
-                "2 forecaster 0 1 1",
-                "2 model 0 1 0",
-                "3 forecaster 0 0 1",
-            ]);
+        Scores(compared).ShouldBe(["0 1 1 1", "1 1 1 1", "2 0 1 1", "3 0 0 1"]);
         var sameDay = All(compared, "scores")[0];
         (Number(compared, "late"), Number(sameDay, "unforecast")).ShouldBe((3, 1));
         "range grade primary"
             .Split(' ')
             .Select(name => (Number(sameDay.GetProperty(name), "hits"), Number(sameDay.GetProperty(name), "days")))
             .ShouldBe([(1, 3), (1, 3), (1, 2)]);
-        Scores(await engineer.Read("/api/forecasts/comparison?paired=true"))
-            .ShouldBe(["1 forecaster 1 0 0", "1 model 0 1 0", "2 forecaster 0 1 0", "2 model 0 1 0"]);
-        await engineer.PostAsJsonAsync("/api/forecasts", new { from = "2025-01-12" }).Done();
-        Scores(await engineer.Read("/api/forecasts/comparison")).ShouldContain("1 reforecast 0 1 0");
-        All(await engineer.Read($"/api/forecasts/skill?subject={site}&reforecast=true"), "leads")
-            .Select(lead => Number(lead.GetProperty("heavy"), "misses"))
-            .ShouldBe([0, 1, 1]);
 
         // Hours that stand still, or have more PM2.5 than PM10, would not count for the city.
         Task Measure(int day, int count, decimal fine)
@@ -166,7 +148,7 @@ public abstract partial class ForecastTests
             [
                 .. from score in All(answer, "scores")
                 let heavy = score.GetProperty("heavy")
-                select $"{Number(score, "lead")} {score.Text("by")} {Number(heavy, "hits")} {Number(heavy, "misses")} {Number(heavy, "falseAlarms")}",
+                select $"{Number(score, "lead")} {Number(heavy, "hits")} {Number(heavy, "misses")} {Number(heavy, "falseAlarms")}",
             ];
     }
 

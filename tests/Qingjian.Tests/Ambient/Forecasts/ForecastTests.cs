@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
@@ -23,11 +22,9 @@ using Xunit;
 
 namespace Qingjian.Tests.Ambient.Forecasts;
 
-/// <summary>Sites whose values stand still are forecast to stay, so every figure can be worked out by hand.</summary>
 [Drives(
     typeof(RegisterSite),
     typeof(SendValues),
-    typeof(IssueForecasts),
     typeof(EnterOfficialForecast),
     typeof(ReviseOfficialForecast),
     typeof(WithdrawOfficialForecast),
@@ -43,18 +40,18 @@ namespace Qingjian.Tests.Ambient.Forecasts;
 )]
 public abstract partial class ForecastTests(HostFixture host)
 {
-    private static Dictionary<string, decimal> Air(decimal fine, decimal ozone = 40) =>
+    private static Dictionary<string, decimal> Air(decimal fine) =>
         new()
         {
             ["a34004"] = fine,
             ["a34002"] = 45,
-            ["a05024"] = ozone,
+            ["a05024"] = 40,
             ["a21004"] = 20,
             ["a21026"] = 5,
             ["a21005"] = 0.5m,
         };
 
-    private static async Task<string> Site(HttpClient engineer, string name, string kind, string division, string department = "生态环境") =>
+    private static async Task<string> Site(HttpClient engineer, string name, string kind, string division) =>
         (
             await engineer
                 .PostAsJsonAsync(
@@ -68,19 +65,11 @@ public abstract partial class ForecastTests(HostFixture host)
                         division,
                         longitude = 109.0,
                         latitude = 34.2,
-                        department,
+                        department = "生态环境",
                     }
                 )
                 .Done()
         ).Id();
-
-    private static Task<JsonElement> Send(HttpClient engineer, string site, DateOnly first, int days, Dictionary<string, decimal> values, int every = 1) =>
-        engineer
-            .PostAsJsonAsync(
-                $"/api/sites/{site}/values",
-                new { rows = Enumerable.Range(0, days * 24 / every).Select(step => new { at = BeijingTime.StartOf(first).AddHours(step * every), values }) }
-            )
-            .Done();
 
     private async Task Run<TJob>()
         where TJob : IRecurring
@@ -97,123 +86,39 @@ public abstract partial class ForecastTests(HostFixture host)
 
     private static double Number(JsonElement row, string field) => row.GetProperty(field).GetDouble();
 
-    private static string Likely(JsonElement forecast) =>
-        string.Join(
-            ' ',
-            All(forecast, "days")
-                .Select(day => day.GetProperty("likely"))
-                .Select(state => $"{state.GetProperty("grade").Text("name")}{state.GetProperty("index")}")
-        );
-
     [Fact]
-    public async Task A_forecast_is_issued_once_warns_is_shown_in_public_and_is_held_against_what_came()
+    public async Task A_reminder_is_weighed_and_a_warning_is_proposed_at_the_level_of_the_official_forecast()
     {
         host.Clock.SetBeijing(2026, 2, 28, 2);
         using var engineer = await host.Engineer("610100");
-        using var nobody = host.Anonymous();
-        var (east, west, sunny) = (
-            await Site(engineer, "东站", "air", "610102"),
-            await Site(engineer, "西站", "air", "610102"),
-            await Site(engineer, "臭氧站", "air", "610104")
-        );
-        var (river, young, foreign) = (
-            await Site(engineer, "桥下", "water", "610102"),
-            await Site(engineer, "新断面", "water", "610102"),
-            await Site(engineer, "水文站", "water", "610102", "水利")
-        );
-        var (first, water) = (new DateOnly(2026, 2, 16), new Dictionary<string, decimal> { ["w21003"] = 1.2m, ["w01009"] = 8 });
-        await Send(engineer, east, first, 12, Air(70));
-        await Send(engineer, west, first, 12, Air(190));
-        await Send(engineer, sunny, first, 12, Air(10, ozone: 300));
-        await Send(engineer, river, first, 12, water, every: 4);
-        await Send(engineer, foreign, first, 12, water, every: 4);
-        await Send(engineer, young, first.AddDays(9), 3, water, every: 4);
-        await Run<ForecastDaily>();
-        await Run<ForecastDaily>();
-
-        var board = All(await engineer.GetAsync("/api/forecasts/board?day=2026-02-28").Done(), "rows").ToDictionary(row => row.Text("name"));
-        board.Keys.ShouldBe(["西安市", "新城区", "莲湖区", "东站", "西站", "臭氧站", "桥下", "新断面"], ignoreOrder: true);
-        // The breakpoints change on 1 March.
-        Likely(board["东站"]).ShouldBe("良94 轻度污染110 轻度污染110");
-        // (70 + 190) / 2 = 130 μg/m³.
-        (Likely(board["新城区"]), board["新城区"].Text("level")).ShouldBe(("中度污染172 中度污染172 中度污染172", "orange"));
-        (Likely(board["莲湖区"]), board["莲湖区"].Text("level")).ShouldBe(("重度污染207 重度污染207 重度污染207", null!));
-        Likely(board["桥下"]).ShouldBe("Ⅳ类 Ⅳ类 Ⅳ类");
-        board["新断面"].GetProperty("given").GetBoolean().ShouldBeFalse();
-        (await engineer.PostAsJsonAsync("/api/forecasts", new { from = "2026-02-28" }).Code()).ShouldBe("forecast-history");
-        (await engineer.PostAsJsonAsync("/api/forecasts", new { from = "2026-03-01" }).Code()).ShouldBe("forecast-day");
-        var again = await engineer.PostAsJsonAsync("/api/forecasts", new { from = "2026-02-25", to = "2026-02-26" }).Done();
-        // On the 25th nine days were known; the young section has too few on both.
-        (Number(again, "given"), Number(again, "lacking")).ShouldBe((7, 9));
-
-        var warnings = await engineer.GetAsync("/api/forecast-warnings").Done();
-        warnings.Each("items", "title").ShouldBe(["新城区预报达到重污染天气橙色预警条件", "桥下水质预报为Ⅳ类，达不到Ⅲ类"], ignoreOrder: true);
-        (await engineer.Box("todo")).ShouldBe(warnings.Each("items", "id"), ignoreOrder: true);
+        await Enter(engineer, "610102", new { day = "2026-02-28", range = "205-235" }, new { day = "2026-03-01", range = "205-235" }).Done();
+        await Run<WatchOfficialForecasts>();
+        var warnings = await engineer.Read("/api/forecast-warnings");
+        warnings.Each("items", "title").ShouldBe(["新城区正式预报达到重污染天气橙色预警条件"]);
+        (await engineer.Box("todo")).ShouldBe(warnings.Each("items", "id"));
         await engineer.Take($"/api/forecast-warnings/{warnings.Each("items", "id")[0]}", "weigh", new { reason = "已会商" }).Done();
-        var shown = await nobody.GetAsync("/api/public/forecast").Done();
-        shown.Each("places", "name").ShouldBe(board.Keys.Except(["新断面"]), ignoreOrder: true);
+        (await engineer.Box("todo")).ShouldBeEmpty();
 
-        object Proposal(string? division) =>
-            new
-            {
-                fromAt = "2026-02-28T12:00:00+08:00",
-                untilAt = "2026-03-02T00:00:00+08:00",
-                reason = "静稳",
-                division,
-            };
-        (await engineer.PostAsJsonAsync("/api/episodes", Proposal(null)).Code()).ShouldBe("episode-level");
-        (await engineer.PostAsJsonAsync("/api/episodes", Proposal("611002")).Code()).ShouldBe("episode-area");
-        var episode = $"/api/episodes/{(await engineer.PostAsJsonAsync("/api/episodes", Proposal("610102")).Done()).Id()}";
-        (await engineer.GetAsync(episode).Done())
-            .GetProperty("thing")
-            .Text("forecastSaid")
-            .ShouldStartWith("达到橙色预警条件：2月28日中度污染，AQI 172（PM2.5）");
-        (await engineer.PostAsJsonAsync("/api/episodes", Proposal("610102")).Code()).ShouldBe("episode-overlap");
+        (await Propose(null).Code()).ShouldBe("episode-level");
+        (await Propose("611002").Code()).ShouldBe("episode-area");
+        var episode = $"/api/episodes/{(await Propose("610102").Done()).Id()}";
+        (await engineer.Read(episode)).GetProperty("thing").Text("level").ShouldBe("orange");
+        (await Propose("610102").Code()).ShouldBe("episode-overlap");
         await engineer.Take(episode, "withdraw", new { reason = "冷空气提前" }).Done();
         using var leader = await host.As(Role.BureauLeader, "610100");
-        var second = (await engineer.PostAsJsonAsync("/api/episodes", Proposal("610102")).Done()).Id();
-        await leader.Take($"/api/episodes/{second}", "decline", new { reason = "再观察" }).Done();
+        await leader.Take($"/api/episodes/{(await Propose("610102").Done()).Id()}", "decline", new { reason = "再观察" }).Done();
 
-        host.Clock.SetBeijing(2026, 3, 1, 2);
-        await Send(engineer, east, new(2026, 2, 28), 1, Air(80));
-        await Send(engineer, river, new(2026, 2, 28), 1, water, every: 4);
-        await Run<ForecastDaily>();
-
-        // Yesterday's values come late. The forecast follows them, and does not see today's.
-        (await Late()).GetProperty("given").GetBoolean().ShouldBeFalse();
-        host.Clock.SetBeijing(2026, 3, 1, 23);
-        await Send(engineer, west, new(2026, 2, 28), 1, Air(190));
-        await Send(engineer, west, new(2026, 3, 1), 1, Air(10), every: 2);
-        await Run<ForecastDaily>();
-        Likely(await Late()).ShouldBe("重度污染240 重度污染240 重度污染240");
-
-        Number(await engineer.GetAsync("/api/forecast-warnings?q=桥下").Done(), "total").ShouldBe(1);
-        var skill = await engineer.GetAsync($"/api/forecasts/skill?subject={east}&reforecast=false").Done();
-        var score = All(All(skill, "factors")[0], "scores")[0];
-        (Number(score, "hours"), Number(score, "error"), Number(score, "within"), Number(score, "overPersistence")).ShouldBe((24, 10, 0, 0));
-        (Number(All(skill, "leads")[0], "days"), Number(All(skill, "leads")[0], "hit")).ShouldBe((1, 0));
-        // The re-forecast of the 26th was right for two days, and wrong on the third.
-        var rate = await engineer.GetAsync($"/api/forecasts/skill?subject={east}&reforecast=true").Done();
-        All(rate, "leads").Select(lead => Number(lead, "hit")).ShouldBe([100, 100, 0]);
-        var file = await engineer.GetAsync($"/api/forecasts/{board["东站"].Id()}").Done();
-        (Likely(file.GetProperty("forecast")), All(All(file, "factors")[0], "cameDays")[0].GetDouble()).ShouldBe(("良94 轻度污染110 轻度污染110", 80));
-        (await engineer.GetStringAsync("/api/forecasts/export?format=csv")).ShouldContain("预报良94，实况轻度污染107");
-        Number(All(await engineer.GetAsync("/api/datasets/forecasts/table?measures=count&to=2026-02-26").Done(), "total")[0], "value").ShouldBe(7);
-        using var stranger = await host.Engineer("610104");
-        (await stranger.GetAsync($"/api/forecasts/{board["东站"].Id()}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
-
-        // With a station in a second city the province has a forecast, which only its own office gives and reads.
-        using var province = await host.Engineer("610000");
-        await Send(province, await Site(province, "宝鸡站", "air", "610302"), first, 13, Air(20));
-        await province.PostAsJsonAsync("/api/forecasts", new { from = "2026-03-01" }).Done();
-        var widest = All(await province.GetAsync("/api/forecasts/board?day=2026-03-01").Done(), "rows")[0];
-        (widest.Text("name"), widest.Text("scale"), widest.GetProperty("given").GetBoolean()).ShouldBe(("陕西省", "province", true));
-        Number(await province.GetAsync($"/api/forecasts/{widest.Id()}").Done(), "stations").ShouldBe(4);
-        (await engineer.GetAsync($"/api/forecasts/{widest.Id()}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
-        (await nobody.GetAsync("/api/public/forecast").Done()).Each("places", "name")[0].ShouldBe("陕西省");
-
-        async Task<JsonElement> Late() =>
-            All(await engineer.GetAsync("/api/forecasts/board?day=2026-03-01").Done(), "rows").Single(row => row.Text("name") == "西站");
+        Task<HttpResponseMessage> Propose(string? division) =>
+            engineer.PostAsJsonAsync(
+                "/api/episodes",
+                new
+                {
+                    fromAt = "2026-02-28T12:00:00+08:00",
+                    untilAt = "2026-03-02T00:00:00+08:00",
+                    reason = "静稳",
+                    division,
+                }
+            );
     }
 
     [Fact]

@@ -11,7 +11,6 @@ import type { StateWord } from '@/ui/tone'
 import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { minuteText, plainText } from '@/ui/words'
-import ForecastOf from '../forecasts/ForecastOf.vue'
 import SavedMasses from './SavedMasses.vue'
 
 /** The levels of an episode, who kept their orders, and what may have come of it. */
@@ -61,18 +60,12 @@ const orders = computed(() => having(only.value))
           </p>
         </template>
       </template>
-      <template v-if="data.forecastId">
-        <div class="forecast"><ForecastOf :id="data.forecastId" /></div>
-        <p v-if="data.stages.length > 0" class="hint">
-          这份预报不知道有应急措施。实况比它低，不能证明措施见效；比它高，也不能证明措施无效：一场风或者雨的影响，通常比停限产大得多。
-        </p>
-      </template>
-      <p v-else-if="data.stages.length > 0" class="hint">没有可以查看的启动当天的地区预报，无法对照浓度。</p>
+      <p v-if="data.forecastId" class="hint"><RouterLink :to="`/forecasts/${data.forecastId}`">查看提请时的模型预报</RouterLink></p>
     </template>
   </LoadState>
 </template>
 
 <style scoped>
-h2 { margin: var(--gap-6) 0 var(--gap-3); } .forecast { margin-top: var(--gap-6); } .stage, .el-radio-group { margin-bottom: var(--gap-2); }
+h2 { margin: var(--gap-6) 0 var(--gap-3); } .stage, .el-radio-group { margin-bottom: var(--gap-2); }
 p.hint { margin-top: var(--gap-2); }
 </style>

@@ -3,7 +3,6 @@ import '../quality/quality.css'
 import { computed, ref, watch } from 'vue'
 import { get, queryText } from '@/api/client'
 import type { Schemas } from '@/api/served'
-import { words } from '@/api/words'
 import { useDivisions } from '@/frame/divisions'
 import PageTitle from '@/frame/PageTitle.vue'
 import DayRange from '@/ui/DayRange.vue'
@@ -17,22 +16,21 @@ import { dayName, today } from '@/ui/words'
 import GradeChip from '../quality/GradeChip.vue'
 import { useQuestion } from './useQuestion'
 
-/** 预报检验: forecaster and model side by side for each day ahead, and below them the days that were counted. */
+/** 预报检验: the scores of the official forecasts for each day ahead, and below them the days that were counted. */
 const [{ said, ask }, divisions] = [useQuestion(), useDivisions()]
 const asked = computed(() => ({
-  division: said('division') ?? divisions.area, from: said('from') ?? today(-30), to: said('to') ?? today(), paired: said('paired') === 'true',
+  division: said('division') ?? divisions.area, from: said('from') ?? today(-30), to: said('to') ?? today(),
 }))
 const load = useLoad(() => get('/api/forecasts/comparison', asked.value))
 watch(() => queryText(asked.value), () => void load.reload())
-useLive(['forecasts', 'official-forecasts'], () => void load.reload())
+useLive('official-forecasts', () => void load.reload())
 
 const [chosen, onlyHeavy] = [ref(1), ref(false)]
-const leads = computed(() => [...new Set(load.data.value?.scores.map(one => one.lead))])
+const leads = computed(() => load.data.value?.scores.map(one => one.lead) ?? [])
 const lead = computed(() => (leads.value.includes(chosen.value) ? chosen.value : leads.value[0] ?? 0))
-const days = computed(() => (load.data.value?.days ?? []).map(day => {
-  const forecasts = day.forecasts.filter(one => one.lead === lead.value)
-  return { ...day, both: [forecasts.find(one => one.by === 'forecaster'), forecasts.find(one => one.by !== 'forecaster')] }
-}).filter(day => day.heavy || day.both.some(one => (onlyHeavy.value ? one?.heavy : one))).reverse())
+const days = computed(() => (load.data.value?.days ?? [])
+  .map(day => ({ ...day, forecast: day.forecasts.find(one => one.lead === lead.value) }))
+  .filter(day => day.heavy || (onlyHeavy.value ? day.forecast?.heavy : day.forecast)).reverse())
 
 const ahead = (count: number) => (count ? `提前${count}天` : '当天')
 const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.round(100 * of.hits / of.days)}%（${of.hits}/${of.days}）` : '—')
@@ -42,7 +40,6 @@ const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.ro
   <div class="quality">
     <header>
       <PageTitle />
-      <el-checkbox :model-value="asked.paired" @update:model-value="on => ask({ paired: on && 'true' })">只比两者都报了的日子</el-checkbox>
       <DivisionSelect :model-value="asked.division" class="place" aria-label="地区" @update:model-value="division => ask({ division })" />
       <DayRange :from="asked.from" :to="asked.to" @update:from="from => ask({ from })" @update:to="to => ask({ to })" />
     </header>
@@ -50,7 +47,6 @@ const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.ro
       <p>
         {{ data.name }}有实况的{{ data.days.length }}天中，重污染（AQI高于{{ data.rules.heavyAbove }}）{{ data.days.filter(day => day.heavy).length }}天。
         <template v-if="data.late">有{{ data.late }}条正式预报是事后录入或者订正的，不计入。</template>
-        各站点、断面的结果见<RouterLink :to="`/forecast-skill${queryText({ from: asked.from, to: asked.to })}`">模型检验</RouterLink>。
       </p>
       <StateBox v-if="!data.scores.length" kind="empty" class="card" title="暂无可以检验的预报" detail="预报的那一天结束、本地区的评价点有了实况以后，在这里对照。" />
       <template v-else>
@@ -58,15 +54,15 @@ const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.ro
           <table class="figures">
             <thead>
               <tr>
-                <th class="words">时效</th><th class="words">预报</th><th>检验天数</th><th>重污染报中</th><th>漏报</th><th>空报</th><th v-if="!asked.paired">重污染而无预报</th>
+                <th class="words">时效</th><th>检验天数</th><th>重污染报中</th><th>漏报</th><th>空报</th><th>重污染而无预报</th>
                 <th>AQI范围准确率</th><th>级别准确率</th><th>首要污染物准确率</th>
               </tr>
             </thead>
             <tbody>
-              <tr v-for="one in data.scores" :key="one.lead + one.by" :class="{ official: one.by === 'forecaster' }">
-                <td class="words">{{ ahead(one.lead) }}</td><td class="words">{{ words.ForecastMaker[one.by].word }}</td><td>{{ one.heavy.days }}</td>
+              <tr v-for="one in data.scores" :key="one.lead">
+                <td class="words">{{ ahead(one.lead) }}</td><td>{{ one.heavy.days }}</td>
                 <td>{{ one.heavy.hits }}</td><td :class="{ wrong: one.heavy.misses }">{{ one.heavy.misses }}</td>
-                <td :class="{ wrong: one.heavy.falseAlarms }">{{ one.heavy.falseAlarms }}</td><td v-if="!asked.paired">{{ one.unforecast }}</td>
+                <td :class="{ wrong: one.heavy.falseAlarms }">{{ one.heavy.falseAlarms }}</td><td>{{ one.unforecast }}</td>
                 <td>{{ share(one.range) }}</td><td>{{ share(one.grade) }}</td><td>{{ share(one.primary) }}</td>
               </tr>
             </tbody>
@@ -74,7 +70,7 @@ const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.ro
         </section>
         <p class="hint">
           正式预报按录入本系统的时间计算：“提前1天”是前一天结束时的内容，“当天”是当天{{ data.rules.sameDayUntilHour }}时的内容；范围的上限达到重污染就算报了重污染。
-          模型按最可能的值判断重污染，按它上下{{ data.rules.rangePercent }}%判断范围和级别。回算是事后运行的，单列。
+          只报了一个数的，按它上下{{ data.rules.rangePercent }}%判断范围。
         </p>
         <section class="card rolls">
           <header>
@@ -85,21 +81,21 @@ const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.ro
             </el-radio-group>
           </header>
           <table class="figures">
-            <thead><tr><th class="words">日期</th><th class="words">实况</th><th class="words">正式预报</th><th class="words">模型</th></tr></thead>
+            <thead><tr><th class="words">日期</th><th class="words">实况</th><th class="words">正式预报</th></tr></thead>
             <tbody>
               <tr v-for="day in days" :key="day.day">
                 <td class="words">{{ dayName(day.day) }}</td>
                 <td class="words"><GradeChip :grade="day.came.grade" /> {{ day.came.index }} {{ day.came.primary.join('、') }}</td>
-                <td v-for="(one, at) in day.both" :key="at" class="words">
-                  <template v-if="one">
-                    <RouterLink :to="one.path" class="said">{{ one.text }}{{ one.by === 'reforecast' ? '（回算）' : '' }}</RouterLink>
-                    <StateTag v-if="one.heavy && day.heavy" word="报中" tone="good" />
-                    <StateTag v-else-if="one.heavy || day.heavy" :word="day.heavy ? '漏报' : '空报'" tone="bad" />
+                <td class="words">
+                  <template v-if="day.forecast">
+                    <RouterLink :to="day.forecast.path" class="said">{{ day.forecast.text }}</RouterLink>
+                    <StateTag v-if="day.forecast.heavy && day.heavy" word="报中" tone="good" />
+                    <StateTag v-else-if="day.forecast.heavy || day.heavy" :word="day.heavy ? '漏报' : '空报'" tone="bad" />
                   </template>
-                  <span v-else class="hint">{{ asked.paired ? '不比较' : '无预报' }}</span>
+                  <span v-else class="hint">无预报</span>
                 </td>
               </tr>
-              <tr v-if="!days.length"><td colspan="4" class="words hint">没有这样的日子。</td></tr>
+              <tr v-if="!days.length"><td colspan="3" class="words hint">没有这样的日子。</td></tr>
             </tbody>
           </table>
         </section>
@@ -109,5 +105,5 @@ const share = (of: Schemas['CompareForecastsAccuracy']) => (of.days ? `${Math.ro
 </template>
 
 <style scoped>
-.place { width: 170px; } .official td { font-weight: 600; } .wrong { color: var(--overdue-text); } .said { margin-right: var(--gap-2); }
+.place { width: 170px; } .wrong { color: var(--overdue-text); } .said { margin-right: var(--gap-2); }
 </style>

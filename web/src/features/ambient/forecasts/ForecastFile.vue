@@ -1,21 +1,21 @@
 <script setup lang="ts">
+import '../quality/quality.css'
 import { useRoute } from 'vue-router'
 import { get } from '@/api/client'
 import { words } from '@/api/words'
 import { usePage } from '@/frame/usePage'
 import FilePage from '@/ui/FilePage.vue'
 import LoadState from '@/ui/LoadState.vue'
-import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayName, minuteText } from '@/ui/words'
-import { methodNote, type ForecastRow } from './forecast'
-import ForecastCurves from './ForecastCurves.vue'
+import { rangeText, valueText, type ForecastRow } from './forecast'
+import GradeChip from './GradeChip.vue'
 
+/** A forecast that the statistical model of an earlier release stored. */
 const id = String(useRoute().params.id)
 const load = useLoad(() => get(`/api/forecasts/${id}`))
 const titleOf = (forecast: ForecastRow) => `${forecast.name} ${dayName(forecast.day)}起报`
 usePage(() => load.data.value && titleOf(load.data.value.forecast))
-useLive('forecasts', () => void load.reload())
 </script>
 
 <template>
@@ -28,11 +28,34 @@ useLive('forecasts', () => void load.reload())
         ].join(' · ')" :sections="[{ key: 'curves', title: '预报和实况' }]">
         <template #head>
           <RouterLink v-if="data.forecast.scale === 'site'" :to="`/sites/${data.forecast.subjectId}`">点位档案</RouterLink>
-          <RouterLink :to="`/forecast-skill?kind=${data.forecast.kind}&subject=${data.forecast.subjectId}`">历次预报准确率</RouterLink>
         </template>
         <template #section-curves>
-          <ForecastCurves :file="data" />
-          <p class="hint note">{{ methodNote }}区间来自它过去的误差，预计{{ data.bandPercent }}%的实况落在其中。</p>
+          <div class="quality">
+            <table class="figures">
+              <thead><tr><th class="words">日期</th><th v-for="day in data.forecast.days" :key="day.day">{{ dayName(day.day) }}</th></tr></thead>
+              <tbody>
+                <tr>
+                  <td class="words">预报</td>
+                  <td v-for="day in data.forecast.days" :key="day.day">
+                    <GradeChip :state="day.likely" none="无类别" /> {{ rangeText(day) }} {{ day.primary.join('、') }}
+                  </td>
+                </tr>
+                <tr>
+                  <td class="words">实况</td>
+                  <td v-for="(day, at) in data.forecast.days" :key="day.day">
+                    <GradeChip :state="data.forecast.checks[at]?.came" :none="data.forecast.checks[at] ? '数据不足' : '未检验'" />
+                  </td>
+                </tr>
+                <tr v-for="{ of, curve: { days } } in data.factors" :key="of.code">
+                  <td class="words">{{ of.name }} {{ of.unit }}</td>
+                  <td v-for="(mid, at) in days.mid" :key="at">
+                    {{ valueText(mid, of.decimals) }}（{{ valueText(days.low[at], of.decimals) }}～{{ valueText(days.high[at], of.decimals) }}）
+                  </td>
+                </tr>
+              </tbody>
+            </table>
+          </div>
+          <p class="hint note">这是已经停用的统计模型算出的预报，仅供查阅。各因子是预报的日均值（臭氧为日最大8小时均值），括号内是80%区间。</p>
         </template>
       </FilePage>
     </template>

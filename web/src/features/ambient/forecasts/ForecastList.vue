@@ -11,7 +11,7 @@ const looks = Object.fromEntries(leads.map((key, at) => [key, { label: `${leadWo
 
 <template>
   <ListPage name="forecasts" path="/api/forecasts" :row-path="row => `/forecasts/${row.id}`" search-for="站点、地区"
-    :shows="['name', 'day', 'first', 'second', 'third', 'reforecast', 'scale']" :looks="looks" :empty="{ title: '暂无预报', detail: '每份预报发布后不再更改，在这里与实况对照。' }">
+    :shows="['name', 'day', 'first', 'second', 'third', 'reforecast', 'scale']" :looks="looks" :empty="{ title: '没有历史模型预报', detail: '这里只保存已经停用的统计模型算出的预报。' }">
     <template #filters="{ filter }">
       <el-select v-model="filter.kind" clearable placeholder="要素" aria-label="要素">
         <el-option value="air" label="空气" /><el-option value="water" label="地表水" />
@@ -25,7 +25,7 @@ const looks = Object.fromEntries(leads.map((key, at) => [key, { label: `${leadWo
       <DayRange v-model:from="filter.from" v-model:to="filter.to" />
     </template>
     <template v-for="(key, at) in leads" :key="key" #[`cell-${key}`]="{ row }">
-      <GradeChip :state="row.days[at]?.likely" /> / <GradeChip :state="row.checks[at]?.came" :none="row.checks[at] ? '数据不足' : '未到期'" />
+      <GradeChip :state="row.days[at]?.likely" /> / <GradeChip :state="row.checks[at]?.came" :none="row.checks[at] ? '数据不足' : '未检验'" />
     </template>
   </ListPage>
 </template>

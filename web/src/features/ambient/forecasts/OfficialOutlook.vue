@@ -5,7 +5,7 @@ import { dayName, plainText } from '@/ui/words'
 import { paint } from '../quality/quality'
 import { gradesText, indexText, issuedText, type OfficialArea } from './forecast'
 
-/** The official forecast of one area, day by day, with the model as a hint. In the office each day opens its file. */
+/** The official forecast of one area, day by day. In the office each day opens its file. */
 defineProps<{ area: OfficialArea, linked?: boolean }>()
 const source = (day: OfficialArea['days'][number]) => `${plainText(day.issuer)} ${issuedText(day.issuedAt)}发布`
 const oneSource = (area: OfficialArea) => new Set(area.days.map(source)).size === 1
@@ -30,7 +30,6 @@ const oneSource = (area: OfficialArea) => new Set(area.days.map(source)).size ==
         <p v-if="day.said.primary.length">首要污染物 {{ day.said.primary.join('、') }}</p>
         <p v-if="day.said.words">{{ plainText(day.said.words) }}</p>
         <p v-if="!oneSource(area)" class="hint">{{ source(day) }}</p>
-        <p v-if="day.model" class="hint">模型参考：{{ day.model.grade.name }} {{ day.model.index }}</p>
       </li>
     </ol>
   </section>

@@ -17,8 +17,6 @@ export const indexText = ({ low, high }: Wording) => (low === high ? String(low 
 /** A table that names only the day of issue leaves midnight, which nobody wrote. */
 export const issuedText = (at: string) => shortText(at).replace(/ 0?0:00$/, '')
 
-export const methodNote = '这是统计预报：只用本站过去的监测数据和站内气象，不用天气预报，看不到即将到来的冷空气、降雨和沙尘，容易报低重污染的峰值。'
-
 /** Dark or light letters, whichever can be read on a colour of the law. */
 export function inkOn(colour: string): string {
   const [red, green, blue] = [1, 3, 5].map(at => (Number.parseInt(colour.slice(at, at + 2), 16) / 255) ** 2.2)

@@ -11,7 +11,6 @@ export default [
   { path: '/forecast-comparison', component: () => import('./ForecastComparison.vue'), meta: { title: '预报检验', ...section } },
   { path: '/forecast-warnings', component: () => import('./WarningList.vue'), meta: { title: '预报提醒', ...section } },
   { path: '/forecast-warnings/:id', component: () => import('./WarningFile.vue'), meta: { title: '预报提醒', duty: 'readReports' } },
-  { path: '/forecast-skill', component: () => import('./ForecastSkill.vue'), meta: { title: '模型检验', ...section } },
-  { path: '/forecasts', component: () => import('./ForecastList.vue'), meta: { title: '模型预报记录', ...section } },
+  { path: '/forecasts', component: () => import('./ForecastList.vue'), meta: { title: '历史模型预报', ...section } },
   { path: '/forecasts/:id', component: () => import('./ForecastFile.vue'), meta: { title: '预报', duty: 'readReports' } },
 ] satisfies FeatureRoutes

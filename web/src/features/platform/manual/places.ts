@@ -148,7 +148,7 @@ export const ofBureau: Places = {
   'stations#导入站点数据': '/sites/import',
   'forecasts': '/forecast-board /official-forecasts /forecasts',
   'forecasts#预警建议': '/forecast-warnings',
-  'forecasts#预报检验': '/forecast-comparison /forecast-skill',
+  'forecasts#预报检验': '/forecast-comparison',
   'laboratories#登记能力': '/laboratories',
   'laboratories#从样品到报告': '/lab-samples',
   'laboratories#方案和考核': '/monitoring-plans /blind-rounds /station-audits /monitoring-appraisals',
