@@ -21,10 +21,10 @@ internal static class EnterOfficialForecast
             || request.Days.CountBy(line => line.Day).Any(same => same.Value > 1)
         )
             return Refusal.OfField("forecast-days", "days", $"请填写1至{OfficialForecast.MostLead + 1}天的预报，每天一行。").ToProblem();
-        var check = new FormCheck();
-        var forecasts = request.Days.Select(line => Read(request, line, reader, check)).OfType<OfficialForecast>().ToList();
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        List<Refusal> faults = [];
+        var forecasts = request.Days.Select(line => Read(request, line, reader, faults)).OfType<OfficialForecast>().ToList();
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         var first = forecasts[0];
         var known = await db
             .OfficialForecasts.Where(each =>
@@ -54,15 +54,15 @@ internal static class EnterOfficialForecast
     }
 
     // A fault of the head is told once, and that of a line with its day.
-    private static OfficialForecast? Read(Request request, ForecastReader.Line line, ForecastReader reader, FormCheck all)
+    private static OfficialForecast? Read(Request request, ForecastReader.Line line, ForecastReader reader, List<Refusal> all)
     {
-        var check = new FormCheck();
-        var forecast = reader.Read(request.Division, request.Issuer, request.IssuedAt, line, check);
-        foreach (var (field, messages) in check.Faults)
+        List<Refusal> faults = [];
+        var forecast = reader.Read(request.Division, request.Issuer, request.IssuedAt, line, faults);
+        foreach (var (field, messages) in faults.GroupByField())
             if (field is not ("division" or "issuer" or "issuedAt"))
-                all.Fault("days", $"{line.Day.Month}月{line.Day.Day}日：{messages[0]}");
-            else if (!all.Faults.ContainsKey(field))
-                all.Fault(field, messages[0]);
+                all.Add("days", $"{line.Day.Month}月{line.Day.Day}日：{messages[0]}");
+            else if (!all.HasField(field))
+                all.Add(field, messages[0]);
         return forecast;
     }
 }

@@ -6,7 +6,6 @@ namespace Qingjian.Ambient.Forecasts;
 /// <summary>Reads an official forecast as people write it, for the form, the revision and the import alike.</summary>
 internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivisions divisions)
 {
-    public const int LongestWords = 500;
     private const int LongestCell = 60;
     private const int EarliestYear = 2000;
 
@@ -24,21 +23,27 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
     /// <param name="Range">AQI, e.g. 80-110.</param>
     /// <param name="Grade">E.g. 良-轻度; without it the range gives it.</param>
     /// <param name="Primary">E.g. PM2.5、PM10.</param>
-    internal sealed record Line(DateOnly Day, string? Range = null, string? Grade = null, string? Primary = null, string? Words = null);
+    internal sealed record Line(
+        DateOnly Day,
+        [property: Asks("AQI范围", Most = LongestCell, Optional = true)] string? Range = null,
+        [property: Asks("级别", Most = LongestCell, Optional = true)] string? Grade = null,
+        [property: Asks("首要污染物", Most = LongestCell, Optional = true)] string? Primary = null,
+        [property: Asks("预报说明", Most = 500, Optional = true)] string? Words = null
+    );
 
-    /// <summary>Null where the check has a fault.</summary>
-    public OfficialForecast? Read(string division, string issuer, DateTimeOffset issuedAt, Line line, FormCheck check)
+    /// <summary>Null where there is a fault.</summary>
+    public OfficialForecast? Read(string division, string issuer, DateTimeOffset issuedAt, Line line, List<Refusal> faults)
     {
         var area = divisions.Find(division);
         if (area is not { Code.Length: 6 } || !DivisionScope.Prefix(area.Code).StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            check.Fault("division", "请填写本辖区或者其中的市、区县。");
-        issuer = check.Required("issuer", "发布单位", issuer, LongestCell);
+            faults.Add("division", "请填写本辖区或者其中的市、区县。");
+        issuer = AskedFields.ReadText<OfficialForecast>(nameof(OfficialForecast.Issuer), issuer, faults);
         // The clock of a browser may be a little ahead.
         if (issuedAt > db.Now.AddMinutes(5) || issuedAt.Year < EarliestYear)
-            check.Fault("issuedAt", "发布时间应是已经过去的时间，请核对年份和钟点。");
+            faults.Add("issuedAt", "发布时间应是已经过去的时间，请核对年份和钟点。");
         else if (line.Day.DayNumber - BeijingTime.DayOf(issuedAt).DayNumber is < 0 or > OfficialForecast.MostLead)
-            check.Fault("day", $"预报日期应在发布当天至其后{OfficialForecast.MostLead}天之间，请核对预报日期和发布时间。");
-        if (Wording(line, check) is not { } wording)
+            faults.Add("day", $"预报日期应在发布当天至其后{OfficialForecast.MostLead}天之间，请核对预报日期和发布时间。");
+        if (Wording(line, faults) is not { } wording)
             return null;
         return new()
         {
@@ -54,44 +59,41 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
         };
     }
 
-    /// <summary>Null where the check has a fault.</summary>
-    public ForecastWording? Wording(Line line, FormCheck check)
+    /// <summary>Null where there is a fault.</summary>
+    public ForecastWording? Wording(Line line, List<Refusal> faults)
     {
         var index = law.Air(line.Day).Body;
-        var (range, levels) = (Range(Key("range", "AQI范围", line.Range), index, check), Levels(Key("grade", "级别", line.Grade), index, check));
-        var (primary, words) = (
-            Primary(Key("primary", "首要污染物", line.Primary), line.Day, check),
-            check.Optional("words", "预报说明", Typed.Filled(line.Words), LongestWords)
-        );
+        line = AskedFields.ReadRequest(line, faults);
+        var (range, levels) = (Range(Key(line.Range), index, faults), Levels(Key(line.Grade), index, faults));
+        var (primary, words) = (Primary(Key(line.Primary), line.Day, faults), Typed.Line(Typed.Filled(line.Words)));
         if (range is var (low, high))
         {
             var (best, worst) = (index.GradeOf(low).Level, index.GradeOf(high).Level);
             // Forecasters call 100-130 轻度, so a grade need not cover the whole range.
             if (levels?.Best > worst || levels?.Worst < best)
-                check.Fault("grade", $"级别与AQI {low}～{high}对不上，请核对；不填级别就按AQI范围定级。");
+                faults.Add("grade", $"级别与AQI {low}～{high}对不上，请核对；不填级别就按AQI范围定级。");
             levels ??= (best, worst);
         }
-        if (check.IsGood && levels is null)
-            check.Fault("range", "请填写AQI范围，如80-110；只报了级别的，请填写级别。");
-        return check.IsGood && levels is var (from, to) ? new(db.Now, range?.Low, range?.High, Grade(from), Grade(to), primary, words) : null;
+        if (faults.Count == 0 && levels is null)
+            faults.Add("range", "请填写AQI范围，如80-110；只报了级别的，请填写级别。");
+        return faults.Count == 0 && levels is var (from, to) ? new(db.Now, range?.Low, range?.High, Grade(from), Grade(to), primary, words) : null;
 
-        string Key(string field, string name, string? typed) =>
-            check.Optional(field, name, Typed.Filled(typed), LongestCell) is { Length: <= LongestCell } text ? Typed.NameKey(text) : "";
+        static string Key(string? typed) => Typed.Filled(typed) is { Length: <= LongestCell } text ? Typed.NameKey(text) : "";
         ForecastGrade Grade(int level) => new(level, index.Grades[level - 1].Name, index.Grades[level - 1].Colour);
     }
 
-    private static (int Low, int High)? Range(string text, AirIndex index, FormCheck check)
+    private static (int Low, int High)? Range(string text, AirIndex index, List<Refusal> faults)
     {
         if (text.Length == 0)
             return null;
         var ends = RangeText().Match(text).Groups["end"].Captures.Select(end => int.Parse(end.Value, CultureInfo.InvariantCulture)).ToList();
         if (ends.Count > 0 && ends[0] <= ends[^1] && ends[^1] > 0 && ends[^1] <= index.Steps[^1])
             return (ends[0], ends[^1]);
-        check.Fault("range", $"“{text}”不是AQI范围。请从小到大写两个不超过{index.Steps[^1]}的整数，如80～110；没有上限的，请只填级别。");
+        faults.Add("range", $"“{text}”不是AQI范围。请从小到大写两个不超过{index.Steps[^1]}的整数，如80～110；没有上限的，请只填级别。");
         return null;
     }
 
-    private static (int Best, int Worst)? Levels(string text, AirIndex index, FormCheck check)
+    private static (int Best, int Worst)? Levels(string text, AirIndex index, List<Refusal> faults)
     {
         if (text.Length == 0)
             return null;
@@ -102,7 +104,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
             .ToList();
         if (levels.Count > 0 && !levels.Contains(0))
             return (levels.Min(), levels.Max());
-        check.Fault("grade", $"读不懂级别“{text}”，请写{string.Join('、', index.Grades.Select(grade => grade.Name))}，跨级的写成“良-轻度”。");
+        faults.Add("grade", $"读不懂级别“{text}”，请写{string.Join('、', index.Grades.Select(grade => grade.Name))}，跨级的写成“良-轻度”。");
         return null;
 
         static bool Names(AirIndex.Grade grade, string word) =>
@@ -113,7 +115,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
             );
     }
 
-    private List<string> Primary(string text, DateOnly day, FormCheck check)
+    private List<string> Primary(string text, DateOnly day, List<Refusal> faults)
     {
         var rest = string.Concat(text.Select(sign => sign is >= '₀' and <= '₉' ? (char)(sign - '₀' + '0') : sign));
         var names = new List<string>();
@@ -125,7 +127,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
             rest = without;
         }
         if (text.Length > 0 && (names.Count == 0 || BetweenPollutants().Replace(rest, "").Length > 0))
-            check.Fault("primary", $"读不懂首要污染物“{text}”，请写PM2.5、PM10、O3、NO2、SO2、CO中的一项或者几项；沙尘等原因请写在预报说明里。");
+            faults.Add("primary", $"读不懂首要污染物“{text}”，请写PM2.5、PM10、O3、NO2、SO2、CO中的一项或者几项；沙尘等原因请写在预报说明里。");
         return names;
     }
 

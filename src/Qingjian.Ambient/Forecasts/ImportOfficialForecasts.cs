@@ -126,7 +126,7 @@ internal sealed partial class ImportOfficialForecasts(
         if (day is null)
             cells.Fault(Day, "请填写预报日期。");
         var line = new ForecastReader.Line(day ?? BeijingTime.DayOf(issuedAt), RangeOf(cells), cells.Text(Grade), cells.Text(Primary), cells.Text(Words));
-        var forecast = reader.Read(cells.County(Area, divisions, db.Caller.Division), cells.Text(Issuer), issuedAt, line, cells.Check);
+        var forecast = reader.Read(cells.County(Area, divisions, db.Caller.Division), cells.Text(Issuer), issuedAt, line, cells.Faults);
         if (forecast?.Wordings[0] is { } said)
         {
             cells.Stores(Range, said.Range());

@@ -6,17 +6,17 @@ internal sealed class ReviseOfficialForecast(ForecastReader reader) : ActOn<Offi
     internal sealed record Request(
         long Version,
         [Asks("理由", Hint = "地区、日期、发布单位或者发布时间填错的，请撤回后重新录入")] string Reason,
-        [Asks("AQI范围", Optional = true, Example = "例如：80-110")] string? Range = null,
-        [Asks("级别", Optional = true, Hint = "不填就按AQI范围定级", Example = "例如：良-轻度")] string? Grade = null,
-        [Asks("首要污染物", Optional = true)] string? Primary = null,
-        [Asks("预报说明", Optional = true, Most = ForecastReader.LongestWords, Hint = "向社会公开")] string? Words = null
+        [Asks<ForecastReader.Line>(Optional = true, Example = "例如：80-110")] string? Range = null,
+        [Asks<ForecastReader.Line>(Optional = true, Hint = "不填就按AQI范围定级", Example = "例如：良-轻度")] string? Grade = null,
+        [Asks<ForecastReader.Line>(Optional = true)] string? Primary = null,
+        [Asks<ForecastReader.Line>(Optional = true, Hint = "向社会公开")] string? Words = null
     ) : IAsk, IReasoned;
 
     public override Task<Refusal?> Do(OfficialForecast thing, Request ask, Work work)
     {
-        var check = new FormCheck();
-        if (reader.Wording(new(thing.Day, ask.Range, ask.Grade, ask.Primary, ask.Words), check) is not { } wording)
-            return Task.FromResult<Refusal?>(check.ToRefusal());
+        List<Refusal> faults = [];
+        if (reader.Wording(new(thing.Day, ask.Range, ask.Grade, ask.Primary, ask.Words), faults) is not { } wording)
+            return Task.FromResult<Refusal?>(faults.Join());
         if (wording.SaysSame(thing.Wordings[^1]))
             return Task.FromResult<Refusal?>(Refusal.OfField("forecast-same", "range", "内容没有变化，请改动要订正的一项。"));
         work.Say(thing.Revise(wording)).Keep(wording);

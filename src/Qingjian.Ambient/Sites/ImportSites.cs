@@ -99,10 +99,10 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
             if (known is null)
                 cells.Fills(Department, Site.OwnDepartment);
             cells.LiesAt(request.Name, request.Longitude, request.Latitude);
-            if (cells.Check.IsGood && request.Fault(divisions, db.Caller.Division) is { } fault)
+            if (cells.IsGood && request.Fault(divisions, db.Caller.Division) is { } fault)
                 cells.Fault(fault);
-            else if (cells.Check.IsGood && divisions.IsOutside(request.Division, request.Longitude, request.Latitude))
-                cells.Check.Note(Longitude, "位置不在所填的区县内，请核对。");
+            else if (cells.IsGood && divisions.IsOutside(request.Division, request.Longitude, request.Latitude))
+                cells.Note(Longitude, "位置不在所填的区县内，请核对。");
             if (known is null)
                 return New(cells, request);
             if ((request.Kind, request.Division) != (known.Kind, known.Division))
@@ -136,9 +136,9 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
     private CheckedRow New(Cells cells, RegisterSite.Request request)
     {
         var site = request.Make();
-        if (cells.Check.IsGood && purposes.Give(site, request.Purpose, request.PurposeFrom) is { } unfit)
+        if (cells.IsGood && purposes.Give(site, request.Purpose, request.PurposeFrom) is { } unfit)
             cells.Fault(unfit);
-        if (cells.Check.IsGood && site.History().Presumed is { } presumed)
+        if (cells.IsGood && site.History().Presumed is { } presumed)
             cells.Fills(Purpose, presumed.InChinese(), "没有填写，按名称和监测方法推定。");
         return cells.Close(Titles, () => Task.FromResult<Act?>(Add(site)));
     }
@@ -152,7 +152,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
         if (history.On(day) == purpose)
         {
             if (request.PurposeFrom is not null && request.PurposeFrom != history.EntryOn(day)?.From)
-                cells.Check.Note(Since, "这一天已经是这个用途，不改动；要推迟起始日期，请在点位的页面上更正。");
+                cells.Note(Since, "这一天已经是这个用途，不改动；要推迟起始日期，请在点位的页面上更正。");
             return null;
         }
         if (

@@ -94,7 +94,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
         {
             var cells = new Cells(columns, row);
             var (site, when, read) = (SiteOf(cells, sites), TimeOf(cells, network), ValuesOf(cells, network));
-            if (site is null || when is not var (period, at) || !cells.Check.IsGood || (read.Count == 0 && row.AwaitsColumn()))
+            if (site is null || when is not var (period, at) || !cells.IsGood || (read.Count == 0 && row.AwaitsColumn()))
                 return cells.Close(Titles, Nothing);
             if (gate.Bar(site, period, at) is { } bar)
             {
@@ -104,7 +104,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             if (read.FindAll(each => !seen.TryAdd((site.Id, period, at, each.Code), row.Place())) is [var twice, ..])
                 cells.Fault(twice.Title, $"与{seen[(site.Id, period, at, twice.Code)]}是同一个点位、同一个时间的同一个因子。");
             if (read.Count == 0)
-                cells.Check.Note(At, "这一行没有数值，不写入。");
+                cells.Note(At, "这一行没有数值，不写入。");
             var before = await Stored(site, period, at);
             // An export shows a value as a review left it.
             var news = read.FindAll(each =>

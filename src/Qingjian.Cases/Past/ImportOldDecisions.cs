@@ -160,23 +160,23 @@ internal sealed class ImportOldDecisions(
         var (closed, found) = (Reader.Day(cells, Closed, after: (Decided, decided)), seen ?? filed ?? decided ?? Db.Today);
         var (number, filing, cause) = (NumberOf(cells, decided), Written(cells, FilingNumber), CauseOf(cells, facts, found, cells.Text(Basis)));
         if (cause is null)
-            cells.Check.Note(Cause, "看不出是目录中的哪个案由，记为“其他”；照常计入违法次数，不参加类案比较。");
+            cells.Note(Cause, "看不出是目录中的哪个案由，记为“其他”；照常计入违法次数，不参加类案比较。");
         var pardoned = number?.Kind == NumberedKind.NoPenalty;
         var kind = cells.Choice(PartyType, PartyKinds, null) ?? PartyKind.Organisation;
         var (fine, source) = (FineOf(cells, pardoned, Imposed), SourceOf(cells));
         // A penalty of no kind would be read as none.
         var unnamed = fine is null || PenaltyKinds.All.Append(PenaltyKinds.Warning).Any(other => cells.Text(Imposed).Contains(other, StringComparison.Ordinal));
-        var imposed = unnamed && !pardoned ? cells.Check.Optional(Imposed, Imposed, cells.Optional(Imposed) ?? "处罚内容未记载", 2000) : null;
+        var imposed = unnamed && !pardoned ? cells.ReadLine(Imposed, 2000, "处罚内容未记载") : null;
         cells.Fills(Imposed, imposed, "没有罚款，也没有填写处罚内容。");
         if (!pardoned && PenaltyInWords.Read(cells.Text(Imposed), Money.Of(fine)) is { Other.Count: > 0 } read)
-            cells.Check.Note(
+            cells.Note(
                 Imposed,
                 $"统计年报把它计入“{HeaviestKind.Of(read).Name}”{(read.Confiscated is { } gains ? $"，没收{FinesInWords.InFigures(gains.Yuan)}" : "")}。"
             );
         cells.Fills(Found, found, "没有填写，取立案日期或者决定日期。");
         if (cause is null)
             cells.Stores(Cause, "其他");
-        cells.Check.Optional(Basis, Basis, cells.Text(Basis), 2000);
+        cells.ReadLine(Basis, 2000);
         var officers = await Reader.Officers(cells, Officers, party.Division, stop);
         return new(number is null ? null : PastNumbers.KeyOf(number.Written), party, decided ?? default, async (id, _) =>
         {

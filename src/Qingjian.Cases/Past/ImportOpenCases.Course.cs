@@ -210,7 +210,7 @@ internal sealed partial class ImportOpenCases
     {
         if (cells.AsTyped(Statement).Length == 0)
             cells.Fault(Statement, "请写明当事人的陈述申辩；没有提出的填“无”。");
-        if (cells.Check.Lines(Statement, Statement, cells.Text(Statement), 4000) is "" or "无" or "否" or "没有" or "未提出" or "放弃")
+        if (cells.ReadLines(Statement, 4000) is "" or "无" or "否" or "没有" or "未提出" or "放弃")
             return null;
         var day = Reader.Day(cells, Stated, required: true, after);
         return new() { Statement = cells.Text(Statement), StatedAt = BeijingTime.StartOf(day ?? Db.Today) };
@@ -228,7 +228,7 @@ internal sealed partial class ImportOpenCases
         if (answer is DeadlineAnswer.Refused(var why))
             cells.Fault(Extended, why.Message);
         else if (runs && answer is DeadlineAnswer.Known(var limit) && limit.End < Db.Today)
-            cells.Check.Note(
+            cells.Note(
                 Filed,
                 $"办案期限已于{BeijingTime.InChinese(limit.End)}届满，导入后显示为逾期。批准过延期的请填写{Extended}；不计入期限的时间在案件页登记。"
             );

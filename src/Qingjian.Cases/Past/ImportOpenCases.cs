@@ -75,7 +75,7 @@ internal sealed partial class ImportOpenCases(
         var (party, source) = (PartyOf(cells, named), SourceOf(cells));
         if (cells.Optional(Source) is null)
             cells.Fault(Source, "请填写案件来源，调查报告要写明。");
-        var place = cells.Check.Optional(Place, Place, cells.Optional(Place) ?? named.Source?.Address);
+        var place = cells.ReadLine(Place, otherwise: named.Source?.Address);
         if (place.Length == 0)
             cells.Fault(Place, "请填写违法地点，文书要写明。");
         var (found, first) = (Reader.Day(cells, Found, required: true), Reader.Day(cells, ActFrom));
@@ -160,13 +160,13 @@ internal sealed partial class ImportOpenCases(
     {
         var source = named.Source;
         var kind = cells.Choice(PartyType, PartyKinds, source is null && named.Code is null ? null : PartyKind.Organisation);
-        var address = cells.Check.Optional(Address, Address, cells.Optional(Address) ?? source?.Address);
+        var address = cells.ReadLine(Address, otherwise: source?.Address);
         if (named is { Source: null, Name.Length: > 0 } && (kind is null || address.Length == 0))
             cells.Fault(
                 Party,
                 $"“{named.Name}”没有登记为污染源。是登记过的企业，请核对名称或者填写{PastReader.Code}；不是的，请填写{PartyType}、{Address}和{Place}。"
             );
-        var head = cells.Check.Optional(Representative, Representative, cells.Optional(Representative) ?? source?.LegalRepresentative, 50);
+        var head = cells.ReadLine(Representative, 50, source?.LegalRepresentative);
         cells.Fills(Address, address, "没有填写，取企业档案。");
         cells.Fills(Representative, head, "没有填写，取企业档案。");
         var code = kind == PartyKind.Person ? null : source?.CreditCode ?? named.Code;

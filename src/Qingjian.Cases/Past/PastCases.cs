@@ -120,7 +120,7 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
         var hits = catalogue.Search(text, "", day).Take(3).Where(hit => Agrees(cited, hit.Row));
         if (hits.FirstOrDefault(hit => hit.Sure || (!hit.Outdone && Holds(text, hit.Row))) is not { Row: var guessed })
             return null;
-        cells.Check.Note(Cause, $"按文字推定为{guessed.Code} {guessed.Name}，请核对。");
+        cells.Note(Cause, $"按文字推定为{guessed.Code} {guessed.Name}，请核对。");
         cells.Stores(Cause, guessed.Name);
         return guessed;
     }
@@ -179,7 +179,7 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
     /// <summary>Any other number, with the brackets of official papers where it has their form; empty for none.</summary>
     protected static string Written(Cells cells, string title)
     {
-        var typed = cells.Check.Optional(title, title, cells.Text(title), 60);
+        var typed = cells.ReadLine(title, 60);
         if (DecisionNumber.Read(typed) is not { } number)
             return typed;
         Stores(cells, title, number);
@@ -191,7 +191,7 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
     {
         cells.Stores(title, number.Written);
         if (!cells.Text(title).Contains('号', StringComparison.Ordinal))
-            cells.Check.Note(title, $"文号末尾没有“号”字，可能被截断了。将记为“{number.Written}”，请对照原件核对序号。");
+            cells.Note(title, $"文号末尾没有“号”字，可能被截断了。将记为“{number.Written}”，请对照原件核对序号。");
     }
 
     /// <summary>The fine in yuan; null for none, and with a fault of its cell.</summary>
@@ -224,9 +224,9 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
             {
                 // Such fines exist, but far more often somebody has typed yuan into this column.
                 if (title != Yuan && yuan >= 2_000_000 && !words.Agree(yuan) && Typed.Number(cells.Text(title)).Try(out var bare, out _) && bare != yuan)
-                    cells.Check.Note(title, $"这一列的单位是万元，将记为{Typed.Trimmed(bare)}万元。原件是元的，请在数字后面写上“元”再导入。");
+                    cells.Note(title, $"这一列的单位是万元，将记为{Typed.Trimmed(bare)}万元。原件是元的，请在数字后面写上“元”再导入。");
                 else if (yuan >= 20_000_000 && !words.Agree(yuan))
-                    cells.Check.Note(title, $"将记为{Typed.Trimmed(yuan / 10_000)}万元，数额很大，请核对单位。");
+                    cells.Note(title, $"将记为{Typed.Trimmed(yuan / 10_000)}万元，数额很大，请核对单位。");
                 return yuan;
             }
         }
@@ -236,7 +236,7 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
             return named;
         }
         else if (words.Any)
-            cells.Check.Note(Yuan, $"{wordsTitle}里有几笔罚款（{words.InFigures()}），没有合计，不计入罚款金额；要计入的请填写这一列。");
+            cells.Note(Yuan, $"{wordsTitle}里有几笔罚款（{words.InFigures()}），没有合计，不计入罚款金额；要计入的请填写这一列。");
         return null;
     }
 

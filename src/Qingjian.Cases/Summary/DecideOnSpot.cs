@@ -366,12 +366,12 @@ internal sealed class DecideOnSpot(
     // The form shows both articles in one field.
     private Outcome<(string Violated, string Basis)> TypedArticles(Request ask, DateOnly actDay)
     {
-        var check = new FormCheck();
-        var duty = TypedBasis.Cited(check, "basis", "违反的条款", ask.Violated ?? "", actDay, statutes);
-        var penalty = TypedBasis.CitedPenalty(check, "basis", ask.Basis ?? "", actDay, book.Causes(db.Today), statutes);
-        var tier = (ask.Provides ?? new()).Read(check, "provides");
-        if (!check.IsGood)
-            return check.ToRefusal() with { Code = "no-basis" };
+        List<Refusal> faults = [];
+        var duty = TypedBasis.Cited(faults, "basis", "违反的条款", ask.Violated ?? "", actDay, statutes);
+        var penalty = TypedBasis.CitedPenalty(faults, "basis", ask.Basis ?? "", actDay, book.Causes(db.Today), statutes);
+        var tier = (ask.Provides ?? new()).Read(faults, "provides");
+        if (faults.Join() is { } refusal)
+            return refusal with { Code = "no-basis" };
         var basis = TypedBasis.Candidate("", duty, penalty, tier);
         return db.CheckNow(SpotRules.OfPenalty, (basis, ask.Fine, ask.Warning)) is { } unlawful ? unlawful : (basis.ViolatedLaw, basis.PenaltyLaw);
     }

@@ -51,7 +51,7 @@ internal static class FormSheet
             columns.Add(Column(cells));
             if (cells.Flag(Key))
                 keys.Add(columns[^1].Name);
-            if (cells.Check.Faults.FirstOrDefault() is { Value: [var fault, ..] } wrong)
+            if (cells.Faults.GroupByField().FirstOrDefault() is { Value: [var fault, ..] } wrong)
                 return Unfit($"第{line.Number}行“{wrong.Key}”：{fault}");
         }
         if (columns.Count > SheetReader.MostColumns)
@@ -68,7 +68,7 @@ internal static class FormSheet
             if (pair.Split(['=', '＝'], StringSplitOptions.TrimEntries) is not [{ Length: > 0 } word, { Length: > 0 } code] || !codes.TryAdd(word, code))
                 cells.Fault(Codes, $"“{pair}”应写成“在产=1”，每个词只写一次。");
         return new(
-            cells.Check.Required(Name, Name, cells.Text(Name), 60),
+            cells.RequireLine(Name, 60),
             cells.Optional(Code),
             cells.Optional(Field),
             // Platforms do ask for 无 or a stroke.

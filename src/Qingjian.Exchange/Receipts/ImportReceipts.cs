@@ -71,14 +71,14 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
             if (returned.GetValueOrDefault(meant.Id) is { } known && (reason is null || known.Contains(reason)))
             {
                 if (reason is null)
-                    cells.Check.Note(Result, "这一条已经登记为退回，不再改动。");
+                    cells.Note(Result, "这一条已经登记为退回，不再改动。");
                 return Unchanged(cells);
             }
             cells.Stores(Result, reason is null ? Accepted : Refused);
             cells.Names(title, meant.Key);
             cells.Fills(Batch, meant.Batch, "没有填写，取这一条最近上报的一批。");
             if (reason is not null && SaysRefused(cells))
-                cells.Check.Note(Reason, $"退回给“{meant.Matter.Title}”（{meant.Batch}）。");
+                cells.Note(Reason, $"退回给“{meant.Matter.Title}”（{meant.Batch}）。");
             cells.Effect = reason is null ? null : "退回承办人的待办";
             return cells.Close(new Dictionary<string, string>(), () => Take(form, meant, reason, stop));
         };
@@ -103,7 +103,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
     // Null for a row that was accepted. A word that is neither is asked about: a refusal must never pass for an acceptance.
     private static string? ReasonOf(Cells cells)
     {
-        var (result, reason) = (cells.Text(Result), cells.Check.Optional(Reason, Reason, cells.Text(Reason), 1000));
+        var (result, reason) = (cells.Text(Result), cells.ReadLine(Reason, 1000));
         if (Accepting().IsMatch(result.Length > 0 ? result : reason))
             return null;
         if (result.Length == 0 && reason.Length == 0)
@@ -129,7 +129,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
             );
         else if (rows.FindLast(one => one.Matter.Id == meant.Matter.Id) is { } last && last.Id != meant.Id)
         {
-            cells.Check.Note(title, $"这一条此后又随{last.Batch}上报，这份回执对它不再适用。");
+            cells.Note(title, $"这一条此后又随{last.Batch}上报，这份回执对它不再适用。");
             return null;
         }
         return meant;

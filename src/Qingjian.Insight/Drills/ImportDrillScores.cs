@@ -60,7 +60,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
             cells.Fills(Activity, drill?.Title, "没有填写，取上一行的或者唯一的活动。");
             var person = drill is null ? null : Participant(drill, cells);
             var scores = person is null ? [] : Scores(drill!, person, columns.Skip(OwnColumns.Count), cells, known);
-            if (cells.Check.IsGood)
+            if (cells.IsGood)
                 scores.ForEach(score => known[(score.DrillId, score.PersonId, score.Item)] = score.Score);
             return ValueTask.FromResult(cells.Close(Titles, () =>
                 {
@@ -141,7 +141,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
             else if (was != score)
                 cells.Fault(title, $"已经录入了{Gauge.Number(was)}分；要更正，请在活动页面录入。");
         }
-        if (scores.Count == 0 && cells.Check.IsGood)
+        if (scores.Count == 0 && cells.IsGood)
             cells.Known(Person, "这一行没有新的成绩，不需要导入。");
         return scores;
     }

@@ -47,7 +47,7 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
 
         public void Add(Cells cells, ImportRow row)
         {
-            var name = cells.Check.Required(Name, Name, cells.Text(Name), 60);
+            var name = cells.RequireLine(Name, 60);
             if (name.Length > 0 && indicators.Exists(each => each.Name == name))
                 cells.Fault(Name, "上面已经有这项指标。");
             if (cells.Text(Binding).Length == 0)
@@ -63,7 +63,7 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
                     Target = target,
                     Unit = unit,
                     Binding = cells.Choice(Binding, Bindings, false),
-                    Reached = cells.Check.Optional(Reached, Reached, cells.Text(Reached), 40) is { Length: > 0 } reached ? reached : null,
+                    Reached = cells.ReadLine(Reached, 40) is { Length: > 0 } reached ? reached : null,
                 }
             );
         }
@@ -74,7 +74,7 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
                 return cells.Choice<Indicator?>(Counted, [.. countable.Select(each => (each.Name, (Indicator?)each)), (Uncounted, null)], null);
             var same = countable.FirstOrDefault(each => Typed.NameKey(each.Name) == Typed.NameKey(name));
             if (same is null)
-                cells.Check.Note(Counted, "没有选统计口径：只列出目标，不统计完成值。");
+                cells.Note(Counted, "没有选统计口径：只列出目标，不统计完成值。");
             return same;
         }
 
@@ -102,7 +102,7 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
                 cells.Fault(Target, "请填写百分数，如95；表格软件可能去掉了百分号。");
             else if (how is null && unit.Length == 0)
                 cells.Fault(Unit, "请填写单位。");
-            return (target, how?.Unit ?? cells.Check.Optional(Unit, Unit, unit, 20));
+            return (target, how?.Unit ?? AskedFields.ReadText(new(Unit) { Most = 20, Optional = true }, Unit, unit, cells.Faults));
         }
     }
 }

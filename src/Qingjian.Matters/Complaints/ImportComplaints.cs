@@ -87,7 +87,7 @@ internal sealed class ImportComplaints(
         return async row =>
         {
             var cells = new Cells(columns, row);
-            var number = cells.Check.Of<Complaint>(nameof(Complaint.OuterNumber), cells.Text(Number), Number, optional: false);
+            var number = cells.ReadField<Complaint>(Number, nameof(Complaint.OuterNumber), optional: false);
             var inspected = InspectorateNumber.DayOf(number) is not null && !known.ContainsKey((Channel.CityLine, number));
             var channel = cells.Choice(From, Channels, inspected ? Channel.Superior : Channel.CityLine);
             cells.Fills(From, channel.InChinese(), inspected ? InspectorateNumber.Why : null);
@@ -97,14 +97,14 @@ internal sealed class ImportComplaints(
                 cells.Fault(Number, $"这个工单已经登记：{above[(channel, number)]}。");
             var division = cells.County(Division, divisions, db.Caller.Division);
 
-            var place = cells.Check.Of<Complaint>(nameof(Complaint.Place), cells.Optional(Place) ?? divisions.Find(division)?.Name, Place, optional: true);
+            var place = cells.ReadField<Complaint>(Place, nameof(Complaint.Place), optional: true, otherwise: divisions.Find(division)?.Name);
             cells.Fills(Place, place, "没有填写，只记区县；具体位置见经过。");
-            var text = cells.Check.Of<Complaint>(nameof(Complaint.Text), cells.Text(Text), Text);
+            var text = cells.ReadField<Complaint>(Text, nameof(Complaint.Text));
             var mask = await masks.Of(("", ""), null, [], [text, place], stop);
             SealInformant.Announce(cells, Place, place, mask);
             SealInformant.Announce(cells, Text, text, mask);
             if (registered is null && doubles.Note(row.Place(), new(null, division, place, text)) is { } twin)
-                cells.Check.Note(Text, $"可能和{twin}是同一件事；确是同一件的，可以在受理时并入。");
+                cells.Note(Text, $"可能和{twin}是同一件事；确是同一件的，可以在受理时并入。");
             var (received, due) = (Instant(cells, Received, BeijingTime.StartOf), Instant(cells, Due, BeijingTime.EndOf));
             if (cells.Optional(Received) is null && InspectorateNumber.DayOf(number) is { } named && named <= db.Today)
             {
@@ -116,7 +116,7 @@ internal sealed class ImportComplaints(
             var broken = db.CheckEach(rules.All, new(division, received, due, db.Now));
             cells.Fault(broken, ("division", Division), ("receivedAt", Received), ("outerDueAt", Due));
             if (due < db.Now && broken.Count == 0)
-                cells.Check.Note(Due, "期限已经过去，导入后显示为逾期；已经办结的请改用“已办结的信访举报”导入。");
+                cells.Note(Due, "期限已经过去，导入后显示为逾期；已经办结的请改用“已办结的信访举报”导入。");
             var what = new ReceiveComplaint.What(channel, KindOf(cells, Kind), Lasting.Unsaid, place, text, division, "", "")
             {
                 OuterNumber = number,

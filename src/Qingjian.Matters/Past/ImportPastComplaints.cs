@@ -141,7 +141,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
         cells.Fills(Received, taken, InspectorateNumber.Why);
         cells.Fills(From, taken is null ? null : Channel.Superior.InChinese(), InspectorateNumber.Why);
         PastReader.NoteUnregistered(cells, Firm, party);
-        var (number, text) = (Said(nameof(Complaint.OuterNumber), Number), cells.Check.Of<Complaint>(nameof(Complaint.Text), cells.Text(Text), Text));
+        var (number, text) = (Said(nameof(Complaint.OuterNumber), Number), cells.ReadField<Complaint>(Text, nameof(Complaint.Text)));
         if (cells.Optional(From) is null && taken is null)
             cells.Fault(From, "请填写渠道。");
         var (channel, kind) = (cells.Choice(From, Channels, Channel.Superior), ImportComplaints.KindOf(cells, Nuisance));
@@ -205,6 +205,6 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
         }) { Name = party.Name.Length > 0 ? party.Name : mask.Hide(place), Masked = masked };
 
         static DateTimeOffset? Start(DateOnly? day) => day is { } known ? BeijingTime.StartOf(known) : null;
-        string Said(string property, string title) => cells.Check.Of<Complaint>(property, cells.Text(title), title, optional: true);
+        string Said(string property, string title) => cells.ReadField<Complaint>(title, property, optional: true);
     }
 }

@@ -95,7 +95,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
         {
             var (party, day) = (Reader.Party(cells, Target), Reader.Day(cells, Visited, required: true));
             PastReader.NoteUnregistered(cells, Target, party);
-            var number = cells.Check.Optional(Number, Number, cells.Text(Number), 60);
+            var number = cells.ReadLine(Number, 60);
             if (recorded.Contains((number, Typed.NameKey(party.Name))))
                 cells.Known(Number, "本系统已经有这份笔录。");
             else if (own.Contains(PastNumbers.KeyOf(number)))
@@ -107,12 +107,12 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
                 : "other";
             bool? found = cells.AsTyped(Found).Length == 0 || cells.AsTyped(Found) is "/" or "-" or "—" ? null : cells.Flag(Found);
             var (findings, measures) = (
-                cells.Check.Of<FieldTask>(nameof(FieldTask.Findings), cells.Text(Findings), Findings),
-                cells.Check.Of<FieldTask>(nameof(FieldTask.Measures), cells.Text(Measures), Measures)
+                cells.ReadField<FieldTask>(Findings, nameof(FieldTask.Findings)),
+                cells.ReadField<FieldTask>(Measures, nameof(FieldTask.Measures))
             );
             found ??= FoundIn(findings);
             if (found is null && findings.Length > 0)
-                cells.Check.Note(Found, "从检查情况看不出是否发现问题，不计入发现率；要计入的请填写这一列。");
+                cells.Note(Found, "从检查情况看不出是否发现问题，不计入发现率；要计入的请填写这一列。");
             if (cells.Optional(Element) is not null)
                 cells.Stores(Element, elements.FirstOrDefault(each => each.Code == element)?.Name ?? "其他");
             if (found is { } any && cells.AsTyped(Found).Length == 0)
@@ -194,7 +194,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
             return null;
         var reason = Reasons.FirstOrDefault(each => each.Words.Any(word => Typed.Mention(typed, word) >= 0)).Reason;
         if (reason is null)
-            cells.Check.Note(Reason, "不是列表中的类型，按日常检查计入年度检查频次。");
+            cells.Note(Reason, "不是列表中的类型，按日常检查计入年度检查频次。");
         cells.Stores(Reason, reason ?? "未记载");
         return reason;
     }

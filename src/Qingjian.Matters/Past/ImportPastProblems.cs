@@ -67,7 +67,7 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
     {
         var (party, day) = (Reader.Party(cells, Target), Reader.Day(cells, Found, required: true));
         PastReader.NoteUnregistered(cells, Target, party);
-        var (number, matter) = (cells.Check.Optional(Number, Number, cells.Text(Number), 60), Said(Matter));
+        var (number, matter) = (cells.ReadLine(Number, 60), Said(Matter));
         if (own.Contains(PastNumbers.KeyOf(number)))
             cells.Fault(Number, "本系统已经有这个编号的问题，不必导入；不是同一个的，请改一个编号或者不填。");
         if (matter is null)
@@ -91,7 +91,7 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
         if (state is not (null or ProblemState.Listed or ProblemState.Closed) && (owner is null || due is null))
             cells.Fault(owner is null ? Owner : MendBy, "还没有销号的问题，请填写责任单位和整改期限；没有交办的，状态请填待交办。");
         else if (state is { } open && ProblemLife.Open.Contains(open) && due < Db.Today)
-            cells.Check.Note(MendBy, "期限已经过去，导入后显示为逾期；系统不会为此自动发出督办、约谈文书。");
+            cells.Note(MendBy, "期限已经过去，导入后显示为逾期；系统不会为此自动发出督办、约谈文书。");
         cells.Fills(Place, party.Source?.Address, "没有填写，取企业地址。", byDefault: true);
         cells.Fills(State, state?.InChinese(), "没有填写，有销号日期。");
         var key =
@@ -126,7 +126,6 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
         });
 
         // An old ledger is taken as it was written, so each of its texts may be as long as the problem itself.
-        string? Said(string title) =>
-            cells.Check.Of<Problem>(nameof(Problem.Matter), cells.Text(title), title, optional: true) is { Length: > 0 } text ? text : null;
+        string? Said(string title) => cells.ReadField<Problem>(title, nameof(Problem.Matter), optional: true) is { Length: > 0 } text ? text : null;
     }
 }

@@ -53,7 +53,7 @@ internal sealed class KnownPast
         foreach (var (title, number) in papers)
             if (PastNumbers.KeyOf(number) is var key && issued.Contains(key))
                 cells.Fault(title, "本系统已经发出这个文号的文书，不必导入；不是同一份的，请核对文号。");
-            else if (!imported.TryAdd(key, owner) && imported[key] != owner && !cells.Check.Faults.ContainsKey(title))
+            else if (!imported.TryAdd(key, owner) && imported[key] != owner && !cells.Faults.HasField(title))
                 cells.Fault(title, "这个文号已经属于另一条导入的记录，请在“历史数据”中按文号查找核对。");
     }
 }

@@ -63,7 +63,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     /// <param name="required">A row without a name is handed back.</param>
     public PastParty Party(Cells cells, string title, bool required = true)
     {
-        var (name, code) = (cells.Check.Optional(title, title, cells.Text(title)), CodeOf(cells));
+        var (name, code) = (cells.ReadLine(title), CodeOf(cells));
         if (Nobody.Contains(name))
             name = "";
         var county =
@@ -96,7 +96,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     public static void NoteUnregistered(Cells cells, string title, PastParty party)
     {
         if (party is { Source: null, Name.Length: > 0 })
-            cells.Check.Note(
+            cells.Note(
                 title,
                 "没有登记为污染源：照常导入，但不进入企业档案和信用评价。是登记过的企业请核对名称或者填写代码；以后登记的，把本表再导入一次就会归入。"
             );
@@ -105,7 +105,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     /// <summary>The officers of a cell, with 、 between them; 张三（西夏分局） tells namesakes apart.</summary>
     public async Task<List<PastOfficer>> Officers(Cells cells, string title, string division, CancellationToken stop)
     {
-        var names = Typed.Narrow(cells.Check.Optional(title, title, cells.Text(title))).Split(['、', ',', ';', '/'], StringSplitOptions.RemoveEmptyEntries);
+        var names = Typed.Narrow(cells.ReadLine(title)).Split(['、', ',', ';', '/'], StringSplitOptions.RemoveEmptyEntries);
         if (names.Length == 0 || divisions.Find(division) is null)
             return [];
         if (!people.TryGetValue(division[..4], out var known))
@@ -123,7 +123,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
                 .Select(name => known[name].ToList() is [var only] ? new PastOfficer(only.Name, only) : new(name, null)),
         ];
         if (named.Find(one => known[Typed.NameKey(one.Name)].Count() > 1 && one.Card is null) is { } namesake)
-            cells.Check.Note(title, $"在岗的有几位“{namesake.Name}”，只记姓名，不计入其中任何一位；要计入的请写成“姓名（机构简称）”。");
+            cells.Note(title, $"在岗的有几位“{namesake.Name}”，只记姓名，不计入其中任何一位；要计入的请写成“姓名（机构简称）”。");
         cells.Stores(title, string.Join('、', named.Select(one => one.Name)));
         return named;
     }
@@ -181,7 +181,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
         if (fitting.Count > 1 && !Lenient && fitting.DistinctBy(each => each.CreditCode).Count() == 1)
             cells.Fault(Plant, Choose(fitting));
         else if (fitting is [var only] && plant is null && name.Length > 0 && Typed.NameKey(only.Name) != key)
-            cells.Check.Note(title, $"按代码归入“{only.Name}”的档案。");
+            cells.Note(title, $"按代码归入“{only.Name}”的档案。");
         return fitting is [var one] ? one : null;
 
         static string Choose(List<SourceEnterprise> some) =>

@@ -120,11 +120,11 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
         cells.Stores(Period, period.Name);
         cells.Stores(Owners.OutletTitle, line.Place);
         if (line.Place is ['D', ..] && owners.OutletsOf(firm).All(outlet => outlet.Code != line.Place))
-            cells.Check.Note("place", "档案里没有这个排放口：照录，不与实测比对。");
+            cells.Note("place", "档案里没有这个排放口：照录，不与实测比对。");
         if (line.Factor == line.FactorName)
-            cells.Check.Note("pollutant", "对不上唯一的监测因子：照录，不与实测比对。");
-        if (tonnes is null && cells.Check.IsGood)
-            cells.Check.Note("amount", "报告没有给出数值，不按0计。");
+            cells.Note("pollutant", "对不上唯一的监测因子：照录，不与实测比对。");
+        if (tonnes is null && cells.IsGood)
+            cells.Note("amount", "报告没有给出数值，不按0计。");
         return line;
     }
 

@@ -92,10 +92,10 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
             if (owner is null != due is null)
                 cells.Fault(owner is null ? Owner : MendBy, "责任单位和整改期限要一起填写。");
             if (due < today && broken.Count == 0)
-                cells.Check.Note(MendBy, "期限已经过去，导入后会建议督办。");
+                cells.Note(MendBy, "期限已经过去，导入后会建议督办。");
             var unit = book.Find(owner, division);
             if (unit is not null && unit.Name != owner)
-                cells.Check.Note(Owner, $"算在名录中的“{unit.Name}”名下。");
+                cells.Note(Owner, $"算在名录中的“{unit.Name}”名下。");
             var key = KeyOf(firm?.Name ?? cells.Text(Target), matter);
             // The same problem may be found again once it is closed, but not on the same day.
             if (known[key].FirstOrDefault(each => each.Open || (each.FoundOn == found && cells.Optional(Found) is not null)) is { } listed)
@@ -103,7 +103,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
             else if (matter.Length > 0 && !above.TryAdd(key, row.Place()))
                 cells.Fault(Matter, $"已在清单上：{above[key]}。");
             else if (doubles.Note(row.Place(), new(firm?.Id, division, firm?.Name ?? cells.Text(Target), matter)) is { } twin)
-                cells.Check.Note(Matter, $"可能和{twin}是同一个问题；确是重复的，请删去这一行。");
+                cells.Note(Matter, $"可能和{twin}是同一个问题；确是重复的，请删去这一行。");
             cells.Fills(Source, source.InChinese());
             cells.Fills(Found, found, "没有填写，取导入当天。");
             var place = cells.Optional(Place) ?? firm?.Address ?? divisions.NameOf(division);

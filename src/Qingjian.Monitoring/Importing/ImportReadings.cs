@@ -112,7 +112,7 @@ internal sealed class ImportReadings(
                 return cells.Close(Titles, Nothing);
             if (values.Count == 0)
             {
-                cells.Check.Note(At, "这个时段没有数值，不写入。");
+                cells.Note(At, "这个时段没有数值，不写入。");
                 return cells.Close(Titles, Nothing) with { Changes = [] };
             }
             if (
@@ -130,7 +130,7 @@ internal sealed class ImportReadings(
                     cells.Fault(At, $"本批的“{from.FileName}”也有这个时段，数值不同，已按它导入。这个文件才对的，请单独导入它。");
             foreach (var value in values.Where(value => value.Value.Flag is null && value.OpenFlag is null))
                 if (before?.Find(value.Code) is { } earlier && value.Value.Over(ImportedReadings.ValueOf(earlier)).Flag is { } kept)
-                    cells.Check.Note(value.Title, $"此前导入的“{ImportFlags.NameOf(kept)}”标记保留；要改为正常，请在标记列写明。");
+                    cells.Note(value.Title, $"此前导入的“{ImportFlags.NameOf(kept)}”标记保留；要改为正常，请在标记列写明。");
             // What an earlier version imported has no file and cannot be judged, so it is taken again.
             var isNew = before is null || (differences.Count == 0 && values.Exists(value => before.Find(value.Code)?.From is null));
             var one = cells.Close(Titles, () => keep.Add(outlet, kind, time, sent.Place(), values, stop)) with { Changes = isNew ? null : differences };

@@ -38,23 +38,23 @@ internal static class EntryActs
             return merged.ToProblem();
         if (law.Now.Find(request.Kind) is not { } kind)
             return Refusal.OfField("entry-kind", "kind", "没有这种档案条目，请从列表中选择。").ToProblem();
-        var check = new FormCheck();
-        var answers = request.Read(kind, check, await bodies.Now(stop));
+        List<Refusal> faults = [];
+        var answers = request.Read(kind, faults, await bodies.Now(stop));
         var made = Make(owner.Id, owner.Division, kind, request, answers, db.Caller);
         if (law.Now.Unfit(kind, owner.Kind) is { } unfit)
-            check.Fault("kind", unfit);
+            faults.Add("kind", unfit);
         if (law.Now.Origins.All(origin => origin.Code != made.Origin))
-            check.Fault("origin", "请从列表中选择来源。");
+            faults.Add("origin", "请从列表中选择来源。");
         if (await db.Entries.AnyAsync(e => e.EnterpriseId == id && e.Kind == kind.Code && e.Name == made.Name && e.Origin == made.Origin, stop))
-            check.Fault(kind.NamedBy.Split(' ')[0], $"{law.Now.OriginName(made.Origin)}的{kind.Name}“{made.Name}”已在档案中，请直接修改它。");
+            faults.Add(kind.NamedBy.Split(' ')[0], $"{law.Now.OriginName(made.Origin)}的{kind.Name}“{made.Name}”已在档案中，请直接修改它。");
         if ((await files.Find(made.Files, stop)).Count < made.Files.Count)
-            check.Fault("files", "有附件没有上传完，请重新上传。");
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+            faults.Add("files", "有附件没有上传完，请重新上传。");
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Entries.Add(made);
         await db.Commit(Told(kind, made, "登记"), stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(made.Id, made.Version, check.Notes));
+        return TypedResults.Ok(new Saved(made.Id, made.Version, []));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
@@ -72,8 +72,8 @@ internal static class EntryActs
             return Problems.NotFound();
         if (db.Caller.EnterpriseId is not null && row.Origin != "enterprise")
             return Refusal.Of("entry-of-others", "这一条不是本单位登记的，不能更改；如有不同，请另行登记，两种说法会并列。").ToProblem();
-        var check = new FormCheck();
-        var answers = request.Over(row, kind).Read(kind, check, await bodies.Now(stop));
+        List<Refusal> faults = [];
+        var answers = request.Over(row, kind).Read(kind, faults, await bodies.Now(stop));
         db.Expect(row, request.Version);
         var told = Changed(kind, row, answers, "更改");
         Put(row, kind, request, answers, db.Caller);
@@ -82,14 +82,14 @@ internal static class EntryActs
                 .Entries.AsNoTracking()
                 .AnyAsync(e => e.Id != id && e.EnterpriseId == row.EnterpriseId && e.Kind == row.Kind && e.Name == row.Name && e.Origin == row.Origin, stop)
         )
-            check.Fault(kind.NamedBy.Split(' ')[0], $"{kind.Name}“{row.Name}”已在档案中。");
+            faults.Add(kind.NamedBy.Split(' ')[0], $"{kind.Name}“{row.Name}”已在档案中。");
         if ((await files.Find(row.Files, stop)).Count < row.Files.Count)
-            check.Fault("files", "有附件没有上传完，请重新上传。");
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+            faults.Add("files", "有附件没有上传完，请重新上传。");
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         await db.Commit(told, stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
+        return TypedResults.Ok(new Saved(id, row.Version, []));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Remove(

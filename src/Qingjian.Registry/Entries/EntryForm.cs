@@ -19,7 +19,7 @@ internal sealed record EntryForm(
     DateOnly? From = null,
     DateOnly? Until = null,
     IReadOnlyList<string>? Files = null,
-    string? Note = null,
+    [Asks("备注", Most = 1000, Optional = true)] string? Note = null,
     long Version = 0
 )
 {
@@ -35,23 +35,23 @@ internal sealed record EntryForm(
 
     /// <summary>What is kept of the answers, by code of the field; faults are named by it. What cannot be read is left out.</summary>
     /// <param name="kind">Kind of the entry.</param>
-    /// <param name="check">Takes the faults.</param>
+    /// <param name="faults">Takes the faults.</param>
     /// <param name="barred">Service bodies that cannot be named (<see cref="IThirdParties.Now"/>); null where nobody chooses any.</param>
-    public IReadOnlyDictionary<string, string> Read(EntryKind kind, FormCheck check, Bars? barred = null)
+    public IReadOnlyDictionary<string, string> Read(EntryKind kind, List<Refusal> faults, Bars? barred = null)
     {
         var kept = new Dictionary<string, string>();
         foreach (var field in kind.Fields)
             if (!field.Read(Answers.GetValueOrDefault(field.Code)).Try(out var text, out var why))
-                check.Fault(field.Code, why.Message);
+                faults.Add(field.Code, why.Message);
             else if (field.Type == EntryFieldType.Agency && barred?.Against(text) is { } refusal)
-                check.Fault(field.Code, refusal);
+                faults.Add(field.Code, refusal);
             else if (text.Length > 0)
                 kept[field.Code] = text;
         foreach (var strange in Answers.Keys.Except(kind.Fields.Select(field => field.Code)))
-            check.Fault(strange, $"{kind.Name}没有“{strange}”这一项。");
+            faults.Add(strange, $"{kind.Name}没有“{strange}”这一项。");
         if (Until < From)
-            check.Fault("until", "截止日期早于起始日期。");
-        check.Lines("note", "备注", Note, 1000);
+            faults.Add("until", "截止日期早于起始日期。");
+        AskedFields.ReadRequest(this, faults);
         return kept;
     }
 

@@ -82,7 +82,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
             // An exported list shows telephones in part; brought back, such a cell says nothing new.
             if (owner is not null && known.TryGetValue((owner.Id, kind.NameOf(Filled(form)), form.Origin!), out var stored))
                 form = form.Over(stored, kind);
-            var answers = form.Read(kind, cells.Check, barred);
+            var answers = form.Read(kind, cells.Faults, barred);
             foreach (
                 var field in kind.Fields.Where(field =>
                     field.Type != EntryFieldType.Phone || !cells.Text(TitleOf(field)).Contains('*', StringComparison.Ordinal)

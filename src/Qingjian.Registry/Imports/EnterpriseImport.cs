@@ -147,8 +147,8 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         {
             var cells = new Cells(columns, row);
             List<string> kept = [];
-            var typed = WithIndustry(ListedSources.WithCode(Read(cells), cells.Check), cells, kept, suggested);
-            var placing = new FormCheck();
+            var typed = WithIndustry(ListedSources.WithCode(Read(cells), cells.Notes), cells, kept, suggested);
+            List<FormNote> placing = [];
             var placed = ListedSources.WithCounty(typed, scope, divisions, placing);
             var same = known.Meant(placed);
             var registered = changes ? same : null;
@@ -158,13 +158,13 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             else if (registered is not null && KeepsCounty(registered, typed, scope))
                 placed = placed with { Division = registered.Division };
             else
-                cells.Check.Notes.AddRange(placing.Notes);
+                cells.Notes.AddRange(placing);
             var whole = WithTags(registered is null ? placed : Over(placed, registered, cells), registered, cells, kept);
-            var form = checks.Check(whole, scope, cells.Check, fromList: true, registered);
+            var form = checks.Check(whole, scope, cells.Faults, cells.Notes, fromList: true, registered);
             if (registered is not null)
                 form = NoCoarser(form, registered);
             cells.LiesAt(form.Name, form.Longitude, form.Latitude);
-            if (!cells.Check.Faults.ContainsKey("creditCode"))
+            if (!cells.Faults.HasField("creditCode"))
                 form = Doubles(form, same, registered, cells, row.Place());
             Show(cells, form, typed, registered is null);
             return registered is null
@@ -196,11 +196,11 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             else
             {
                 if (registered is null && same is not null)
-                    cells.Check.Note(column, $"已有一份没有代码的“{same.Name}”；是同一家的，请勾选“更改已登记的内容”，否则会另建档案。");
+                    cells.Note(column, $"已有一份没有代码的“{same.Name}”；是同一家的，请勾选“更改已登记的内容”，否则会另建档案。");
                 var joins = registered?.CreditCode != form.CreditCode;
                 if (joins && before.Count > 0)
-                    cells.Check.Note(column, $"与{before[0].Place}的信用代码相同，作为同一单位的另一个厂区登记。");
-                form = SisterPlants.Check(form, [.. known.Of(form.CreditCode).Where(e => e.Id != registered?.Id)], scope, joins, cells.Check);
+                    cells.Note(column, $"与{before[0].Place}的信用代码相同，作为同一单位的另一个厂区登记。");
+                form = SisterPlants.Check(form, [.. known.Of(form.CreditCode).Where(e => e.Id != registered?.Id)], scope, joins, cells.Faults, cells.Notes);
             }
             before.Add((form, place));
             return form;
@@ -235,7 +235,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             cells.Names(TownshipTitle, only.Name);
             return only.Code;
         }
-        cells.Check.Note(TownshipTitle, "区划表里定不下这个乡镇，已存为标签。");
+        cells.Note(TownshipTitle, "区划表里定不下这个乡镇，已存为标签。");
         kept.Add(name);
         return null;
 

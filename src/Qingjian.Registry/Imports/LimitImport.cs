@@ -79,7 +79,14 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
             );
             if (outlet is not null)
             {
-                limit = checks.Limit(limit, "l", [.. factors[outlet.Id].Select(f => new OutletFactor(f.Code, f.Unit, f.Decimals))], outlet.Medium, cells.Check);
+                limit = checks.Limit(
+                    limit,
+                    "l",
+                    [.. factors[outlet.Id].Select(f => new OutletFactor(f.Code, f.Unit, f.Decimals))],
+                    outlet.Medium,
+                    cells.Faults,
+                    cells.Notes
+                );
                 cells.Names("因子", rules.Factor(limit.Code)?.Name ?? limit.Code);
                 if (limit.Unit.Length > 0)
                     cells.Names("单位", UnitText.Shown(limit.Unit));

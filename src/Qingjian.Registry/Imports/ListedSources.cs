@@ -10,7 +10,7 @@ internal static class ListedSources
     private const int LongestPlace = 20;
 
     /// <summary>The credit code without the number of a site behind it; that of the permit where the cell holds none.</summary>
-    public static EnterpriseForm WithCode(EnterpriseForm form, FormCheck check)
+    public static EnterpriseForm WithCode(EnterpriseForm form, List<FormNote> notes)
     {
         var code = Plants.CodeOf(form.CreditCode);
         var ofPermit = CreditCode.OfPermit(form.PermitNo);
@@ -18,18 +18,18 @@ internal static class ListedSources
         {
             // The refusal of a wrong code offers that of the permit itself.
             if (ofPermit is not null && ofPermit != code && CreditCode.Read(code).Try(out _, out _))
-                check.Note("creditCode", $"与排污许可证编号的前18位（{ofPermit}）不同，请核对。");
+                notes.Add(new("creditCode", $"与排污许可证编号的前18位（{ofPermit}）不同，请核对。"));
             if (code == CodeText.Normalise(form.CreditCode, out _))
                 return form;
-            check.Note("creditCode", $"“{form.CreditCode}”括号里的厂区序号不是代码的一部分，已读作{code}。");
+            notes.Add(new("creditCode", $"“{form.CreditCode}”括号里的厂区序号不是代码的一部分，已读作{code}。"));
             return form with { CreditCode = code };
         }
         // A single sign, such as 0, holds the place of a code.
         if (code.Length == 1)
-            check.Note("creditCode", $"“{code}”不是代码，按没有填写处理。");
+            notes.Add(new("creditCode", $"“{code}”不是代码，按没有填写处理。"));
         if (ofPermit is null || form.NoCreditCode)
             return form with { CreditCode = null };
-        check.Note("creditCode", $"表中没有信用代码，已取排污许可证编号的前18位{ofPermit}，请对照营业执照核对。");
+        notes.Add(new("creditCode", $"表中没有信用代码，已取排污许可证编号的前18位{ofPermit}，请对照营业执照核对。"));
         return form with { CreditCode = ofPermit };
     }
 
@@ -37,8 +37,8 @@ internal static class ListedSources
     /// <param name="form">The row.</param>
     /// <param name="scope">Leading digits of the caller's area.</param>
     /// <param name="divisions">Names and borders.</param>
-    /// <param name="check">Collects the note.</param>
-    public static EnterpriseForm WithCounty(EnterpriseForm form, string scope, IDivisions divisions, FormCheck check)
+    /// <param name="notes">Collects the note.</param>
+    public static EnterpriseForm WithCounty(EnterpriseForm form, string scope, IDivisions divisions, List<FormNote> notes)
     {
         var named = divisions.Find(divisions.CodeOf(form.Division, scope));
         if (form.Division.Length > 0 && named is not { Level: "city" })
@@ -48,13 +48,13 @@ internal static class ListedSources
         if ((byPlace ?? byAddress) is { } county)
         {
             var doubt = byAddress is not null && byAddress != county ? $"；地址写的却是{divisions.NameOf(byAddress)}，请核对" : "";
-            check.Note("division", $"表中没有县（市、区），已按{(byPlace is null ? "地址" : "坐标")}定为{divisions.NameOf(county)}{doubt}。");
+            notes.Add(new("division", $"表中没有县（市、区），已按{(byPlace is null ? "地址" : "坐标")}定为{divisions.NameOf(county)}{doubt}。"));
             return form with { Division = county };
         }
         if (named is not null || scope.Length < 4)
             return form with { Division = named?.Code ?? "" };
         var own = scope.PadRight(6, '0');
-        check.Note("division", $"表中没有区划，地址和坐标也看不出县（市、区），已按您的管辖范围登记在{divisions.NameOf(own)}。");
+        notes.Add(new("division", $"表中没有区划，地址和坐标也看不出县（市、区），已按您的管辖范围登记在{divisions.NameOf(own)}。"));
         return form with { Division = own };
     }
 

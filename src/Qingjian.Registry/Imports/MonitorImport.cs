@@ -93,10 +93,11 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                     0
                 ),
                 isNew: true,
-                cells.Check
+                cells.Faults,
+                cells.Notes
             );
             if (cells.Text("访问密码") is { Length: > 0 and < UsualPassword } password && password.All(char.IsAsciiDigit))
-                cells.Check.Note("访问密码", $"密码只有{password.Length}位：表格软件可能去掉了开头的0，请与设备核对。");
+                cells.Note("访问密码", $"密码只有{password.Length}位：表格软件可能去掉了开头的0，请与设备核对。");
             cells.Stores("设备标识MN", form.Mn);
             cells.Fills("介质", Cells.Media.FirstOrDefault(word => word.Value == medium).Word, "没有填写，按排放口。");
             cells.Fills("系统编码", medium == Medium.Water ? "32" : "31");
@@ -110,7 +111,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                 cells.Fault("设备标识MN", $"与{seen[form.Mn]}的MN重复。");
 
             Binding? binding = null;
-            var made = owner is null ? null : MonitorActs.Make(form, owner.Id, owner.Division, secrets, cells.Check.IsGood);
+            var made = owner is null ? null : MonitorActs.Make(form, owner.Id, owner.Division, secrets, cells.IsGood);
             if (outlet is not null)
             {
                 binding = new Binding
@@ -121,7 +122,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                     From = cells.Day("绑定起始日期") ?? db.Today,
                 };
                 cells.Fills("绑定起始日期", binding.From, "没有填写，从今天起；此前的数据不归这个排放口。");
-                await MonitorActs.CheckBinding(binding, made, db, cells.Check, stop);
+                await MonitorActs.CheckBinding(binding, made, db, cells.Faults, stop);
                 if (!taken.TryAdd(outlet.Id, row.Place()))
                     cells.Fault("排放口编号", $"{taken[outlet.Id]}已为该排放口登记了主用设备。");
             }

@@ -94,7 +94,8 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
                 ),
                 owner?.Division ?? "",
                 today,
-                cells.Check
+                cells.Faults,
+                cells.Notes
             );
             cells.Stores("排放口编号", form.Code);
             ListedSources.ShowConverted(cells, cells.Choice("坐标系", SourceWords.Datums, Datum.Unknown), form.Longitude, form.Latitude);
@@ -183,9 +184,9 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
         var age = cells.Choice<UnitAge?>("新建或现有", [.. SourceWords.Ages.Select(word => (word.Item1, (UnitAge?)word.Item2))], null);
         var (standardNo, category, units) = Meant(number, cells.Text("标准类别"), age, medium, today);
         var standard = new AppliedStandard(standardNo, category, age ?? units ?? UnitAge.New, cells.Day("标准起始日期") ?? form.BuiltOn ?? today, null);
-        var faults = cells.Check.Faults.Count;
-        standard = duties.Check(new DutiesForm([], [standard], [], 0), medium, cells.Check).Standards[0];
-        if (cells.Check.Faults.Count > faults)
+        var faults = cells.Faults.Count;
+        standard = duties.Check(new DutiesForm([], [standard], [], 0), medium, cells.Faults, cells.Notes).Standards[0];
+        if (cells.Faults.Count > faults)
             return standard;
         cells.Stores("执行标准", standard.StandardNo);
         cells.Stores("标准类别", category, $"{standardNo}中只有这一类相符。");

@@ -95,7 +95,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                 var chosen = cells.Doubt(List, "", lists.ConvertAll(each => each.Name), "没有写名单和年度，看不出是哪一种名单。");
                 unnamed = (lists.Find(each => each.Name == chosen), null);
             }
-            if (cells.Choice(List, asked, unnamed) is not ({ } list, var named) || cells.Check.Faults.ContainsKey(List))
+            if (cells.Choice(List, asked, unnamed) is not ({ } list, var named) || cells.Faults.HasField(List))
                 return Skipped(cells);
             cells.Fills(List, list.Name);
             var document = cells.Text(Document);
@@ -107,8 +107,8 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                 cells.Fault(Document, document.Length == 0 ? "请填写公布名录的文件。" : "文件名称不能超过500字。");
             var categories = named is null ? CategoriesOf(cells, list) : [named];
             if (!list.Yearly && LeftTo(list, db.Caller) is not null && cells.Optional(From) is null && cells.Optional(Until) is null)
-                return owner is null || !cells.Check.IsGood ? Skipped(cells) : await Proposed(cells, row, owner, list, categories, document);
-            if ((list.Yearly ? YearOf(cells, list) : TermOf(cells, list)) is not { } term || owner is null || !cells.Check.IsGood)
+                return owner is null || !cells.IsGood ? Skipped(cells) : await Proposed(cells, row, owner, list, categories, document);
+            if ((list.Yearly ? YearOf(cells, list) : TermOf(cells, list)) is not { } term || owner is null || !cells.IsGood)
                 return Skipped(cells);
 
             var fresh = new List<string>();

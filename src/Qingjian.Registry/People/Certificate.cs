@@ -8,7 +8,11 @@ internal sealed class Certificate : IVersioned, IKept
 {
     public required string Id { get; init; }
     public required string PersonId { get; init; }
+
+    [Asks("证号", Most = 40)]
     public required string Number { get; set; }
+
+    [Asks("发证机关", Most = 100, Optional = true, Picks = Picker.Unit)]
     public required string Issuer { get; set; }
 
     /// <summary>Division in which it holds.</summary>

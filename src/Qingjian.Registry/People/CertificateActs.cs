@@ -1,4 +1,3 @@
-using Qingjian.Registry.Contract;
 using Qingjian.Registry.Places;
 using Qingjian.Registry.Sources;
 
@@ -9,15 +8,15 @@ internal static class CertificateActs
 {
     /// <summary>A certificate as entered. Suspension and revocation need the reason.</summary>
     internal sealed record Form(
-        string Number,
-        string Issuer,
-        string Area,
-        DateOnly ValidFrom,
-        DateOnly ValidTo,
-        DateOnly? SuspendedFrom,
-        DateOnly? SuspendedTo,
-        DateOnly? RevokedOn,
-        string? Reason,
+        [Asks<Certificate>] string Number,
+        [Asks<Certificate>(Optional = true)] string Issuer,
+        [Asks("有效区域")] string Area,
+        [Asks("有效期起", Hint = "照证件填写；不清楚的，从今天起算。")] DateOnly ValidFrom,
+        [Asks("有效期止", Hint = "当日仍有效。")] DateOnly ValidTo,
+        [Asks("暂扣起日", Optional = true)] DateOnly? SuspendedFrom,
+        [Asks("暂扣止日", Optional = true)] DateOnly? SuspendedTo,
+        [Asks("吊销日期", Optional = true)] DateOnly? RevokedOn,
+        [Asks("原因", Optional = true, Hint = "暂扣或吊销时填写。")] string? Reason,
         long Version
     );
 
@@ -46,10 +45,10 @@ internal static class CertificateActs
             Issuer = "",
             Area = "",
         };
-        var check = new FormCheck();
-        await Put(form, certificate, db, divisions, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        List<Refusal> faults = [];
+        await Put(form, certificate, db, divisions, faults, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Certificates.Add(certificate);
         await db.Commit(
             new Act("certificate.register", "person", id, $"登记{person.Name}的执法证{certificate.Number}").Enter(
@@ -64,7 +63,7 @@ internal static class CertificateActs
             stop
         );
         live.Raise("people");
-        return TypedResults.Ok(new Saved(certificate.Id, certificate.Version, check.Notes));
+        return TypedResults.Ok(new Saved(certificate.Id, certificate.Version, []));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
@@ -79,14 +78,14 @@ internal static class CertificateActs
     {
         if (await db.Certificates.SingleOrDefaultAsync(c => c.Id == certificateId && c.PersonId == id, stop) is not { } certificate)
             return Problems.NotFound();
-        var check = new FormCheck();
+        List<Refusal> faults = [];
         var stopped =
             (form.SuspendedFrom, form.RevokedOn) != (certificate.SuspendedFrom, certificate.RevokedOn) && (form.SuspendedFrom ?? form.RevokedOn) is not null;
         if (stopped && string.IsNullOrWhiteSpace(form.Reason))
-            check.Fault("reason", "暂扣或者吊销执法证请填写原因。");
-        await Put(form, certificate, db, divisions, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+            faults.Add("reason", "暂扣或者吊销执法证请填写原因。");
+        await Put(form, certificate, db, divisions, faults, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Entry(certificate).Property(c => c.Version).OriginalValue = form.Version;
         db.Entry(certificate).State = EntityState.Modified;
         var what =
@@ -95,20 +94,21 @@ internal static class CertificateActs
             : "修改";
         await db.Commit(new Act("certificate.edit", "person", id, $"{what}执法证{certificate.Number}") { Reason = form.Reason?.Trim() }, stop);
         live.Raise("people");
-        return TypedResults.Ok(new Saved(certificateId, certificate.Version, check.Notes));
+        return TypedResults.Ok(new Saved(certificateId, certificate.Version, []));
     }
 
-    private static async Task Put(Form form, Certificate row, RegistryDb db, Divisions divisions, FormCheck check, CancellationToken stop)
+    private static async Task Put(Form form, Certificate row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken stop)
     {
-        row.Number = CodeText.Normalise(check.Required("number", "证号", form.Number, 40), out _);
-        row.Issuer = check.Optional("issuer", "发证机关", form.Issuer, 100);
+        form = AskedFields.ReadRequest(form, faults);
+        row.Number = CodeText.Normalise(form.Number, out _);
+        row.Issuer = form.Issuer;
         row.Area = CodeText.Normalise(form.Area, out _);
-        if (divisions.Find(row.Area) is null)
-            check.Fault("area", "请选择证件有效的区域。");
+        if (form.Area.Length > 0 && divisions.Find(row.Area) is null)
+            faults.Add("area", "请选择证件有效的区域。");
         if (form.ValidTo < form.ValidFrom)
-            check.Fault("validTo", "有效期止日早于起日。");
+            faults.Add("validTo", "有效期止日早于起日。");
         if (form.SuspendedTo is { } to && (form.SuspendedFrom is not { } from || to < from))
-            check.Fault("suspendedTo", "暂扣止日应在暂扣起日之后。");
+            faults.Add("suspendedTo", "暂扣止日应在暂扣起日之后。");
         (row.ValidFrom, row.ValidTo, row.SuspendedFrom, row.SuspendedTo, row.RevokedOn) = (
             form.ValidFrom,
             form.ValidTo,
@@ -117,6 +117,6 @@ internal static class CertificateActs
             form.RevokedOn
         );
         if (await db.Certificates.IgnoreQueryFilters().AnyAsync(c => c.Number == row.Number && c.Id != row.Id, stop))
-            check.Fault("number", $"证号{row.Number}已经登记，请核对。");
+            faults.Add("number", $"证号{row.Number}已经登记，请核对。");
     }
 }

@@ -31,26 +31,32 @@ internal static class OrganisationActs
     }
 
     internal sealed record Form(
-        string Name,
-        string ShortName,
-        OrganisationKind Kind,
-        string Division,
-        string? DocumentPrefix,
-        string? ParentId,
-        string? Address,
-        string? Phone,
-        string? CreditCode,
+        [Asks("机构名称", Most = 100)] string Name,
+        [Asks("简称", Most = 50)] string ShortName,
+        [Asks("类别")] OrganisationKind Kind,
+        [Asks("管辖区划")] string Division,
+        [Asks("文书字头", Most = 20, Optional = true, Hint = "文书编号的开头，如“银环”。")] string? DocumentPrefix,
+        [Asks("上级机构", Optional = true)] string? ParentId,
+        [Asks("地址", Optional = true)] string? Address,
+        [Asks("电话", Most = 40, Phone = true, Optional = true)] string? Phone,
+        [Asks("统一社会信用代码", Most = 30, Optional = true)] string? CreditCode,
         bool Closed,
         long Version
     )
     {
-        /// <summary>复议机关.</summary>
+        [Asks(
+            "复议机关",
+            Most = 100,
+            Optional = true,
+            Picks = Picker.Government,
+            Hint = "本级人民政府；市局的分局写市政府，也可以写所在地的县区政府（行政复议法第二十四条）。"
+        )]
         public string? ReviewBody { get; init; }
 
-        /// <summary>管辖法院.</summary>
+        [Asks("管辖法院", Most = 100, Optional = true, Picks = Picker.Court, Hint = "当事人提起行政诉讼的法院。")]
         public string? Court { get; init; }
 
-        /// <summary>缴款银行.</summary>
+        [Asks("缴款银行", Most = 100, Optional = true, Hint = "当事人缴纳罚款的银行。")]
         public string? Bank { get; init; }
     }
 
@@ -151,15 +157,15 @@ internal static class OrganisationActs
             Name = "",
             ShortName = "",
         };
-        var check = new FormCheck();
-        await Put(form, row, db, divisions, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        List<Refusal> faults = [];
+        await Put(form, row, db, divisions, faults, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Organisations.Add(row);
         await db.Commit(new Act("organisation.register", "organisation", row.Id, $"登记机构{row.Name}"), stop);
         live.Raise("people");
         live.Raise("place");
-        return TypedResults.Ok(new Saved(row.Id, row.Version, check.Notes));
+        return TypedResults.Ok(new Saved(row.Id, row.Version, []));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
@@ -173,11 +179,11 @@ internal static class OrganisationActs
     {
         if (await db.Organisations.SingleOrDefaultAsync(o => o.Id == id, stop) is not { } row)
             return Problems.NotFound();
-        var check = new FormCheck();
+        List<Refusal> faults = [];
         var before = row.Division;
-        await Put(form, row, db, divisions, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        await Put(form, row, db, divisions, faults, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Entry(row).Property(o => o.Version).OriginalValue = form.Version;
         db.Entry(row).State = EntityState.Modified;
         if (row.Division != before)
@@ -186,39 +192,32 @@ internal static class OrganisationActs
         await db.Commit(new Act("organisation.edit", "organisation", id, $"修改机构{row.Name}"), stop);
         live.Raise("people");
         live.Raise("place");
-        return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
+        return TypedResults.Ok(new Saved(id, row.Version, []));
     }
 
-    private static async Task Put(Form form, Organisation row, RegistryDb db, Divisions divisions, FormCheck check, CancellationToken stop)
+    private static async Task Put(Form form, Organisation row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken stop)
     {
-        row.Name = check.Required("name", "机构名称", form.Name, 100);
-        row.ShortName = check.Required("shortName", "简称", form.ShortName, 50);
-        row.DocumentPrefix = check.Optional("documentPrefix", "文书字头", form.DocumentPrefix, 20);
-        row.Address = check.Optional("address", "地址", form.Address);
-        row.Phone = check.Phone("phone", "电话", form.Phone);
-        (row.ReviewBody, row.Court, row.Bank) = (
-            Named("reviewBody", "复议机关", form.ReviewBody),
-            Named("court", "管辖法院", form.Court),
-            Named("bank", "缴款银行", form.Bank)
-        );
+        form = AskedFields.ReadRequest(form, faults);
+        (row.Name, row.ShortName, row.DocumentPrefix) = (form.Name, form.ShortName, form.DocumentPrefix ?? "");
+        (row.Address, row.Phone) = (form.Address ?? "", form.Phone ?? "");
+        (row.ReviewBody, row.Court, row.Bank) = (Typed.Optional(form.ReviewBody), Typed.Optional(form.Court), Typed.Optional(form.Bank));
         (row.Kind, row.Closed) = (form.Kind, form.Closed);
         row.Division = CodeText.Normalise(form.Division, out _);
-        if (divisions.Find(row.Division) is null)
-            check.Fault("division", "请选择管辖区划。");
-        else if (!DivisionScope.Prefix(row.Division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            check.Fault("division", $"{divisions.NameOf(row.Division)}不在您的管辖范围内。");
+        var known = divisions.Find(row.Division) is not null;
+        if (!known && form.Division.Length > 0)
+            faults.Add("division", "请选择管辖区划。");
+        else if (known && !DivisionScope.Prefix(row.Division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
+            faults.Add("division", $"{divisions.NameOf(row.Division)}不在您的管辖范围内。");
         row.ParentId = string.IsNullOrEmpty(form.ParentId) ? null : form.ParentId;
         if (row.ParentId is { } parent && (parent == row.Id || !await db.Organisations.AnyAsync(o => o.Id == parent, stop)))
-            check.Fault("parentId", "请选择管辖范围内的上级机构。");
+            faults.Add("parentId", "请选择管辖范围内的上级机构。");
         row.CreditCode = null;
         if (!string.IsNullOrWhiteSpace(form.CreditCode))
         {
             if (CreditCode.Read(form.CreditCode).Try(out var read, out var why))
                 row.CreditCode = read.Code.Value;
             else
-                check.Fault("creditCode", why.Message + "。");
+                faults.Add("creditCode", why.Message + "。");
         }
-
-        string? Named(string field, string label, string? text) => check.Optional(field, label, text, 100) is { Length: > 0 } name ? name : null;
     }
 }

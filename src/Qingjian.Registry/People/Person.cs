@@ -11,6 +11,8 @@ internal sealed class Person : IScoped, IVersioned, IKept
     public required string Id { get; init; }
     public required string Division { get; set; }
     public required string OrganisationId { get; set; }
+
+    [Asks("姓名", Most = 50)]
     public required string Name { get; set; }
 
     /// <summary>Pinyin initials of the name, lower case. They follow the name by themselves.</summary>
@@ -20,13 +22,18 @@ internal sealed class Person : IScoped, IVersioned, IKept
         get => Pinyin.Forms(Name);
         private set => _ = value;
     }
+
+    [Asks("职务", Most = 50, Optional = true)]
     public string JobTitle { get; set; } = "";
+
+    [Asks("电话", Most = 40, Phone = true, Optional = true)]
     public string Phone { get; set; } = "";
 
     /// <summary>Whether he may give legal reviews; null where nobody registered it.</summary>
     public LegalStanding? LegalStanding { get; set; }
 
     /// <summary>Number of his certificate, or what shows his earlier work.</summary>
+    [Asks("证书编号或者从业证明", Most = 100, Optional = true)]
     public string? LegalProof { get; set; }
 
     /// <summary>Last day on post; null while on post.</summary>

@@ -8,15 +8,28 @@ namespace Qingjian.Registry.People;
 internal static class PersonActs
 {
     /// <summary>A person as entered; a null phone or legal standing leaves the stored one as it is.</summary>
-    internal sealed record Form(string Name, string OrganisationId, string? JobTitle, string? Phone, DateOnly? LeftOn, long Version)
+    internal sealed record Form(
+        [Asks<Person>] string Name,
+        [Asks("单位")] string OrganisationId,
+        [Asks<Person>(Optional = true)] string? JobTitle,
+        [Asks<Person>(Optional = true)] string? Phone,
+        [Asks("离岗日期", Optional = true, Hint = "在岗的不填。填最后一个工作日，此后不能登录和承办；手机里的记录请先传回。有误的可以改正。")] DateOnly? LeftOn,
+        long Version
+    )
     {
+        [Asks("法制审核资格", Optional = true, Hint = "从事处罚决定法制审核的人员登记（行政处罚法第五十八条）。")]
         public LegalStanding? LegalStanding { get; init; }
 
         /// <summary>Number of the certificate, or what shows the earlier work.</summary>
+        [Asks<Person>(Optional = true)]
         public string? LegalProof { get; init; }
     }
 
-    internal sealed record AbsenceForm(string Reason, DateOnly From, DateOnly Until);
+    internal sealed record AbsenceForm(
+        [Asks("事由", Most = 100, Example = "如休假、培训、借调")] string Reason,
+        [Asks("开始日期")] DateOnly From,
+        [Asks("结束日期")] DateOnly Until
+    );
 
     public static void Map(RouteGroupBuilder people)
     {
@@ -28,7 +41,7 @@ internal static class PersonActs
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(Form form, RegistryDb db, LiveSignals live, CancellationToken stop)
     {
-        var check = new FormCheck();
+        List<Refusal> faults = [];
         var person = new Person
         {
             Id = NewId.Make(),
@@ -36,13 +49,13 @@ internal static class PersonActs
             OrganisationId = form.OrganisationId,
             Division = "",
         };
-        await Put(form, person, db, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        await Put(form, person, db, faults, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.People.Add(person);
         await db.Commit(new Act("person.register", "person", person.Id, $"登记人员{person.Name}"), stop);
         live.Raise("people");
-        return TypedResults.Ok(new Saved(person.Id, person.Version, check.Notes));
+        return TypedResults.Ok(new Saved(person.Id, person.Version, []));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
@@ -56,18 +69,19 @@ internal static class PersonActs
     {
         if (await db.People.SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
             return Problems.NotFound();
-        var check = new FormCheck();
+        List<Refusal> faults = [];
+        List<FormNote> notes = [];
         var (before, was, name) = (await Facts(person, db, stop), person.LeftOn, person.Name);
-        await Put(form, person, db, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        await Put(form, person, db, faults, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         if (name != person.Name && Accounts.IsNamesake(db.Caller, id, person.Name) && await signIn.Accounts.AnyAsync(each => each.PersonId == id, stop))
             return Accounts.OwnName("name").ToProblem();
         if (form.LeftOn is { } last && last != was)
         {
             if (LastAdministrator.Refuse(await LastAdministrator.Lasting(signIn, stop), post => post.PersonId == id) is { } why)
                 return Refusal.OfField(why.Code, "leftOn", why.Message).ToProblem();
-            check.Note("leftOn", LastDay.Effect(last, db.Today));
+            notes.Add(new("leftOn", LastDay.Effect(last, db.Today)));
         }
         if (was < db.Today && form.LeftOn != was)
             await LastDay.ForgetSessions(id, signIn, stop);
@@ -81,7 +95,7 @@ internal static class PersonActs
         await db.Commit(name == person.Name ? act : act.Tell(new PersonRenamed(id, name, person.Name)), stop);
         await RenameAccounts(person, signIn, stop);
         live.Raise("people");
-        return TypedResults.Ok(new Saved(id, person.Version, check.Notes));
+        return TypedResults.Ok(new Saved(id, person.Version, notes));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> AddAbsence(
@@ -94,12 +108,12 @@ internal static class PersonActs
     {
         if (await db.People.SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
             return Problems.NotFound();
-        var check = new FormCheck();
-        var reason = check.Required("reason", "事由", form.Reason, 100);
+        List<Refusal> faults = [];
+        var reason = AskedFields.ReadRequest(form, faults).Reason;
         if (form.Until < form.From)
-            check.Fault("until", "结束日期早于开始日期。");
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+            faults.Add("until", "结束日期早于开始日期。");
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         var absence = new Absence
         {
             Id = NewId.Make(),
@@ -153,21 +167,23 @@ internal static class PersonActs
             ("离岗日期", person.LeftOn is { } day ? $"{day:yyyy-MM-dd}" : "无"),
         ];
 
-    private static async Task Put(Form form, Person person, RegistryDb db, FormCheck check, CancellationToken stop)
+    private static async Task Put(Form form, Person person, RegistryDb db, List<Refusal> faults, CancellationToken stop)
     {
-        person.Name = check.Required("name", "姓名", form.Name, 50);
-        person.JobTitle = check.Optional("jobTitle", "职务", form.JobTitle, 50);
+        form = AskedFields.ReadRequest(form, faults);
+        person.Name = form.Name;
+        person.JobTitle = form.JobTitle ?? "";
         person.LeftOn = form.LeftOn;
-        if (form.Phone is { } phone)
-            person.Phone = check.Phone("phone", "电话", phone);
+        person.Phone = form.Phone ?? person.Phone;
         if (form.LegalStanding is { } standing)
         {
             person.LegalStanding = standing;
-            person.LegalProof = standing == LegalStanding.Unqualified ? null : check.Required("legalProof", "证书编号或者从业证明", form.LegalProof, 100);
+            person.LegalProof = standing == LegalStanding.Unqualified ? null : form.LegalProof ?? "";
+            if (person.LegalProof is "")
+                faults.Add("legalProof", "请填写证书编号或者从业证明。");
         }
-        if (await db.Organisations.SingleOrDefaultAsync(o => o.Id == form.OrganisationId && !o.Closed, stop) is not { } organisation)
-            check.Fault("organisationId", "请选择管辖范围内的单位。");
-        else
+        if (await db.Organisations.SingleOrDefaultAsync(o => o.Id == form.OrganisationId && !o.Closed, stop) is { } organisation)
             (person.OrganisationId, person.Division) = (organisation.Id, organisation.Division);
+        else if (form.OrganisationId.Length > 0)
+            faults.Add("organisationId", "请选择管辖范围内的单位。");
     }
 }

@@ -62,10 +62,10 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
             {
                 Id = NewId.Make(),
                 Code = code,
-                Water = cells.Check.Optional(Water, Water, cells.Optional(Water) ?? before?.Water ?? "", 60),
+                Water = cells.ReadLine(Water, 60, before?.Water),
                 Next = next,
                 Line = line,
-                Credit = cells.Check.Optional(Credit, Credit, cells.Optional(Credit) ?? before?.Credit ?? "", 200),
+                Credit = cells.ReadLine(Credit, 200, before?.Credit),
             };
             if (before is null)
                 return cells.Close(Titles, () => Take(made));

@@ -34,10 +34,10 @@ internal static class ApplyStandard
             return Problems.NotFound();
         if (outlets.Exists(o => o.Medium != outlets[0].Medium))
             return Refusal.OfField("standard-media", "outletIds", "废水和废气排放口执行不同的标准，请分开指定。").ToProblem();
-        var check = new FormCheck();
+        List<Refusal> faults = [];
         var asked = new AppliedStandard(request.StandardNo, request.Category, request.Units, request.From, null);
-        var standard = checks.Check(new DutiesForm([], [asked], [], 0), outlets[0].Medium, check).Standards[0];
-        if (check.Faults.FirstOrDefault() is { Key: { } field, Value: [var fault, ..] })
+        var standard = checks.Check(new DutiesForm([], [asked], [], 0), outlets[0].Medium, faults, []).Standards[0];
+        if (faults.GroupByField().FirstOrDefault() is { Key: { } field, Value: [var fault, ..] })
             return Refusal.OfField("standard-unfit", field[(field.IndexOf('.', StringComparison.Ordinal) + 1)..], fault).ToProblem();
 
         var held = (await db.Standards.Where(s => ids.Contains(s.OutletId) && s.StandardNo == standard.StandardNo).ToListAsync(stop))

@@ -48,9 +48,9 @@ internal static class CompleteFromRecords
 
     private static string? Fitting(string filed, string written, string property)
     {
-        var check = new FormCheck();
-        var value = check.Of<Enterprise>(property, written);
-        return filed.Length == 0 && check.IsGood && value is not ("" or "无" or "不详" or "未登记" or "/") ? value : null;
+        List<Refusal> faults = [];
+        var value = AskedFields.ReadText<Enterprise>(property, written, faults);
+        return filed.Length == 0 && faults.Count == 0 && value is not ("" or "无" or "不详" or "未登记" or "/") ? value : null;
     }
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(

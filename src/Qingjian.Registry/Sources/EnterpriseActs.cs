@@ -25,16 +25,17 @@ internal static class EnterpriseActs
         CancellationToken stop
     )
     {
-        var check = new FormCheck();
-        var form = checks.Check(request, db.Caller.Division, check);
-        form = await Doubles(form, null, db, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        List<Refusal> faults = [];
+        List<FormNote> notes = [];
+        var form = checks.Check(request, db.Caller.Division, faults, notes);
+        form = await Doubles(form, null, db, faults, notes, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         var made = Make(form, db.Now);
         db.Enterprises.Add(made);
         await db.Commit(new Act("source.register", "source", made.Id, $"登记企业{made.Name}").Tell(new SourceChanged(made.Id, null, null)), stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(made.Id, made.Version, check.Notes));
+        return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
@@ -52,18 +53,19 @@ internal static class EnterpriseActs
             return Problems.NotFound();
         if (row.Merged() is { } merged)
             return merged.ToProblem();
-        var check = new FormCheck();
-        var form = checks.Check(request with { Kind = request.Kind ?? row.Kind }, db.Caller.Division, check, stored: row);
-        form = await Doubles(form with { LegalName = form.LegalName ?? row.LegalName }, row, db, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        List<Refusal> faults = [];
+        List<FormNote> notes = [];
+        var form = checks.Check(request with { Kind = request.Kind ?? row.Kind }, db.Caller.Division, faults, notes, stored: row);
+        form = await Doubles(form with { LegalName = form.LegalName ?? row.LegalName }, row, db, faults, notes, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Entry(row).Property(e => e.Version).OriginalValue = request.Version;
         var title = TitleOf(row, form);
         await Change(row, form, db, move, stop);
         await db.Commit(new Act("source.edit", "source", id, title).Tell(new SourceChanged(id, null, null)), stop);
         await stations.RefreshOf(id, stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
+        return TypedResults.Ok(new Saved(id, row.Version, notes));
     }
 
     private static string TitleOf(Enterprise row, EnterpriseForm form)
@@ -89,20 +91,27 @@ internal static class EnterpriseActs
     }
 
     // A plant stands once among those of its credit code; without a code its name does.
-    private static async Task<EnterpriseForm> Doubles(EnterpriseForm form, Enterprise? stored, RegistryDb db, FormCheck check, CancellationToken stop)
+    private static async Task<EnterpriseForm> Doubles(
+        EnterpriseForm form,
+        Enterprise? stored,
+        RegistryDb db,
+        List<Refusal> faults,
+        List<FormNote> notes,
+        CancellationToken stop
+    )
     {
         var self = stored?.Id;
         if (form.CreditCode is { } code)
         {
             var others = (await SisterPlants.Of(code, db, stop)).FindAll(e => e.Id != self);
-            return SisterPlants.Check(form, others, db.Caller.Division, stored?.CreditCode != code, check);
+            return SisterPlants.Check(form, others, db.Caller.Division, stored?.CreditCode != code, faults, notes);
         }
         if (
             (await db.Enterprises.Where(e => e.Id != self).Select(e => e.Name).ToListAsync(stop)).Exists(name =>
                 Typed.NameKey(name) == Typed.NameKey(form.Name)
             )
         )
-            check.Fault("name", $"“{form.Name}”已经登记，请勿重复登记。");
+            faults.Add("name", $"“{form.Name}”已经登记，请勿重复登记。");
         return form;
     }
 
@@ -126,9 +135,9 @@ internal static class EnterpriseActs
         if (row.Name.Length > 0 && row.Name != form.Name)
             row.AlsoFoundBy += $" {row.Name.ToLowerInvariant()}";
         (row.Name, row.CreditCode, row.PermitNo, row.Division, row.Industry) = (form.Name, form.CreditCode, form.PermitNo, form.Division, form.Industry);
-        (row.Address, row.LegalRepresentative, row.ContactName) = (form.Address!, form.LegalRepresentative!, form.ContactName!);
+        (row.Address, row.LegalRepresentative, row.ContactName) = (form.Address ?? "", form.LegalRepresentative ?? "", form.ContactName ?? "");
         (row.Longitude, row.Latitude, row.Datum) = (form.Longitude, form.Latitude, form.Datum);
-        (row.Tags, row.State, row.Note) = (form.Tags!, form.State, form.Note!);
+        (row.Tags, row.State, row.Note) = (form.Tags!, form.State, form.Note ?? "");
         (row.Kind, row.LegalName) = (form.Kind ?? row.Kind, form.LegalName ?? row.LegalName);
         row.CreditCodeUnknown = form is { CreditCode: null, NoCreditCode: false };
         if (form.ContactPhone is { } phone)

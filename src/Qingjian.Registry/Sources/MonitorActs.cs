@@ -38,11 +38,12 @@ internal static class MonitorActs
             return Problems.NotFound();
         if (owner.Merged() is { } merged)
             return merged.ToProblem();
-        var check = new FormCheck();
-        var form = MonitorCheck.Check(request.Monitor, isNew: true, check);
-        await Doubles(form, null, stations, db, check, stop);
+        List<Refusal> faults = [];
+        List<FormNote> notes = [];
+        var form = MonitorCheck.Check(request.Monitor, isNew: true, faults, notes);
+        await Doubles(form, null, stations, db, faults, stop);
         Binding? binding = null;
-        var made = Make(form, owner.Id, owner.Division, secrets, check.IsGood);
+        var made = Make(form, owner.Id, owner.Division, secrets, faults.Count == 0);
         if (request.OutletId is { } outletId)
         {
             binding = new Binding
@@ -52,10 +53,10 @@ internal static class MonitorActs
                 OutletId = outletId,
                 From = request.From ?? db.Today,
             };
-            await CheckBinding(binding, made, db, check, stop);
+            await CheckBinding(binding, made, db, faults, stop);
         }
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         made.KeySince = made.SealedKey is null ? null : db.Now;
         db.Monitors.Add(made);
         if (binding is not null)
@@ -68,7 +69,7 @@ internal static class MonitorActs
         );
         await stations.RefreshOf(id, stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(made.Id, made.Version, check.Notes));
+        return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
@@ -84,15 +85,16 @@ internal static class MonitorActs
     {
         if (await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, stop) is not { } row)
             return Problems.NotFound();
-        var check = new FormCheck();
-        var form = MonitorCheck.Check(request, isNew: false, check);
-        await Doubles(form, id, stations, db, check, stop);
+        List<Refusal> faults = [];
+        List<FormNote> notes = [];
+        var form = MonitorCheck.Check(request, isNew: false, faults, notes);
+        await Doubles(form, id, stations, db, faults, stop);
         if (form.SuccessorId == id)
-            check.Fault("successorId", "设备不能由自己接替。");
+            faults.Add("successorId", "设备不能由自己接替。");
         else if (form.SuccessorId is { } successor && !await db.Monitors.AnyAsync(m => m.Id == successor && m.EnterpriseId == row.EnterpriseId, stop))
-            check.Fault("successorId", "接替设备须是同一企业已登记的设备。");
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+            faults.Add("successorId", "接替设备须是同一企业已登记的设备。");
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Entry(row).Property(m => m.Version).OriginalValue = request.Version;
         var registered = row.Mn != form.Mn;
         Put(form, row);
@@ -104,9 +106,9 @@ internal static class MonitorActs
             var bindings = await db.Bindings.Where(b => b.MonitorId == id).ToListAsync(stop);
             var latest = bindings.Exists(b => b.Until is null) ? null : bindings.Max(b => b.Until);
             foreach (var binding in bindings.FindAll(b => b.Until == latest || b.Until > last))
-                await EndOn(last, binding, row, "lastDay", db, check, stop);
-            if (!check.IsGood)
-                return check.ToRefusal().ToProblem();
+                await EndOn(last, binding, row, "lastDay", db, faults, notes, stop);
+            if (faults.Join() is { } unended)
+                return unended.ToProblem();
         }
         keys.Enter(row, form.Key);
         db.Entry(row).State = EntityState.Modified;
@@ -117,7 +119,7 @@ internal static class MonitorActs
         await db.Commit(act, stop);
         await stations.RefreshOf(row.EnterpriseId!, stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
+        return TypedResults.Ok(new Saved(id, row.Version, notes));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Bind(
@@ -131,7 +133,7 @@ internal static class MonitorActs
     {
         if (await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, stop) is not { } monitor)
             return Problems.NotFound();
-        var check = new FormCheck();
+        List<Refusal> faults = [];
         var binding = new Binding
         {
             Id = NewId.Make(),
@@ -142,9 +144,9 @@ internal static class MonitorActs
             From = request.From,
             Until = request.Until,
         };
-        await CheckBinding(binding, monitor, db, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        await CheckBinding(binding, monitor, db, faults, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;
         db.Entry(monitor).State = EntityState.Modified;
         db.Bindings.Add(binding);
@@ -156,7 +158,7 @@ internal static class MonitorActs
         );
         await stations.RefreshOf(monitor.EnterpriseId!, stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(binding.Id, monitor.Version, check.Notes));
+        return TypedResults.Ok(new Saved(binding.Id, monitor.Version, []));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> End(
@@ -174,10 +176,11 @@ internal static class MonitorActs
             return Problems.NotFound();
         if (request.Until < binding.From)
             return Refusal.OfField("binding-days", "until", "终止日期早于绑定起始日期，请核对。").ToProblem();
-        var check = new FormCheck();
-        await EndOn(request.Until, binding, monitor, "until", db, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        List<Refusal> faults = [];
+        List<FormNote> notes = [];
+        await EndOn(request.Until, binding, monitor, "until", db, faults, notes, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;
         db.Entry(monitor).State = EntityState.Modified;
         await db.Commit(
@@ -188,15 +191,24 @@ internal static class MonitorActs
         );
         await stations.RefreshOf(monitor.EnterpriseId!, stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(bindingId, monitor.Version, check.Notes));
+        return TypedResults.Ok(new Saved(bindingId, monitor.Version, notes));
     }
 
     /// <summary>Sets or corrects the last day of a binding. If the logger has a successor, its binding begins on the next day.</summary>
-    private static async Task EndOn(DateOnly last, Binding binding, Monitor monitor, string field, RegistryDb db, FormCheck check, CancellationToken stop)
+    private static async Task EndOn(
+        DateOnly last,
+        Binding binding,
+        Monitor monitor,
+        string field,
+        RegistryDb db,
+        List<Refusal> faults,
+        List<FormNote> notes,
+        CancellationToken stop
+    )
     {
         if (last < binding.From)
         {
-            check.Fault(field, $"日期早于绑定起始日期（{binding.From:yyyy-MM-dd}），请核对。");
+            faults.Add(field, $"日期早于绑定起始日期（{binding.From:yyyy-MM-dd}），请核对。");
             return;
         }
         var later = await db.Bindings.Where(b => b.OutletId == binding.OutletId && b.Record == binding.Record && b.From > binding.From).ToListAsync(stop);
@@ -207,31 +219,32 @@ internal static class MonitorActs
         var movedOn = await db.Bindings.AnyAsync(b => b.MonitorId == monitor.Id && b.From > last, stop);
         var successor = movedOn || last == DateOnly.MaxValue ? null : await db.Monitors.SingleOrDefaultAsync(m => m.Id == monitor.SuccessorId, stop);
         if (last > before)
-            await CheckBinding(binding, monitor, db, check, stop, field, [successor is null ? null : next?.Id]);
+            await CheckBinding(binding, monitor, db, faults, stop, field, [successor is null ? null : next?.Id]);
         if (successor is null || (next is null && later.Count > 0))
         {
             if (binding.Record && later.Count == 0)
-                check.Note(field, "此后没有设备接替这项绑定，不再判定，也不会有断线督办；仍需监测的，请绑定新设备。");
+                notes.Add(new(field, "此后没有设备接替这项绑定，不再判定，也不会有断线督办；仍需监测的，请绑定新设备。"));
             return;
         }
         var spares = await db.Bindings.Where(b => b.MonitorId == successor.Id && b.OutletId == binding.OutletId && !b.Record).ToListAsync(stop);
         var formerSpare = spares.Find(b => b.From == before && b.Until == before && b.Codes.SequenceEqual(binding.Codes));
         var taken = next ?? Like(binding, successor, binding.Record);
         taken.From = last.AddDays(1);
-        await CheckBinding(taken, successor, db, check, stop, field, [binding.Id, formerSpare?.Id]);
-        if (!check.IsGood)
+        await CheckBinding(taken, successor, db, faults, stop, field, [binding.Id, formerSpare?.Id]);
+        if (faults.Count > 0)
             return;
         if (next is null)
             db.Bindings.Add(taken);
         if (formerSpare is not null)
             db.Bindings.Remove(formerSpare);
         // On the day of the change the successor is the spare logger, whose values count for the hours that the old one did not send.
-        var (spare, free) = (Like(binding, successor, ofRecord: false), new FormCheck());
+        var spare = Like(binding, successor, ofRecord: false);
+        List<Refusal> clashes = [];
         (spare.From, spare.Until) = (last, last);
-        await CheckBinding(spare, successor, db, free, stop, field, [taken.Id, formerSpare?.Id]);
-        if (binding.Record && free.IsGood)
+        await CheckBinding(spare, successor, db, clashes, stop, field, [taken.Id, formerSpare?.Id]);
+        if (binding.Record && clashes.Count == 0)
             db.Bindings.Add(spare);
-        check.Note(field, $"数采仪{successor.Mn}自{taken.From:yyyy-MM-dd}起接替，已收到的小时值随即补判。");
+        notes.Add(new(field, $"数采仪{successor.Mn}自{taken.From:yyyy-MM-dd}起接替，已收到的小时值随即补判。"));
     }
 
     private static Binding Like(Binding binding, Monitor monitor, bool ofRecord) =>
@@ -245,17 +258,17 @@ internal static class MonitorActs
         };
 
     /// <summary>An MN stands once, over all areas.</summary>
-    internal static async Task Doubles(MonitorForm form, string? self, IStations stations, RegistryDb db, FormCheck check, CancellationToken stop)
+    internal static async Task Doubles(MonitorForm form, string? self, IStations stations, RegistryDb db, List<Refusal> faults, CancellationToken stop)
     {
         if (stations.Find(form.Mn) is { EnterpriseId: Station.NoEnterprise })
-            check.Fault("mn", $"MN {form.Mn}已登记在环境质量监测点位，同一MN不能重复登记。");
+            faults.Add("mn", $"MN {form.Mn}已登记在环境质量监测点位，同一MN不能重复登记。");
         if (!await db.Monitors.IgnoreQueryFilters().AnyAsync(m => m.Mn == form.Mn && m.Id != self, stop))
             return;
         var seen = await db
             .Monitors.Where(m => m.Mn == form.Mn)
             .Join(db.Enterprises, m => m.EnterpriseId, e => e.Id, (m, e) => e.Name)
             .FirstOrDefaultAsync(stop);
-        check.Fault("mn", seen is null ? $"MN {form.Mn}已由其他地区登记，请核对设备。" : $"MN {form.Mn}已登记在“{seen}”，同一MN不能重复登记。");
+        faults.Add("mn", seen is null ? $"MN {form.Mn}已由其他地区登记，请核对设备。" : $"MN {form.Mn}已登记在“{seen}”，同一MN不能重复登记。");
     }
 
     /// <summary>Two loggers of record never speak for one factor of an outlet on one day; a second one is kept beside it.</summary>
@@ -263,7 +276,7 @@ internal static class MonitorActs
         Binding binding,
         Monitor monitor,
         RegistryDb db,
-        FormCheck check,
+        List<Refusal> faults,
         CancellationToken stop,
         string field = "from",
         List<string?>? exceptIds = null
@@ -271,13 +284,13 @@ internal static class MonitorActs
     {
         if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == binding.OutletId && o.EnterpriseId == monitor.EnterpriseId, stop) is not { } outlet)
         {
-            check.Fault("outletId", "请选择该企业的排放口。");
+            faults.Add("outletId", "请选择该企业的排放口。");
             return;
         }
         if (outlet.Medium != monitor.Medium)
-            check.Fault("outletId", $"{outlet.Code}是{(outlet.Medium == Medium.Air ? "废气" : "废水")}排放口，与设备介质不符。");
+            faults.Add("outletId", $"{outlet.Code}是{(outlet.Medium == Medium.Air ? "废气" : "废水")}排放口，与设备介质不符。");
         if (binding.Until is { } until && until < binding.From)
-            check.Fault("until", "终止日期早于起始日期。");
+            faults.Add("until", "终止日期早于起始日期。");
         var others = await db
             .Bindings.IgnoreQueryFilters()
             .AsNoTracking()
@@ -289,9 +302,9 @@ internal static class MonitorActs
             if (!shares || exceptIds?.Contains(other.Id) == true)
                 continue;
             if (other.MonitorId == binding.MonitorId)
-                check.Fault(field, $"该设备在这段时间已绑定了排放口（自{other.From:yyyy-MM-dd}起），请先终止前一绑定。");
+                faults.Add(field, $"该设备在这段时间已绑定了排放口（自{other.From:yyyy-MM-dd}起），请先终止前一绑定。");
             else if (binding.Record)
-                check.Fault(field, $"{outlet.Code}在这段时间已有主用数采仪（自{other.From:yyyy-MM-dd}起），请先终止前一绑定，或者登记为备用。");
+                faults.Add(field, $"{outlet.Code}在这段时间已有主用数采仪（自{other.From:yyyy-MM-dd}起），请先终止前一绑定，或者登记为备用。");
         }
     }
 
@@ -333,8 +346,8 @@ internal static class MonitorActs
             form.DataTimeIsPeriodEnd,
             form.State,
             form.SuccessorId,
-            form.Maker!,
-            form.Model!
+            form.Maker ?? "",
+            form.Model ?? ""
         );
     }
 }

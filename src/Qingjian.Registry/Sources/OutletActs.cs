@@ -28,16 +28,17 @@ internal static class OutletActs
             return Problems.NotFound();
         if (owner.Merged() is { } merged)
             return merged.ToProblem();
-        var check = new FormCheck();
-        var form = checks.Check(request, owner.Division, db.Today, check);
-        await Doubles(form, id, null, db, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        List<Refusal> faults = [];
+        List<FormNote> notes = [];
+        var form = checks.Check(request, owner.Division, db.Today, faults, notes);
+        await Doubles(form, id, null, db, faults, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         var made = Make(form, owner.Id, owner.Division);
         db.Outlets.Add(made);
         await db.Commit(new Act("outlet.register", "outlet", made.Id, $"登记排放口{made.Code} {made.Name}").Tell(new SourceChanged(id, made.Id, null)), stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(made.Id, made.Version, check.Notes));
+        return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
@@ -52,20 +53,21 @@ internal static class OutletActs
     {
         if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == id, stop) is not { } row)
             return Problems.NotFound();
-        var check = new FormCheck();
+        List<Refusal> faults = [];
+        List<FormNote> notes = [];
         if (request.Medium != row.Medium)
-            check.Fault("medium", "介质不能更改：历史数据依它解释。请关闭此排放口，另行登记。");
-        var form = checks.Check(request, row.Division, db.Today, check);
-        await Doubles(form, row.EnterpriseId!, id, db, check, stop);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+            faults.Add("medium", "介质不能更改：历史数据依它解释。请关闭此排放口，另行登记。");
+        var form = checks.Check(request, row.Division, db.Today, faults, notes);
+        await Doubles(form, row.EnterpriseId!, id, db, faults, stop);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
         Put(form, row);
         db.Entry(row).State = EntityState.Modified;
         await db.Commit(new Act("outlet.edit", "outlet", id, $"修改排放口{row.Code} {row.Name}").Tell(new SourceChanged(row.EnterpriseId!, id, null)), stop);
         await stations.RefreshOf(row.EnterpriseId!, stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
+        return TypedResults.Ok(new Saved(id, row.Version, notes));
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> SetDuties(
@@ -80,10 +82,11 @@ internal static class OutletActs
     {
         if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == id, stop) is not { } row)
             return Problems.NotFound();
-        var check = new FormCheck();
-        var form = checks.Check(request, row.Medium, check);
-        if (!check.IsGood)
-            return check.ToRefusal().ToProblem();
+        List<Refusal> faults = [];
+        List<FormNote> notes = [];
+        var form = checks.Check(request, row.Medium, faults, notes);
+        if (faults.Join() is { } refusal)
+            return refusal.ToProblem();
 
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
         db.Entry(row).State = EntityState.Modified;
@@ -117,13 +120,13 @@ internal static class OutletActs
         );
         await stations.RefreshOf(row.EnterpriseId!, stop);
         live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, check.Notes));
+        return TypedResults.Ok(new Saved(id, row.Version, notes));
     }
 
-    internal static async Task Doubles(OutletForm form, string enterprise, string? self, RegistryDb db, FormCheck check, CancellationToken stop)
+    internal static async Task Doubles(OutletForm form, string enterprise, string? self, RegistryDb db, List<Refusal> faults, CancellationToken stop)
     {
         if (await db.Outlets.AnyAsync(o => o.EnterpriseId == enterprise && o.Code == form.Code && o.Id != self, stop))
-            check.Fault("code", $"该企业已有编号为{form.Code}的排放口。");
+            faults.Add("code", $"该企业已有编号为{form.Code}的排放口。");
     }
 
     internal static Outlet Make(OutletForm form, string enterpriseId, string division)

@@ -18,13 +18,21 @@ internal static class SisterPlants
     /// <param name="others">The other sources of its code.</param>
     /// <param name="scope">Leading digits of the caller's area.</param>
     /// <param name="joins">It is new, or did not have this code before.</param>
-    /// <param name="check">Collects faults and notes.</param>
-    public static EnterpriseForm Check(EnterpriseForm form, IReadOnlyList<Enterprise> others, string scope, bool joins, FormCheck check)
+    /// <param name="faults">Takes the faults.</param>
+    /// <param name="notes">Takes the remarks on what is accepted.</param>
+    public static EnterpriseForm Check(
+        EnterpriseForm form,
+        IReadOnlyList<Enterprise> others,
+        string scope,
+        bool joins,
+        List<Refusal> faults,
+        List<FormNote> notes
+    )
     {
         var seen = others.Where(e => e.Division.StartsWith(scope, StringComparison.Ordinal)).ToList();
         if (others.FirstOrDefault(e => Plants.AreOne(e, form)) is { } same)
         {
-            check.Fault(
+            faults.Add(
                 "creditCode",
                 seen.Contains(same)
                     ? $"信用代码{form.CreditCode}已登记为“{same.Name}”，请勿重复登记。{IfAnother}"
@@ -33,16 +41,16 @@ internal static class SisterPlants
             return form;
         }
         if (joins && others.Count > 0)
-            check.Note("creditCode", $"作为同一单位的又一个厂区登记；{(seen.Count > 0 ? $"已有{Plants.Named(seen)}" : "其他厂区在别的地区")}。");
+            notes.Add(new("creditCode", $"作为同一单位的又一个厂区登记；{(seen.Count > 0 ? $"已有{Plants.Named(seen)}" : "其他厂区在别的地区")}。"));
         if (seen.Find(e => e.LegalName.Length > 0)?.LegalName is not { } company)
             return form;
         if (joins && string.IsNullOrEmpty(form.LegalName))
         {
-            check.Note("legalName", $"营业执照名称按其他厂区填为“{company}”。");
+            notes.Add(new("legalName", $"营业执照名称按其他厂区填为“{company}”。"));
             return form with { LegalName = company };
         }
         if (form.LegalName is { Length: > 0 } own && Typed.NameKey(own) != Typed.NameKey(company))
-            check.Note("legalName", $"同一信用代码的其他厂区登记的营业执照名称是“{company}”，请核对。");
+            notes.Add(new("legalName", $"同一信用代码的其他厂区登记的营业执照名称是“{company}”，请核对。"));
         return form;
     }
 }

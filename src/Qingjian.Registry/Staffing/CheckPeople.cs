@@ -34,20 +34,21 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         var cells = new Cells(columns, source);
         var row = new PlannedRow(source)
         {
-            Name = WithoutPadding(cells.Check.Required(PeopleColumns.Name, PeopleColumns.Name, cells.Text(PeopleColumns.Name), 50)),
-            Number = CodeText.Normalise(Text(PeopleColumns.Number, 40), out _),
+            Name = WithoutPadding(cells.ReadField<Person>(PeopleColumns.Name, nameof(Person.Name))),
+            Number = CodeText.Normalise(cells.ReadField<Certificate>(PeopleColumns.Number, nameof(Certificate.Number), optional: true), out _),
             UserName = Typed.Narrow(cells.Text(PeopleColumns.UserName)),
             IsSame = cells.Choice<bool?>(PeopleColumns.Namesake, [(PeopleColumns.Same, true), (PeopleColumns.Other, false)], null),
         };
         if (row.UserName.Length > 0 && UserNames.Fault(row.UserName) is { } unfit)
             row.Fault(PeopleColumns.UserName, unfit);
-        var (title, phone) = (Text(PeopleColumns.JobTitle, 50), cells.Check.Phone(PeopleColumns.Phone, PeopleColumns.Phone, cells.Text(PeopleColumns.Phone)));
+        var title = cells.ReadField<Person>(PeopleColumns.JobTitle, nameof(Person.JobTitle));
+        var phone = cells.ReadField<Person>(PeopleColumns.Phone, nameof(Person.Phone));
         row.Unit = UnitOf(row, cells.Text(PeopleColumns.Unit));
         if (row is { Name.Length: > 0, Unit: not null })
             meant.Find(row, person => person.JobTitle == title && person.Phone == phone);
         row.Person = PersonOf(row, title, phone, cells.Day(PeopleColumns.LeftOn));
-        Qualify(row, row.Person, Text(PeopleColumns.LegalNumber, 100), Text(PeopleColumns.LegalWork, 100));
-        row.Certificate = CertificateOf(row, cells, Text(PeopleColumns.Issuer, 100));
+        Qualify(row, row.Person, ReadProof(PeopleColumns.LegalNumber), ReadProof(PeopleColumns.LegalWork));
+        row.Certificate = CertificateOf(row, cells, cells.ReadField<Certificate>(PeopleColumns.Issuer, nameof(Certificate.Issuer)));
         var roles = RolesOf(row, cells.Text(PeopleColumns.Posts), title);
         Give(row, roles);
         cells.Stores(PeopleColumns.Name, row.Name);
@@ -66,7 +67,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         row.Remarks.InsertRange(0, faults.Select(fault => new PeopleRemark(PeopleRemarkKind.Fault, columns[fault.Column].Title, fault.Message, [])));
         return row;
 
-        string Text(string column, int most) => cells.Check.Optional(column, column, cells.Text(column), most);
+        string ReadProof(string column) => cells.ReadField<Person>(column, nameof(Person.LegalProof));
     }
 
     private void KeepAnAdministrator(List<PlannedRow> rows)

@@ -82,26 +82,26 @@ internal static class TakeSupply
         foreach (var one in sent)
         {
             var code = Plants.CodeOf(one.CreditCode);
-            var check = new FormCheck();
+            List<Refusal> faults = [];
             if (!supplier.Kinds.Contains(one.Kind) || table.Find(one.Kind) is not { } kind)
-                check.Fault("kind", $"“{supplier.Name}”不能提供{one.Kind}。");
+                faults.Add("kind", $"“{supplier.Name}”不能提供{one.Kind}。");
             else if (!owners.Contains(code))
-                check.Fault("creditCode", $"没有登记信用代码{code}的污染源，或者不在接入范围内。");
+                faults.Add("creditCode", $"没有登记信用代码{code}的污染源，或者不在接入范围内。");
             else if (!Plants.Pick<Enterprise>([.. owners[code]], one.Plant, one.PermitNo).Try(out var owner, out var unclear))
-                check.Fault("permitNo", unclear.Message);
+                faults.Add("permitNo", unclear.Message);
             else
             {
                 var form = new EntryForm(one.Kind, one.Answers, supplier.Origin, one.From, one.Until);
                 if (table.Unfit(kind, owner.Kind) is { } unfit)
-                    check.Fault("kind", unfit);
-                var made = EntryActs.Make(owner.Id, owner.Division, kind, form, form.Read(kind, check, barred), db.Caller);
-                if (check.IsGood)
+                    faults.Add("kind", unfit);
+                var made = EntryActs.Make(owner.Id, owner.Division, kind, form, form.Read(kind, faults, barred), db.Caller);
+                if (faults.Count == 0)
                 {
                     results.Add(new(code, one.Kind, made.Name, Put(made, one, kind), null));
                     continue;
                 }
             }
-            results.Add(new(code, one.Kind, null, "refused", check.ToRefusal().Fields));
+            results.Add(new(code, one.Kind, null, "refused", faults.GroupByField()));
         }
         var (added, changed) = (results.Count(one => one.Outcome == "added"), results.Count(one => one.Outcome == "changed"));
         (supplier.LastAt, supplier.Brought) = (db.Now, supplier.Brought + added + changed);

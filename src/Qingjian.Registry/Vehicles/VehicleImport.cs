@@ -103,7 +103,12 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
                 .AsNoTracking()
                 .Where(v => v.Plate == number || (string.Compare(v.Plate, from) >= 0 && string.Compare(v.Plate, until) < 0))
                 .ToListAsync(stop);
-            var plate = KeyOf(number, cells.Check.Optional(PlateKind, PlateKind, KindOf(cells) ?? "", 20), stored, cells);
+            var plate = KeyOf(
+                number,
+                AskedFields.ReadText(new(PlateKind) { Most = 20, Optional = true }, PlateKind, KindOf(cells), cells.Faults),
+                stored,
+                cells
+            );
             if (number.Length is < 5 or > 20)
                 cells.Fault(Plate, number.Length == 0 ? "请填写号牌号码。" : $"号牌号码“{cells.Text(Plate)}”应为5至20位字母、数字和汉字。");
             else if (PlateText.AreSeveral(number))
@@ -114,13 +119,13 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             if (on > db.Today)
                 cells.Fault(Checked, "检验日期不能晚于今天。");
             if (on < registered)
-                cells.Check.Note(Checked, "检验日期早于登记日期，请核对。");
+                cells.Note(Checked, "检验日期早于登记日期，请核对。");
             var passed = cells.Optional(Result) is null or "未检验" ? (bool?)null : cells.Choice(Result, Conclusions, true);
             if (on is null != passed is null)
                 cells.Fault(on is null ? Checked : Result, "检验日期和检验结论应一并填写。");
             var known = stored.Find(v => v.Plate == plate);
             var division = cells.County(Division, divisions, db.Caller.Division) is { Length: > 0 } typed
-                ? places.Division(cells.Check, typed, db.Caller.Division, cityWillDo: true)
+                ? places.Division(cells.Faults, cells.Notes, typed, db.Caller.Division, cityWillDo: true)
                 : known?.Division ?? db.Caller.DivisionCode;
             if (known?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == false)
                 cells.Fault(Plate, $"{plate}登记在{divisions.NameOf(known.Division)}，不在管辖范围内，请由当地更新。");
@@ -130,14 +135,14 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             if (known is null || cells.Optional(Division) is not null)
                 cells.LiesIn(Division, divisions, division, cells.Optional(Division) is null ? "没有填写，按您的管辖范围。" : null);
             List<CellChange> differences = [];
-            if (cells.Check.IsGood && known is not null)
+            if (cells.IsGood && known is not null)
                 differences = Differences(known, division, registered, cells, columns);
             if (differences.Count > 0 && !changes)
                 cells.Fault(Plate, $"{plate}已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
             // Who fails comes back to the station until he passes, also where a list has the latest first.
             var visit = (plate, on, cells.Text(Station));
             var outdone = passed == false && passes.Contains(visit);
-            if (passed == true && cells.Check.IsGood)
+            if (passed == true && cells.IsGood)
                 passes.Add(visit);
             var one = cells.Close(Titles, () => Take(plate, division, registered, on, passed, outdone, cells, known is not null, stop));
             // A new inspection of a known vehicle is something new, though it changes nothing else.

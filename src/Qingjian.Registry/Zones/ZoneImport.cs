@@ -61,7 +61,7 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
         return row =>
         {
             var cells = new Cells(columns, row);
-            var key = (Name: cells.Check.Required(Title, Title, cells.Text(Title), 60), Class: cells.Choice(Class, Classes, ZoneClass.Noise0));
+            var key = (Name: cells.RequireLine(Title, 60), Class: cells.Choice(Class, Classes, ZoneClass.Noise0));
             if (cells.Optional(Class) is null)
                 cells.Fault(Class, "请填写类别。");
             else if (!seen.TryAdd(key, row.Place()))

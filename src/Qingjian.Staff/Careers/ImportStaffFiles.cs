@@ -79,7 +79,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
             if (StaffFile.UnfitYear(file.FrontLineYear, today) is { } unfit)
                 cells.Fault(Year, unfit.Message);
             var differences = known is null ? null : Differences(known, file, columns);
-            if (differences is { Count: > 0 } && !changes && cells.Check.IsGood)
+            if (differences is { Count: > 0 } && !changes && cells.IsGood)
                 cells.Fault(Person, "已经建档，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), Take) with { Changes = differences });
 
@@ -130,7 +130,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
             Work = Needed(cells, Work, Works, known?.Work),
             Schooling = cells.Choice(Education, Schoolings, known?.Schooling),
             MajorField = cells.Choice(Field, WordsOf<MajorField>(), known?.MajorField),
-            Major = cells.Check.Optional(Major, Major, cells.Optional(Major) ?? known?.Major, 50),
+            Major = cells.ReadLine(Major, 50, known?.Major),
             FrontLineYear = YearOf(cells) ?? known?.FrontLineYear,
             Version = known?.Version ?? 0,
         };

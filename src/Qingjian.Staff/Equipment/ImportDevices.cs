@@ -102,11 +102,11 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
             var state = StateOf(cells);
             var request = new RegisterDevice.Request(
                 kind?.Code ?? "",
-                cells.Check.Required(Model, Model, cells.Text(Model), 60),
+                cells.RequireLine(Model, 60),
                 owner?.Id ?? "",
                 number,
-                cells.Check.Optional(Serial, Serial, cells.Text(Serial), 60),
-                cells.Check.Optional(Location, Location, cells.Text(Location), 100),
+                cells.ReadLine(Serial, 60),
+                cells.ReadLine(Location, 100),
                 BoughtOn(cells),
                 cells.Number(Price),
                 cells.Flag(Needs) || calibration is not null
@@ -154,7 +154,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
             return null;
         }
         if (typed != kind.Name)
-            cells.Check.Note(Kind, $"记为“{kind.Name}”。");
+            cells.Note(Kind, $"记为“{kind.Name}”。");
         return kind;
     }
 
@@ -206,7 +206,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         var (on, until) = (cells.Day(On), cells.EndOfTerm(Until, cells.Day(On)));
         if (on is null && until is null && cells.Optional(Certificate) is null)
             return null;
-        var certificate = Typed.Narrow(cells.Check.Required(Certificate, Certificate, cells.Text(Certificate), 60));
+        var certificate = Typed.Narrow(cells.RequireLine(Certificate, 60));
         if (on is not { } first || until is not { } last)
         {
             cells.Fault(on is null ? On : Until, "检定日期和有效期都要填写，才知道哪些天的测量有效。");
@@ -215,7 +215,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         if (DeviceCalibration.Fault(first, last, today) is { } fault)
             cells.Fault(fault);
         else if (last < today)
-            cells.Check.Note(Until, "检定已经过期，导入后不能借出。");
-        return new(first, last, certificate, cells.Check.Optional(Body, Body, cells.Text(Body), 100), [], null);
+            cells.Note(Until, "检定已经过期，导入后不能借出。");
+        return new(first, last, certificate, cells.ReadLine(Body, 100), [], null);
     }
 }

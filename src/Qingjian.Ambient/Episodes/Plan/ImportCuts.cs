@@ -62,12 +62,12 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
             // Columns that were not recognised would leave a plan that asks nothing of anybody.
             if (known is null && cells.Text(Yellow).Length + cells.Text(Orange).Length + cells.Text(Red).Length == 0)
                 cells.Fault(Red, "三个级别的措施都没有读到，请核对列对应；确实不限产的，请写“不限产”。");
-            if (cells.Check.IsGood && cut.Fault() is { } fault)
+            if (cells.IsGood && cut.Fault() is { } fault)
                 cells.Fault(fault);
             var differences = known is null
                 ? null
                 : Said(known).Zip(Said(cut)).Select((pair, at) => new CellChange(at + 1, pair.First, pair.Second)).Where(each => each.From != each.To).ToList();
-            if (differences is { Count: > 0 } && !changes && cells.Check.IsGood)
+            if (differences is { Count: > 0 } && !changes && cells.IsGood)
                 cells.Fault(Owners.EnterpriseTitle, "已在清单中，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
             return ValueTask.FromResult(cells.Close(Titles, Take) with { Changes = differences });
 

@@ -86,7 +86,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
                 else
                     cells.Fault(Receipt, twice);
             }
-            if (cells.Check.Faults.Count > 0)
+            if (!cells.IsGood)
                 return Faulty(cells);
             var (number, payer) = (cells.Text(Number), cells.Text(Payer));
             if (!(await match.Find(number, cells.Text(Remark), payer, on!.Value, amount!.Value)).Try(out var found, out var why))
@@ -109,7 +109,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
                 );
             else if (PaymentGuard.Fault(found.Account, payment, today) is { } unfit)
                 cells.Fault(unfit.Code == "payment-day" ? Day : Amount, $"{found.Account.Number}：{unfit.Message}");
-            if (cells.Check.Faults.Count > 0)
+            if (!cells.IsGood)
                 return Faulty(cells);
             seen[FineReceipt.KeyOf(receipt)] = row.Place();
             match.Count(found, payment);
@@ -123,7 +123,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             cells.Fills(Channel, "银行");
             if (fee > Money.Zero)
                 cells.Fills(Fee, $"{fee}", "没有填写，按尚欠的数额算出。");
-            cells.Check.Note("", $"{(found.ByNumber ? "" : "按缴款人和金额")}记入{found.Account.Number}（{found.Party}）：{PaymentGuard.Said(payment)}。");
+            cells.Note("", $"{(found.ByNumber ? "" : "按缴款人和金额")}记入{found.Account.Number}（{found.Party}）：{PaymentGuard.Said(payment)}。");
             return cells.Close(new Dictionary<string, string>(), () => Take(found, payment, stop));
         });
 

@@ -24,9 +24,9 @@ internal static class ImportSheets
     /// <param name="Rounding">How the province rounds a fine; a sheet whose remark says otherwise keeps its own rule.</param>
     /// <param name="Formula">What makes a fine of the grades of a sheet, in words: 下限+(上限-下限)×(平均(各项)-1)÷4.</param>
     internal sealed record Request(
-        string Title,
-        string Issuer,
-        string Document,
+        [Asks("名称", Most = 80)] string Title,
+        [Asks("发布机关", Most = 80)] string Issuer,
+        [Asks("文号", Most = 80)] string Document,
         DateOnly FirstDay,
         DateOnly? LastDay = null,
         string? FileId = null,
@@ -188,23 +188,18 @@ internal static class ImportSheets
 
     private static Outcome<Request> Checked(Request request)
     {
-        var check = new FormCheck();
-        var head = request with
-        {
-            Title = check.Required("title", "名称", request.Title, 80).Trim('《', '》'),
-            Issuer = check.Required("issuer", "发布机关", request.Issuer, 80),
-            Document = check.Required("document", "文号", request.Document, 80),
-            Formula = Typed.Optional(request.Formula),
-        };
+        List<Refusal> faults = [];
+        var head = AskedFields.ReadRequest(request, faults);
+        head = head with { Title = head.Title.Trim('《', '》'), Formula = Typed.Optional(request.Formula) };
         foreach (var (field, percent) in new[] { ("heavierMost", head.HeavierMost), ("lighterMost", head.LighterMost), ("mitigatedMost", head.MitigatedMost) })
             if (percent is < 0 or > 100)
-                check.Fault(field, "应在0至100之间。");
+                faults.Add(field, "应在0至100之间。");
         if (head.Rounding is { } rounding && !FineRounding.All.Contains(rounding))
-            check.Fault("rounding", "只能取整到元、十元、百元、千元或者万元，请重新选择。");
+            faults.Add("rounding", "只能取整到元、十元、百元、千元或者万元，请重新选择。");
         if (head.Formula is { } formula && GradeFormula.Fault(formula) is { } unread)
-            check.Fault("formula", unread);
-        if (!check.IsGood)
-            return check.ToRefusal();
+            faults.Add("formula", unread);
+        if (faults.Join() is { } refusal)
+            return refusal;
         return AmendTable.WrongDays(head.FirstDay, head.LastDay) is { } wrong ? wrong : head;
     }
 

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Choosing;
 /// <param name="Name">What the party did, as the title of the case says it.</param>
 /// <param name="Duty">违反的条款.</param>
 /// <param name="Penalty">处罚依据.</param>
-internal sealed partial record TypedBasis(string Name, string Duty, string Penalty)
+internal sealed partial record TypedBasis([Asks("违法行为的名称", Most = 40)] string Name, string Duty, string Penalty)
 {
     /// <summary>Stands where a cause has its code, and a row its regime.</summary>
     public const string Code = "typed";
@@ -34,13 +34,13 @@ internal sealed partial record TypedBasis(string Name, string Duty, string Penal
     /// <param name="actDay">Last Beijing day of the act.</param>
     public Outcome<LawCandidate> Read(DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
     {
-        var check = new FormCheck();
-        var name = check.Required("typedBasis.name", "违法行为的名称", Typed.Line(Name).TrimEnd('案', '。'), 40);
-        var duty = Cited(check, "typedBasis.duty", "违反的条款", Duty, actDay, statutes);
-        var penalty = CitedPenalty(check, "typedBasis.penalty", Penalty, actDay, catalogue, statutes);
-        var tier = new TypedPenalty(FineMin, FineMax, Shall, May).Read(check, "typedBasis");
-        if (!check.IsGood)
-            return check.ToRefusal() with { Code = "typed-basis" };
+        List<Refusal> faults = [];
+        var name = AskedFields.ReadRequest(this with { Name = Typed.Line(Name).TrimEnd('案', '。') }, faults, "typedBasis.").Name;
+        var duty = Cited(faults, "typedBasis.duty", "违反的条款", Duty, actDay, statutes);
+        var penalty = CitedPenalty(faults, "typedBasis.penalty", Penalty, actDay, catalogue, statutes);
+        var tier = new TypedPenalty(FineMin, FineMax, Shall, May).Read(faults, "typedBasis");
+        if (faults.Join() is { } refusal)
+            return refusal with { Code = "typed-basis" };
         return Candidate(name, duty, penalty, tier);
     }
 
@@ -57,36 +57,36 @@ internal sealed partial record TypedBasis(string Name, string Duty, string Penal
     }
 
     /// <summary>The places of a typed citation, held against the statutes. 《某条例》第五十八条第（二）项 is read as 某条例第58条第2项.</summary>
-    public static List<Citation> Cited(FormCheck check, string field, string word, string typed, DateOnly actDay, Statutes statutes)
+    public static List<Citation> Cited(List<Refusal> faults, string field, string word, string typed, DateOnly actDay, Statutes statutes)
     {
-        var text = check.Required(field, word, typed, 200);
+        var text = AskedFields.ReadText(new(word), field, typed, faults);
         if (text.Length == 0)
             return [];
         if (Places(text, statutes) is not { } places)
         {
-            check.Fault(field, $"{word}请写明法规名称和条、款、项，例如“陕西省大气污染防治条例第58条第2款”。");
+            faults.Add(field, $"{word}请写明法规名称和条、款、项，例如“陕西省大气污染防治条例第58条第2款”。");
             return [];
         }
         foreach (var place in places)
             if (statutes.Versions(place.Law).LastOrDefault() is { InForceUntil: { } until } && until < actDay)
-                check.Fault(field, $"{place.Law}施行至{BeijingTime.InChinese(until)}，不适用于此后终了的行为。");
+                faults.Add(field, $"{place.Law}施行至{BeijingTime.InChinese(until)}，不适用于此后终了的行为。");
             else if (statutes.On(place.Law, actDay) is { Whole: true } && statutes.Read(place, actDay) is null)
-                check.Fault(field, $"已导入的原文中没有{place}，请核对条、款、项。");
+                faults.Add(field, $"已导入的原文中没有{place}，请核对条、款、项。");
         return places;
     }
 
     /// <summary>The same for the article that punishes. Typing one of the catalogue would pass by its tiers, its range and 从旧兼从轻.</summary>
-    public static List<Citation> CitedPenalty(FormCheck check, string field, string typed, DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
+    public static List<Citation> CitedPenalty(List<Refusal> faults, string field, string typed, DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
     {
-        var penalty = Cited(check, field, "处罚的条款", typed, actDay, statutes);
+        var penalty = Cited(faults, field, "处罚的条款", typed, actDay, statutes);
         if (penalty.Count > 0 && catalogue.For(actDay).FirstOrDefault(row => Citation.First(row.PenaltyArticle) == penalty[0]) is { } listed)
-            check.Fault(field, $"{penalty[0]}已在案由目录中（{listed.Name}），请按条号查找后选择，不必自填。");
+            faults.Add(field, $"{penalty[0]}已在案由目录中（{listed.Name}），请按条号查找后选择，不必自填。");
         else if (penalty.Count > 0 && catalogue.For(actDay).Any(row => Covers(penalty[0], Citation.First(row.PenaltyArticle))))
-            check.Fault(field, $"{penalty[0]}的款、项已在案由目录中，请按条号查找后选择；适用其他款、项的，请写明。");
+            faults.Add(field, $"{penalty[0]}的款、项已在案由目录中，请按条号查找后选择；适用其他款、项的，请写明。");
         else if (penalty.Count > 0 && Misnamed(penalty[0], catalogue) is { } meant)
-            check.Fault(field, $"“{penalty[0].Law}”不是法律的名称。指《{meant}》的，请写全称。");
+            faults.Add(field, $"“{penalty[0].Law}”不是法律的名称。指《{meant}》的，请写全称。");
         else if (penalty.Count > 0 && Untimely(penalty[0], actDay, catalogue) is { } why)
-            check.Fault(field, why);
+            faults.Add(field, why);
         return penalty;
 
         static bool Covers(Citation wide, Citation? place) =>

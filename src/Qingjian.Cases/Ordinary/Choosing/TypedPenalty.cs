@@ -9,8 +9,8 @@ internal sealed record TypedPenalty(decimal? FineMin = null, decimal? FineMax = 
 {
     private const decimal MostFine = 1_000_000_000;
 
-    /// <summary>It as a tier. Faults go to the check, below the field that holds it.</summary>
-    public FineTier Read(FormCheck check, string field)
+    /// <summary>It as a tier. Its faults are named below the field that holds it.</summary>
+    public FineTier Read(List<Refusal> faults, string field)
     {
         List<FurtherPenalty> further =
         [
@@ -18,9 +18,9 @@ internal sealed record TypedPenalty(decimal? FineMin = null, decimal? FineMax = 
             .. (May ?? []).Except(Shall ?? []).Select(kind => new FurtherPenalty([kind], Ordered.May)),
         ];
         if (further.Exists(each => !FurtherPenalty.Known.Contains(each.Kinds[0])))
-            check.Fault($"{field}.shall", "其他处罚请从列出的种类中选择。");
+            faults.Add($"{field}.shall", "其他处罚请从列出的种类中选择。");
         if (FineMax is null ? FineMin is not null || further.Count == 0 : FineMax is <= 0 or > MostFine || FineMin < 0 || FineMin > FineMax)
-            check.Fault($"{field}.fineMax", "请按条文填写罚款的最高额（元），最低额不能高于它；条文没有罚款的，请选择它规定的其他处罚。");
+            faults.Add($"{field}.fineMax", "请按条文填写罚款的最高额（元），最低额不能高于它；条文没有罚款的，请选择它规定的其他处罚。");
         return new() { Fine = Fine(), Further = further };
     }
 

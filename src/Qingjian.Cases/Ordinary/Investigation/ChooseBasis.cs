@@ -81,10 +81,10 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
         }
         else if (Typed.Optional(request.DutyReason) is { } dutyReason)
         {
-            var check = new FormCheck();
-            var duty = TypedBasis.Written(TypedBasis.Cited(check, "violated", "违反的条款", request.Violated ?? "", one.ActTo, statutes));
-            if (!check.IsGood)
-                return check.ToRefusal() with { Code = "duty-unread" };
+            List<Refusal> faults = [];
+            var duty = TypedBasis.Written(TypedBasis.Cited(faults, "violated", "违反的条款", request.Violated ?? "", one.ActTo, statutes));
+            if (faults.Join() is { } refusal)
+                return refusal with { Code = "duty-unread" };
             if (duty != chosen.ViolatedLaw)
                 basis = basis with { Chosen = chosen with { ViolatedLaw = duty }, DutyReason = dutyReason };
         }

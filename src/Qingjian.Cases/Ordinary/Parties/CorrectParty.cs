@@ -149,8 +149,14 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
         };
         if (!(entered ? input.Read(was, "") : input.ReadAs(request.Kind, was)).Try(out var party, out var why))
             return why;
-        var check = new FormCheck();
-        var post = was.Post is { } held && request.Position is { } typed ? held with { Position = check.Required("position", "职务", typed, 50) } : was.Post;
-        return check.IsGood ? party with { Post = post } : check.ToRefusal();
+        List<Refusal> faults = [];
+        var post =
+            was.Post is { } held && request.Position is { } typed
+                ? held with
+                {
+                    Position = AskedFields.ReadText<Responsible.ResponsibleInput>(nameof(request.Position), typed, faults),
+                }
+                : was.Post;
+        return faults.Join() is { } refusal ? refusal : party with { Post = post };
     }
 }

@@ -27,39 +27,38 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
     {
         if (Form is not { } form)
             return Refusal.OfField("party-form", $"{at}form", "请选择当事人类别：法人、其他组织、个体工商户或者自然人。听证门槛和文书写法都取决于它。");
-        var check = new FormCheck();
-        var party = Check(check, form == PartyForm.NaturalPerson, known, at, $"{at}idNumber", $"{at}representative");
+        List<Refusal> faults = [];
+        var party = Check(faults, form == PartyForm.NaturalPerson, known, at, $"{at}idNumber", $"{at}representative");
         if (party.Kind == PartyKind.Person && NamesBusiness(party.Name))
-            check.Fault($"{at}name", $"“{party.Name}”不像自然人的姓名。没有营业执照的，请填写实际经营者的姓名；有营业执照的，请按执照选择类别。");
-        return check.IsGood ? party : check.ToRefusal();
+            faults.Add($"{at}name", $"“{party.Name}”不像自然人的姓名。没有营业执照的，请填写实际经营者的姓名；有营业执照的，请按执照选择类别。");
+        return faults.Join() is { } refusal ? refusal : party;
     }
 
     /// <summary>The same for a caller who knows two kinds only, and the fields by the names that he knows.</summary>
     public Outcome<Party> ReadAs(PartyKind kind, Party known)
     {
-        var check = new FormCheck();
-        var party = Check(check, kind == PartyKind.Person, known, "", "creditCode", "legalRepresentative");
+        List<Refusal> faults = [];
+        var party = Check(faults, kind == PartyKind.Person, known, "", "creditCode", "legalRepresentative");
         if (party.Address.Length == 0)
-            check.Fault("address", $"请填写{party.Words().Address}。");
-        return check.IsGood ? party : check.ToRefusal();
+            faults.Add("address", $"请填写{party.Words().Address}。");
+        return faults.Join() is { } refusal ? refusal : party;
     }
 
-    private Party Check(FormCheck check, bool person, Party? known, string at, string numberField, string representativeField)
+    private Party Check(List<Refusal> faults, bool person, Party? known, string at, string numberField, string representativeField)
     {
         var (words, trader) = (PartyWords.Of(person ? PartyForm.NaturalPerson : Form), Form == PartyForm.IndividualBusiness);
-        var representative =
-            person ? null
-            : trader && string.IsNullOrWhiteSpace(Name) ? check.Required(representativeField, words.Representative, Representative, 50)
-            : check.Optional(representativeField, words.Representative, Representative, 50);
-        var name = trader ? check.Optional($"{at}name", words.Name, Name, 100) : check.Required($"{at}name", words.Name, Name, 100);
-        var number = person || trader ? Identity(check, numberField, IdNumber, known?.IdNumber()) : null;
+        // The labels depend on the kind of the party.
+        var head = new AsksAttribute(words.Representative) { Most = 50, Optional = !trader || !string.IsNullOrWhiteSpace(Name) };
+        var representative = person ? null : AskedFields.ReadText(head, representativeField, Representative, faults);
+        var name = AskedFields.ReadText(new(words.Name) { Most = 100, Optional = trader }, $"{at}name", Name, faults);
+        var number = person || trader ? Identity(faults, numberField, IdNumber, known?.IdNumber()) : null;
         return new Party(
             person ? PartyKind.Person : PartyKind.Organisation,
             name.Length > 0 ? name : representative ?? "",
-            person ? number : Code(check, $"{at}creditCode", known),
+            person ? number : Code(faults, $"{at}creditCode", known),
             representative,
-            check.Optional($"{at}address", words.Address, Address),
-            Phone == known?.Phone ? Phone : check.Phone($"{at}phone", "联系电话", Phone)
+            AskedFields.ReadText(new(words.Address) { Optional = true }, $"{at}address", Address, faults),
+            Phone == known?.Phone ? Phone : AskedFields.ReadText(new("联系电话") { Phone = true, Optional = true }, $"{at}phone", Phone, faults)
         )
         {
             Form = Form,
@@ -72,20 +71,20 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
         || name.EndsWith("合作社", StringComparison.Ordinal)
         || (name.Length > 4 && "厂场店站部坊".Contains(name[^1], StringComparison.Ordinal));
 
-    private static string? Identity(FormCheck check, string field, string? typed, string? known)
+    private static string? Identity(List<Refusal> faults, string field, string? typed, string? known)
     {
         var number = CodeText.Normalise(typed, out _);
         if (number.Length > 0 && number != known && (number.Length > 30 || IdentityNumber.IsMistyped(number)))
-            check.Fault(field, "身份证号码校验不对，请对照证件核对。");
+            faults.Add(field, "身份证号码校验不对，请对照证件核对。");
         return number.Length > 0 ? number : null;
     }
 
-    private string? Code(FormCheck check, string field, Party? known)
+    private string? Code(List<Refusal> faults, string field, Party? known)
     {
         var code = CodeText.Normalise(CreditCode, out _);
         var held = code != known?.CreditCode || (Form is not null && IdentityNumber.IsRight(code));
         if (code.Length > 0 && held && !Vocabulary.CreditCode.Read(code).Try(out _, out var why))
-            check.Fault(
+            faults.Add(
                 field,
                 IdentityNumber.IsRight(code) ? "这是身份证号码，不是统一社会信用代码。当事人是个人的，请把类别选为“自然人”。" : why.Message + "。"
             );

@@ -53,7 +53,7 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
         if (!Counted().IsMatch(whole))
             cells.Fault(title, why.Message);
         else if (!others)
-            cells.Check.Note(title, $"单位不能换算为{unit}，这个数不参加比对。");
+            cells.Note(title, $"单位不能换算为{unit}，这个数不参加比对。");
         return null;
     }
 

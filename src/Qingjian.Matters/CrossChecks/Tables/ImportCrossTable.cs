@@ -90,17 +90,17 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
             );
             var parts = table.Parts?.Of(read).ToList() ?? [];
             if (ignored is not null)
-                cells.Check.Note(table.PartyTitle, ignored);
+                cells.Note(table.PartyTitle, ignored);
 
             var named = table.Account is not null && !table.OfPlaces ? "" : Owners.Stem(party.Name);
             var key = CrossRow.Digest([table.Key, named, .. table.Fields.Where(field => field.Identifies).Select(Words)]);
             var content = CrossRow.Digest(table.Fields.Select(Words).Append(ignored));
-            if (cells.Check.IsGood && !seen.TryAdd(key, (content, row.Place())))
+            if (cells.IsGood && !seen.TryAdd(key, (content, row.Place())))
                 if (seen[key].Content == content)
                     cells.Known(table.PartyTitle, $"与{seen[key].Place}相同，只算一次。");
                 else
                     cells.Fault(table.PartyTitle, $"{seen[key].Place}是同一条记录，内容却不同。请只留正确的一行。");
-            if (cells.Check.IsGood && earlier.Count > 0 && await Counting(key, stop) is { } old)
+            if (cells.IsGood && earlier.Count > 0 && await Counting(key, stop) is { } old)
             {
                 var same = (ignored is null) == (old.TableKey.Length > 0) && table.Fields.All(field => Equals(old.Value(field), read.Values[field.Name]));
                 if (same || earlier[old.ImportId].Any(area => area.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
@@ -198,13 +198,13 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
     {
         var (area, from, exported) = (cells.County(Area, divisions, db.Caller.Division), cells.Day(From), cells.Day(Exported));
         var until = cells.Day(Until);
-        if (area.Length > 0 && cells.Check.IsGood && !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
+        if (area.Length > 0 && cells.IsGood && !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             cells.Fault(Area, "请填写本局管辖的地区。表里有外地的行也不要紧。");
         if (exported > db.Today)
             cells.Fault(Exported, "导出日期不能晚于今天。");
         if (until > exported || from > until)
             cells.Fault(From, "请核对：数据起日不晚于数据止日，数据止日不晚于导出日期。");
-        return cells.Check.IsGood && (area, from, until, exported) is ({ Length: > 0 }, { } first, { } last, { } day)
+        return cells.IsGood && (area, from, until, exported) is ({ Length: > 0 }, { } first, { } last, { } day)
             ? new()
             {
                 Id = $"{CrossRow.Digest(ImportId, $"{area} {first:O} {last:O} {day:O}"):x}",

@@ -104,7 +104,7 @@ internal sealed partial class ImportAssignments(
         return row =>
         {
             var cells = new Cells(columns, row);
-            var (number, from) = (cells.Check.Required(Number, Number, cells.Text(Number), 60), cells.Check.Required(From, From, cells.Text(From), 60));
+            var (number, from) = (cells.RequireLine(Number, 60), cells.RequireLine(From, 60));
             var firm = FirmOf(cells, owners);
             var (target, received) = (firm?.Name ?? cells.Text(Target), DayOf(cells, Received) ?? db.Today);
             var due = DueOf(cells, received);
@@ -131,7 +131,7 @@ internal sealed partial class ImportAssignments(
             if (due < received)
                 cells.Fault(Due, "反馈期限早于交办日期，请核对。");
             else if (due < db.Today)
-                cells.Check.Note(Due, "期限已经过去，导入后显示为逾期。");
+                cells.Note(Due, "期限已经过去，导入后显示为逾期。");
             var what = new NewClue
             {
                 SourceCode = Clue.FromAbove,
@@ -174,7 +174,7 @@ internal sealed partial class ImportAssignments(
         if (new[] { Code, Target }.Any(title => cells.Optional(title) is { } text && owners.Named(text).Count > 0))
             return owners.Enterprise(cells, Code, Target);
         if (cells.Optional(Target) is not null)
-            cells.Check.Note(Target, "档案里没有这个对象，按表里的名称登记；是已登记的企业的，导入后可以在线索上更正。");
+            cells.Note(Target, "档案里没有这个对象，按表里的名称登记；是已登记的企业的，导入后可以在线索上更正。");
         return null;
     }
 
@@ -198,7 +198,7 @@ internal sealed partial class ImportAssignments(
                 : null;
         if (due is null)
             return DayOf(cells, Due);
-        cells.Check.Note(Due, $"从交办日期算，记为{BeijingTime.InChinese(due.Value)}。");
+        cells.Note(Due, $"从交办日期算，记为{BeijingTime.InChinese(due.Value)}。");
         return due;
     }
 

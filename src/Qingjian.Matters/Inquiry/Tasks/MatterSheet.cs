@@ -53,7 +53,7 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
 
         public void Add(Cells cells, ImportRow row)
         {
-            var name = cells.Check.Required(Name, Name, cells.Text(Name), 300);
+            var name = cells.RequireLine(Name, 300);
             if (name.Length > 0 && matters.Exists(each => each.Name == name))
                 cells.Fault(Name, "上面已经有这个事项。它的几项检查内容请写在同一格里。");
             // Tasks name their matters by code, so a matter keeps its code from version to version.
@@ -76,7 +76,7 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
                     code,
                     name,
                     cells.Choice(Element, elements, "other"),
-                    cells.Check.Required(Responsible, Responsible, cells.Text(Responsible), 100),
+                    cells.RequireLine(Responsible, 100),
                     [.. kinds.Where(each => concerned.Contains(each.Name)).Select(each => each.Code)],
                     codes,
                     (int)Math.Clamp(percent, 0, 100),
@@ -85,7 +85,7 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
                     )
                 )
                 {
-                    Basis = cells.Check.Lines(Basis, Basis, cells.Text(Basis), 4_000) is { Length: > 0 } basis ? basis : null,
+                    Basis = cells.ReadLines(Basis, 4_000) is { Length: > 0 } basis ? basis : null,
                 }
             );
         }

@@ -84,7 +84,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
             if (!known.TryGetValue((outlet.Id, day), out var before))
                 return cells.Close(Titles, () => Task.FromResult<Act?>(ledgers.New(dutiesOfDay, figures, note).Act));
             if (before.Figures == figures)
-                cells.Check.Note(Date, "已经填报，数值相同，不再写入。");
+                cells.Note(Date, "已经填报，数值相同，不再写入。");
             else if (reason.Length == 0)
                 cells.Fault(Reason, $"这一天已经填报（{before.Figures.InChinese}）；要更正，请写明理由。");
             else if (LedgerForm.ReasonFault(reason) is { } unfit)

@@ -197,7 +197,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
         if (ratio != 1 && cells.Text(Unit).Length > 0)
             cells.Stores(Unit, shownUnit);
         if (unit.Length > 0 && limit is { Unit.Length: > 0 } && Units.Factor(UnitText.Normalise(limit.Unit), unit) is null)
-            cells.Check.Note(Limit, $"限值的单位{limit.Unit}不能换算为{shownUnit}，按与结果的单位相同比较，请核对。");
+            cells.Note(Limit, $"限值的单位{limit.Unit}不能换算为{shownUnit}，按与结果的单位相同比较，请核对。");
         if (held is not null && conclusion is null && cells.Text(Conclusion).Length == 0)
             cells.Stores(
                 Conclusion,
@@ -207,7 +207,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
                     : $"没有填写，{(converted is null ? "按" : "用折算浓度与")}报告所列的限值比较。"
             );
         if (conclusion is { } said && over is { } compared && said != compared)
-            cells.Check.Note(
+            cells.Note(
                 Conclusion,
                 $"{(converted is null ? "结果" : Converted)}{judged.InChinese()}与限值{held!.InFigures()}比较是{(compared ? "超标" : "达标")}，报告的结论不同，请核对。"
             );
@@ -232,8 +232,8 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             Unit = unit,
             LimitText = held?.InFigures() ?? "",
             Exceeded = conclusion ?? over,
-            Laboratory = cells.Check.Optional(Laboratory, Laboratory, cells.Optional(Laboratory) ?? before?.Laboratory ?? "", 100),
-            ReportNo = cells.Check.Optional(Report, Report, cells.Optional(Report) ?? before?.ReportNo ?? "", 60),
+            Laboratory = cells.ReadLine(Laboratory, 100, before?.Laboratory),
+            ReportNo = cells.ReadLine(Report, 60, before?.ReportNo),
             MadeBy = db.Caller.Name,
             MadeAt = db.Now,
         };

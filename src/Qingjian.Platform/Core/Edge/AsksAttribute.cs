@@ -51,9 +51,7 @@ public class AsksAttribute(string label) : Attribute
     public string Example { get; set; } = "";
 
     /// <summary>Code of the refusal.</summary>
-    public string Code { get; set; } = Unfit;
-
-    internal const string Unfit = "field-unfit";
+    public string Code { get; set; } = Refusals.Unfit;
 
     /// <summary>What is declared on a property of an entity.</summary>
     /// <exception cref="InvalidOperationException">Nothing is.</exception>
@@ -87,6 +85,7 @@ public sealed class AsksAttribute<TEntity>(string label = "") : AsksAttribute(la
 public static class AskedFields
 {
     private static readonly ConcurrentDictionary<Type, IReadOnlyList<(AsksAttribute Asks, PropertyInfo Property)>> Known = new();
+    private static readonly MethodInfo Clone = typeof(object).GetMethod(nameof(MemberwiseClone), BindingFlags.Instance | BindingFlags.NonPublic)!;
 
     /// <summary>The fields of a request type, in their order; empty when it asks for none.</summary>
     public static IReadOnlyList<(AsksAttribute Asks, PropertyInfo Property)> Of(Type request) => Known.GetOrAdd(request, type => [
@@ -107,25 +106,64 @@ public static class AskedFields
     public static Refusal? Fault(object request, DateOnly? today = null)
     {
         ArgumentNullException.ThrowIfNull(request);
-        var faults = Of(request.GetType())
-            .Select(field => (field.Asks, field.Property.Name, Why: Why(field.Asks, field.Property.GetValue(request), today)))
-            .Where(field => field.Why is not null)
-            .ToList();
-        return faults.Count == 0
-            ? null
-            : new(
-                faults[0].Asks.Code,
-                faults[0].Why!,
-                faults.ToDictionary(field => char.ToLowerInvariant(field.Name[0]) + field.Name[1..], field => new[] { field.Why! })
-            );
+        List<Refusal> faults = [];
+        foreach (var (asks, property) in Of(request.GetType()))
+            if (Why(asks, property.GetValue(request), today) is { } why)
+                faults.Add(Refusal.OfField(asks.Code, NameField(property.Name), why));
+        return faults.Join();
     }
+
+    /// <summary>Copies a request with its declared texts as they are stored, and adds what does not fit to the faults. An optional text that is null
+    /// stays null.</summary>
+    /// <param name="at">What the names of its fields begin with, where it is a part of another request.</param>
+    public static T ReadRequest<T>(T request, List<Refusal> faults, string at = "")
+        where T : class
+    {
+        var copy = (T)Clone.Invoke(request, null)!;
+        foreach (var (asks, property) in Of(typeof(T)))
+        {
+            var (field, value) = (at + NameField(property.Name), property.GetValue(request));
+            if (property.PropertyType == typeof(string) && (value is not null || !asks.Optional))
+                property.SetValue(copy, ReadText(asks, field, (string?)value, faults));
+            else if (Why(asks, value, null) is { } why)
+                faults.Add(field, why);
+        }
+        return copy;
+    }
+
+    /// <summary>Reads one text by the declaration of the property that stores it.</summary>
+    public static string ReadText<TEntity>(string property, string? typed, List<Refusal> faults) =>
+        ReadText(AsksAttribute.Of(typeof(TEntity), property), NameField(property), typed, faults);
+
+    /// <summary>Gives a text as it is stored, and adds what does not fit to the faults. It is put on one line unless its limit allows several.</summary>
+    public static string ReadText(AsksAttribute asks, string field, string? typed, List<Refusal> faults)
+    {
+        if (asks.Phone)
+        {
+            var number = Typed.Filled(typed);
+            if (Typed.Phone(number).Try(out var phone, out var unread))
+                return phone;
+            if (number.Length > 0 || !asks.Optional)
+                faults.Add(field, asks.Label + unread.Message);
+            return "";
+        }
+        // Word leaves tabs and its own line breaks in what is pasted from it.
+        var text = (asks.Most > 200 ? Typed.Text(typed) : Typed.Line(typed)).ReplaceLineEndings("\n").Replace('\v', '\n').Replace('\t', ' ');
+        if (Why(asks, text, null) is { } why)
+            faults.Add(field, why);
+        if (text.Any(symbol => char.IsControl(symbol) && symbol != '\n'))
+            faults.Add(field, $"{asks.Label}含有不可见的控制字符，请重新录入。");
+        return text;
+    }
+
+    private static string NameField(string property) => char.ToLowerInvariant(property[0]) + property[1..];
 
     /// <summary>The limit of an entity's text as a rule, for a way in that has no request of declared fields.</summary>
     public static Rule<T> Limit<TEntity, T>(string property, Func<T, string?> text)
     {
         var asks = AsksAttribute.Of(typeof(TEntity), property);
-        var field = char.ToLowerInvariant(property[0]) + property[1..];
-        return new(AsksAttribute.Unfit, $"{asks.Label}不超过{asks.Most}个字", "", it => Beyond(asks, text(it))) { Field = field };
+        var field = NameField(property);
+        return new(Refusals.Unfit, $"{asks.Label}不超过{asks.Most}个字", "", it => Beyond(asks, text(it))) { Field = field };
     }
 
     private static string? Beyond(AsksAttribute asks, object? value) =>

@@ -74,7 +74,7 @@ public sealed partial class Cells
         if (outside && read.WasProjected)
             return Refused($"平面坐标换算后不在{divisions.NameOf(own)}，请核对带号、中央经线和坐标系。");
         if (outside)
-            Check.Note(title, $"图形不在{divisions.NameOf(own)}，请核对坐标。");
+            Note(title, $"图形不在{divisions.NameOf(own)}，请核对坐标。");
         var parts = read.Geometry.NumGeometries;
         var joined = parts > shape.NumGeometries ? (area ? $"{parts}块中重叠或者相连的已合并。" : $"{parts}段已在端点相接处连成一条。") : "";
         var mended = area && joined.Length == 0 && !read.Geometry.IsValid ? "边界与自己相交或者重合的地方已修整。" : "";

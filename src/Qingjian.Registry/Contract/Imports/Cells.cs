@@ -13,8 +13,14 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     private readonly HashSet<int> verbatim = [];
     private bool isKnown;
 
-    /// <summary>What was found so far, by column title or by field of the form that checks the row.</summary>
-    public FormCheck Check { get; } = new();
+    /// <summary>What stops the row so far, by column title or by field of the form that checks the row.</summary>
+    public List<Refusal> Faults { get; } = [];
+
+    /// <summary>The remarks on what was accepted, named in the same way.</summary>
+    public List<FormNote> Notes { get; } = [];
+
+    /// <summary>Nothing stops the row so far.</summary>
+    public bool IsGood => Faults.Count == 0;
 
     /// <summary>See <see cref="CheckedRow.Effect"/>.</summary>
     public string? Effect { get; set; }
@@ -82,7 +88,10 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     }
 
     /// <summary>Hands the row back because of this cell.</summary>
-    public void Fault(string title, string message) => Check.Fault(title, message);
+    public void Fault(string title, string message) => Faults.Add(title, message);
+
+    /// <summary>Remarks on a cell without stopping the row.</summary>
+    public void Note(string title, string message) => Notes.Add(new(title, message));
 
     /// <summary>Hands the row back for what a form said of it: by its fields, else as a whole.</summary>
     public void Fault(Refusal why)
@@ -111,12 +120,13 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
         // Where the cell itself is spoilt, what the form says of an empty field only confuses.
         List<CellRemark> faults =
         [
-            .. Check
-                .Faults.Select(f => (Title: titles.GetValueOrDefault(f.Key, f.Key), Own: unreadable.Contains(f.Key), Messages: f.Value))
+            .. Faults
+                .GroupByField()
+                .Select(f => (Title: titles.GetValueOrDefault(f.Key, f.Key), Own: unreadable.Contains(f.Key), Messages: f.Value))
                 .Where(f => f.Own || !unreadable.Contains(f.Title))
                 .SelectMany(f => f.Messages.Take(f.Own ? 1 : int.MaxValue).Select(message => new CellRemark(Place(f.Title), message))),
         ];
-        List<CellRemark> notes = [.. Check.Notes.Distinct().Select(n => new CellRemark(Place(titles.GetValueOrDefault(n.Field, n.Field)), n.Message))];
+        List<CellRemark> notes = [.. Notes.Distinct().Select(n => new CellRemark(Place(titles.GetValueOrDefault(n.Field, n.Field)), n.Message))];
         var values = stored.Values.Concat(emptied.Except(verbatim).Except(stored.Keys).Select(column => new CellValue(column, "", null)));
         return new(row, faults, notes, faults.Count == 0 ? take : null)
         {

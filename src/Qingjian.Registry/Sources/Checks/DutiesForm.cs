@@ -13,100 +13,101 @@ internal sealed record DutiesForm(IReadOnlyList<OutletFactor> Factors, IReadOnly
 internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
 {
     private const string Acidity = "w01001";
+    private static readonly AsksAttribute Reference = new("依据") { Optional = true };
 
-    public DutiesForm Check(DutiesForm form, Medium medium, FormCheck check)
+    public DutiesForm Check(DutiesForm form, Medium medium, List<Refusal> faults, List<FormNote> notes)
     {
-        var factors = form.Factors.Select((f, at) => Factor(f, $"factors[{at}]", medium, check)).ToList();
+        var factors = form.Factors.Select((f, at) => Factor(f, $"factors[{at}]", medium, faults, notes)).ToList();
         foreach (var twice in factors.GroupBy(f => f.Code).Where(g => g.Count() > 1))
-            check.Fault("factors", $"因子{NameOf(twice.Key)}重复了。");
-        var standards = form.Standards.Select((s, at) => Standard(s, $"standards[{at}]", medium, check)).ToList();
-        var limits = form.Limits.Select((l, at) => Limit(l, $"limits[{at}]", factors, medium, check)).ToList();
+            faults.Add("factors", $"因子{NameOf(twice.Key)}重复了。");
+        var standards = form.Standards.Select((s, at) => Standard(s, $"standards[{at}]", medium, faults)).ToList();
+        var limits = form.Limits.Select((l, at) => Limit(l, $"limits[{at}]", factors, medium, faults, notes)).ToList();
         foreach (var group in limits.Select((l, at) => (l, at)).GroupBy(x => (x.l.Code, x.l.Period, x.l.Basis)))
         foreach (var (a, b) in group.SelectMany((a, i) => group.Skip(i + 1).Select(b => (a, b))))
             if (a.l.From <= (b.l.Until ?? DateOnly.MaxValue) && b.l.From <= (a.l.Until ?? DateOnly.MaxValue))
-                check.Fault($"limits[{b.at}].from", $"{NameOf(b.l.Code)}的两条限值在时间上重叠，请先给前一条填写终止日期。");
+                faults.Add($"limits[{b.at}].from", $"{NameOf(b.l.Code)}的两条限值在时间上重叠，请先给前一条填写终止日期。");
         return form with { Factors = factors, Standards = standards, Limits = limits };
     }
 
     /// <summary>Checks one limit against the outlet's factors; also used row by row by the import.</summary>
-    public OwnLimit Limit(OwnLimit limit, string field, IReadOnlyCollection<OutletFactor> factors, Medium medium, FormCheck check)
+    public OwnLimit Limit(OwnLimit limit, string field, IReadOnlyCollection<OutletFactor> factors, Medium medium, List<Refusal> faults, List<FormNote> notes)
     {
-        var code = CodeOf(limit.Code, field, medium, check);
+        var code = CodeOf(limit.Code, field, medium, faults);
         var unit = UnitText.Normalise(limit.Unit);
         var known = code is null ? null : rules.Factor(code);
         if (code is null)
             return limit;
         if (known?.Medium is { } of && of != medium)
-            check.Fault($"{field}.code", $"{known.Name}是{(of == Medium.Water ? "废水" : "废气")}因子，与排放口介质不符。");
+            faults.Add($"{field}.code", $"{known.Name}是{(of == Medium.Water ? "废水" : "废气")}因子，与排放口介质不符。");
         else
         {
             var factor = factors.FirstOrDefault(f => f.Code == code);
             var expected = factor?.Unit ?? known?.Unit;
             if (factor is null)
-                check.Note($"{field}.code", $"该排放口还没有登记因子{NameOf(code)}。");
+                notes.Add(new($"{field}.code", $"该排放口还没有登记因子{NameOf(code)}。"));
             if (expected is not null && !rules.AreComparable(unit, expected))
-                check.Fault($"{field}.unit", $"限值单位“{UnitText.Shown(limit.Unit)}”与{NameOf(code)}的单位“{UnitText.Shown(expected)}”不能换算，请核对。");
+                faults.Add($"{field}.unit", $"限值单位“{UnitText.Shown(limit.Unit)}”与{NameOf(code)}的单位“{UnitText.Shown(expected)}”不能换算，请核对。");
         }
         if (limit.Lower is null && limit.Upper is null)
-            check.Fault($"{field}.upper", "请填写限值。");
+            faults.Add($"{field}.upper", "请填写限值。");
         if (limit.Upper <= 0)
-            check.Fault($"{field}.upper", "限值应大于0。");
+            faults.Add($"{field}.upper", "限值应大于0。");
         // 6-9 becomes a day in a spreadsheet, and 46182 when its format is lost.
         if (code == Acidity && limit.Upper > 14)
-            check.Fault($"{field}.upper", $"pH的限值应在0到14之间，现为{limit.Upper}；表格软件可能把6-9变成了日期。请把该列设为文本格式，重新填写。");
+            faults.Add($"{field}.upper", $"pH的限值应在0到14之间，现为{limit.Upper}；表格软件可能把6-9变成了日期。请把该列设为文本格式，重新填写。");
         if (limit.Lower is { } low && limit.Upper is { } high && low >= high)
-            check.Fault($"{field}.lower", "下限应小于上限。");
+            faults.Add($"{field}.lower", "下限应小于上限。");
         if (limit.Lower is not null && limit.Upper is null)
-            check.Fault($"{field}.upper", "有下限时也要填写上限，如pH 6到9。");
+            faults.Add($"{field}.upper", "有下限时也要填写上限，如pH 6到9。");
         if (limit.Until is { } until && until < limit.From)
-            check.Fault($"{field}.until", "终止日期早于起始日期。");
-        var reference = check.Optional($"{field}.reference", "依据", limit.Reference, 200);
+            faults.Add($"{field}.until", "终止日期早于起始日期。");
+        var reference = AskedFields.ReadText(Reference, $"{field}.reference", limit.Reference, faults);
         if (reference.Length == 0)
-            check.Fault($"{field}.reference", "请填写依据，如排污许可证编号或者文件号。");
+            faults.Add($"{field}.reference", "请填写依据，如排污许可证编号或者文件号。");
         return limit with { Code = code, Unit = unit, Reference = reference };
     }
 
-    private OutletFactor Factor(OutletFactor factor, string field, Medium medium, FormCheck check)
+    private OutletFactor Factor(OutletFactor factor, string field, Medium medium, List<Refusal> faults, List<FormNote> notes)
     {
-        if (CodeOf(factor.Code, field, medium, check) is not { } code)
+        if (CodeOf(factor.Code, field, medium, faults) is not { } code)
             return factor;
         var known = rules.Factor(code);
         if (known is null)
-            check.Note($"{field}.code", $"编码{code}不在因子表中，将按原编码保存。");
+            notes.Add(new($"{field}.code", $"编码{code}不在因子表中，将按原编码保存。"));
         else if (known.Medium is { } of && of != medium)
-            check.Fault($"{field}.code", $"{known.Name}是{(of == Medium.Water ? "废水" : "废气")}因子，与排放口介质不符。");
+            faults.Add($"{field}.code", $"{known.Name}是{(of == Medium.Water ? "废水" : "废气")}因子，与排放口介质不符。");
         if (factor.Decimals is < 0 or > 6)
-            check.Fault($"{field}.decimals", "小数位数应在0到6之间。");
+            faults.Add($"{field}.decimals", "小数位数应在0到6之间。");
         if (factor.YearlyTonnes is <= 0)
-            check.Fault($"{field}.yearlyTonnes", "许可年排放量应大于0（吨/年）；没有许可量的不填。");
+            faults.Add($"{field}.yearlyTonnes", "许可年排放量应大于0（吨/年）；没有许可量的不填。");
         var unit = UnitText.Normalise(factor.Unit);
         if (unit.Length > 20)
-            check.Fault($"{field}.unit", "单位过长。");
+            faults.Add($"{field}.unit", "单位过长。");
         if (known is not null && !rules.AreComparable(unit, known.Unit))
-            check.Note($"{field}.unit", $"单位“{UnitText.Shown(factor.Unit)}”与标准单位“{UnitText.Shown(known.Unit)}”不能换算，比较限值时需要留意。");
+            notes.Add(new($"{field}.unit", $"单位“{UnitText.Shown(factor.Unit)}”与标准单位“{UnitText.Shown(known.Unit)}”不能换算，比较限值时需要留意。"));
         return factor with { Code = code, Unit = unit };
     }
 
-    private AppliedStandard Standard(AppliedStandard standard, string field, Medium medium, FormCheck check)
+    private AppliedStandard Standard(AppliedStandard standard, string field, Medium medium, List<Refusal> faults)
     {
         if (standard.Until is { } until && until < standard.From)
-            check.Fault($"{field}.until", "终止日期早于起始日期。");
+            faults.Add($"{field}.until", "终止日期早于起始日期。");
         var known = rules
             .StandardsOn(standard.Until ?? DateOnly.MaxValue.AddDays(-1))
             .Concat(rules.StandardsOn(standard.From))
             .Where(s => Number(s.StandardNo) == Number(standard.StandardNo))
             .ToList();
         if (known.Count == 0)
-            check.Fault(
+            faults.Add(
                 $"{field}.standardNo",
                 $"本系统还没有标准“{standard.StandardNo}”的限值。请核对标准号，或者先到“系统管理 › 法规和规则 › 本地规则”导入这个标准。"
             );
         else if (known.SelectMany(s => s.Categories).FirstOrDefault(c => c.Name == standard.Category) is not { } category)
-            check.Fault($"{field}.category", NoSuchClass(standard, known, medium));
+            faults.Add($"{field}.category", NoSuchClass(standard, known, medium));
         else if (category.Medium != medium)
-            check.Fault($"{field}.category", $"“{category.Name}”是{(category.Medium == Medium.Water ? "废水" : "废气")}限值，与排放口介质不符。");
+            faults.Add($"{field}.category", $"“{category.Name}”是{(category.Medium == Medium.Water ? "废水" : "废气")}限值，与排放口介质不符。");
         else if (category.Units is { } units && units != standard.Units)
-            check.Fault($"{field}.units", $"“{category.Name}”只适用于{Age(units)}单位：“新建或现有”请填“{Age(units)}”，或者改选类别。");
+            faults.Add($"{field}.units", $"“{category.Name}”只适用于{Age(units)}单位：“新建或现有”请填“{Age(units)}”，或者改选类别。");
         return known.Count == 0 ? standard : standard with { StandardNo = known[0].StandardNo };
     }
 
@@ -129,14 +130,14 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
     // GB18485—2014 and GB 18485-2014 are one standard.
     private static string Number(string standard) => CodeText.Normalise(standard, out _);
 
-    private string? CodeOf(string typed, string field, Medium medium, FormCheck check)
+    private string? CodeOf(string typed, string field, Medium medium, List<Refusal> faults)
     {
         if (string.IsNullOrWhiteSpace(typed))
-            check.Fault($"{field}.code", "请选择因子。");
+            faults.Add($"{field}.code", "请选择因子。");
         else if (words.Code(typed, medium).Try(out var code, out var why))
             return code;
         else
-            check.Fault($"{field}.code", why.Message);
+            faults.Add($"{field}.code", why.Message);
         return null;
     }
 

@@ -36,7 +36,7 @@ internal sealed record EnterpriseForm(
     [Asks<Enterprise>(Optional = true)] string? Address,
     [Asks<Enterprise>(Optional = true)] string? LegalRepresentative,
     [Asks<Enterprise>(Optional = true)] string? ContactName,
-    string? ContactPhone,
+    [Asks("联系电话", Most = 40, Phone = true, Optional = true)] string? ContactPhone,
     double? Longitude,
     double? Latitude,
     Datum Datum,
@@ -52,111 +52,106 @@ internal sealed record EnterpriseForm(
 /// <summary>Checks and normalises what was entered about an enterprise.</summary>
 internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck places, EntryLaw law)
 {
+    private static readonly AsksAttribute Tag = new("标签") { Most = 20, Optional = true };
+
     /// <summary>The form with codes normalised and the coordinate in CGCS2000. Uniqueness is the store's to check.</summary>
     /// <param name="form">What was entered.</param>
     /// <param name="callerScope">Leading digits of the caller's area.</param>
-    /// <param name="check">Collects faults and notes.</param>
+    /// <param name="faults">Takes the faults.</param>
+    /// <param name="notes">Takes the remarks on what is accepted.</param>
     /// <param name="fromList">Yearly lists know the city and the broad class of industry only; both are taken with a note, as are a missing
     /// code and a permit that does not begin with one.</param>
     /// <param name="stored">The file that is changed: what a list brought into it may stay.</param>
-    public EnterpriseForm Check(EnterpriseForm form, string callerScope, FormCheck check, bool fromList = false, Enterprise? stored = null)
+    public EnterpriseForm Check(
+        EnterpriseForm form,
+        string callerScope,
+        List<Refusal> faults,
+        List<FormNote> notes,
+        bool fromList = false,
+        Enterprise? stored = null
+    )
     {
         if (law.Now.Sources.FirstOrDefault(each => each.Code == (form.Kind ?? Enterprise.Ordinary)) is not { } kind)
         {
-            check.Fault("kind", "请从列表中选择源的种类。");
+            faults.Add("kind", "请从列表中选择源的种类。");
             kind = law.Now.Sources[0];
         }
         // Only whoever must have a code says that it has none.
-        form = form with { NoCreditCode = form.NoCreditCode || !kind.HasCreditCode };
-        var name = check.Of<Enterprise>(nameof(form.Name), form.Name);
+        form = AskedFields.ReadRequest(form, faults) with { NoCreditCode = form.NoCreditCode || !kind.HasCreditCode };
         var mayWait = fromList || stored is { CreditCodeUnknown: true };
-        var division = places.Division(check, form.Division, callerScope, fromList || form.Division == stored?.Division);
+        var division = places.Division(faults, notes, form.Division, callerScope, fromList || form.Division == stored?.Division);
         var at = places.Coordinates(
-            check,
+            faults,
+            notes,
             form.Longitude,
             form.Latitude,
             form.Datum,
-            check.Faults.ContainsKey("division") ? "" : division,
+            faults.HasField("division") ? "" : division,
             form.CoordinateConfirmed
         );
         // A list may leave the industry open, and a file that came so may be changed without it.
         var wanted = kind.HasIndustry && !fromList && !(stored is { Industry: "" } && stored.Kind == kind.Code);
-        var industry = wanted || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, check) : "";
-        var known = check.Faults.ContainsKey("industry") ? null : divisions.Industries.Find(industry);
-        var entry = new EnterpriseRules.Entry(
-            form with
-            {
-                Name = name,
-            },
-            known is null ? null : (known.Name, known.Level),
-            mayWait,
-            fromList || industry == stored?.Industry
-        );
+        var industry = wanted || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, faults, notes) : "";
+        var known = faults.HasField("industry") ? null : divisions.Industries.Find(industry);
+        var entry = new EnterpriseRules.Entry(form, known is null ? null : (known.Name, known.Level), mayWait, fromList || industry == stored?.Industry);
         foreach (var rule in EnterpriseRules.All)
             if (rule.WhyNow(entry) is { } why)
-                check.Fault(rule.Field!, why.Message);
+                faults.Add(why);
         return form with
         {
-            Name = name,
-            LegalName = form.LegalName is null ? null : check.Of<Enterprise>(nameof(form.LegalName), form.LegalName),
-            CreditCode = ReadCreditCode(form, mayWait, check),
-            PermitNo = ReadPermit(form, fromList, stored?.PermitNo, check),
+            CreditCode = ReadCreditCode(form, mayWait, faults, notes),
+            PermitNo = ReadPermit(form, fromList, stored?.PermitNo, faults, notes),
             Division = division,
             Industry = industry,
-            Address = check.Of<Enterprise>(nameof(form.Address), form.Address),
-            LegalRepresentative = check.Of<Enterprise>(nameof(form.LegalRepresentative), form.LegalRepresentative),
-            ContactName = check.Of<Enterprise>(nameof(form.ContactName), form.ContactName),
-            ContactPhone = form.ContactPhone is null ? null : check.Phone("contactPhone", "联系电话", form.ContactPhone),
             Longitude = at?.Longitude,
             Latitude = at?.Latitude,
-            Tags = [.. (form.Tags ?? []).Select(t => check.Optional("tags", "标签", t, 20)).Where(t => t.Length > 0).Distinct().Take(20)],
-            Note = check.Of<Enterprise>(nameof(form.Note), form.Note),
+            Tags = [.. (form.Tags ?? []).Select(t => AskedFields.ReadText(Tag, "tags", t, faults)).Where(t => t.Length > 0).Distinct().Take(20)],
         };
     }
 
-    private static string? ReadCreditCode(EnterpriseForm form, bool mayWait, FormCheck check)
+    private static string? ReadCreditCode(EnterpriseForm form, bool mayWait, List<Refusal> faults, List<FormNote> notes)
     {
         if (string.IsNullOrWhiteSpace(form.CreditCode))
         {
             if (!form.NoCreditCode && mayWait)
-                check.Note("creditCode", "没有信用代码，列入“信息待补全”；确无代码的单位请注明“无代码”。");
+                notes.Add(new("creditCode", "没有信用代码，列入“信息待补全”；确无代码的单位请注明“无代码”。"));
 
             return null;
         }
         if (!CreditCode.Read(form.CreditCode, form.PermitNo).Try(out var read, out var why))
         {
-            check.Fault("creditCode", why.Message + "。");
+            faults.Add("creditCode", why.Message + "。");
             return null;
         }
         foreach (var finding in read.Findings)
-            check.Note("creditCode", finding.Message + "。");
+            notes.Add(new("creditCode", finding.Message + "。"));
         return read.Code.Value;
     }
 
     // HJ 608-2017: 18 + 3 digits + 1 letter; the letter is not verified. Ruling U15: the first 18 are checked like a credit code.
-    private static string? ReadPermit(EnterpriseForm form, bool fromList, string? stored, FormCheck check)
+    private static string? ReadPermit(EnterpriseForm form, bool fromList, string? stored, List<Refusal> faults, List<FormNote> notes)
     {
         if (string.IsNullOrWhiteSpace(form.PermitNo))
             return null;
         var value = CodeText.Normalise(form.PermitNo, out _);
         if (!Permit().IsMatch(value))
         {
-            check.Fault("permitNo", $"排污许可证编号应为22位（18位代码、3位数字、1位字母），现为“{form.PermitNo.Trim()}”（{value.Length}位）。");
+            faults.Add("permitNo", $"排污许可证编号应为22位（18位代码、3位数字、1位字母），现为“{form.PermitNo.Trim()}”（{value.Length}位）。");
             return null;
         }
         if (!string.Equals(value, form.PermitNo.Trim(), StringComparison.Ordinal))
-            check.Note("permitNo", $"已将录入的“{form.PermitNo.Trim()}”规范为“{value}”。");
+            notes.Add(new("permitNo", $"已将录入的“{form.PermitNo.Trim()}”规范为“{value}”。"));
         if (form.NoCreditCode || value == stored || CreditCode.Read(value[..18]).Try(out _, out var why))
             return value;
         // Permits that were issued to a unit before it had a credit code begin with another number.
         if (fromList)
-            check.Note("permitNo", "前18位不是有效的信用代码，已按原样登记，请对照许可证核对。");
+            notes.Add(new("permitNo", "前18位不是有效的信用代码，已按原样登记，请对照许可证核对。"));
         else
-            check.Fault("permitNo", $"排污许可证编号前18位有误：{why.Message}。");
+            faults.Add("permitNo", $"排污许可证编号前18位有误：{why.Message}。");
         return value;
     }
 
-    private string ReadIndustry(string? typed, FormCheck check)
+    private string ReadIndustry(string? typed, List<Refusal> faults, List<FormNote> notes)
     {
         var text = Typed.Narrow(typed ?? "");
         var code = LeadingCode().Match(text) is { Success: true } found
@@ -167,16 +162,16 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         if (shorn is not null && divisions.Industries.Find(code) is null)
             code = shorn.Code;
         if (code.Length == 0)
-            check.Fault("industry", "请选择行业。");
+            faults.Add("industry", "请选择行业。");
         else if (shorn is not null && shorn.Code != code)
-            check.Fault(
+            faults.Add(
                 "industry",
                 $"“{text}”可能是{shorn.Code}（{shorn.Name}，表格软件会去掉开头的0），也可能是{code}（{divisions.IndustryName(code)}），请填写4位代码或者名称。"
             );
         else if (divisions.Industries.Find(code) is not { } industry)
-            check.Fault("industry", $"没有“{typed}”这个行业，请填写GB/T 4754-2017的4位小类代码或者名称。");
+            faults.Add("industry", $"没有“{typed}”这个行业，请填写GB/T 4754-2017的4位小类代码或者名称。");
         else if (industry.Level != "小类")
-            check.Note("industry", $"“{industry.Name}”是{industry.Level}，请在企业档案中补到4位小类。");
+            notes.Add(new("industry", $"“{industry.Name}”是{industry.Level}，请在企业档案中补到4位小类。"));
 
         return code;
     }

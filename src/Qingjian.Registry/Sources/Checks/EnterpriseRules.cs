@@ -10,8 +10,8 @@ internal static class EnterpriseRules
 
     public static readonly Rule<Entry>[] All =
     [
-        new("source-form", "名称是全称", "", it => it.Form.Name.Length == 1, "请填写企业全称。") { Field = "name" },
-        new("source-form", "有信用代码，或者注明没有", "", it =>
+        new(Refusals.Unfit, "名称是全称", "", it => it.Form.Name.Length == 1, "请填写企业全称。") { Field = "name" },
+        new(Refusals.Unfit, "有信用代码，或者注明没有", "", it =>
             string.IsNullOrWhiteSpace(it.Form.CreditCode) && !it.Form.NoCreditCode && !it.CodeMayWait
                 ? "请填写统一社会信用代码；确无代码的单位请注明“无代码”。"
                 : null
@@ -19,7 +19,7 @@ internal static class EnterpriseRules
         {
             Field = "creditCode",
         },
-        new("source-form", "行业填写到小类", "", it =>
+        new(Refusals.Unfit, "行业填写到小类", "", it =>
             it is { ClassWillDo: false, Industry: (var name, not "小类" and var level) } ? $"“{name}”是{level}，请填写到4位小类。" : null
         )
         {

@@ -25,7 +25,7 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="LastDay">Of a logger that is no longer active: its latest bindings end on this day. Null leaves them as they are.</param>
 internal sealed record MonitorForm(
     string Mn,
-    string Name,
+    [Asks("设备名称", Most = 100)] string Name,
     string? Password,
     ProtocolEdition Edition,
     Medium Medium,
@@ -38,8 +38,8 @@ internal sealed record MonitorForm(
     bool DataTimeIsPeriodEnd,
     MonitorState State,
     string? SuccessorId,
-    string? Maker,
-    string? Model,
+    [Asks("生产厂家", Most = 100, Optional = true)] string? Maker,
+    [Asks("型号", Most = 100, Optional = true)] string? Model,
     long Version,
     string? Key = null,
     DateOnly? LastDay = null
@@ -48,20 +48,20 @@ internal sealed record MonitorForm(
 /// <summary>Checks what was entered about a logger.</summary>
 internal static partial class MonitorCheck
 {
-    public static MonitorForm Check(MonitorForm form, bool isNew, FormCheck check)
+    public static MonitorForm Check(MonitorForm form, bool isNew, List<Refusal> faults, List<FormNote> notes)
     {
         // Hyphens are how people group the 24 digits, but a part of the MN of some older loggers.
         var mn = CodeText.Normalise(form.Mn, out var changed);
         if (!Mn2017().IsMatch(mn))
             mn = CodeText.Normalise(form.Mn, out changed, keepHyphens: true);
         if (mn.Length == 0)
-            check.Fault("mn", "请填写设备唯一标识（MN）。");
+            faults.Add("mn", "请填写设备唯一标识（MN）。");
         else if (!HeaderText().IsMatch(mn) || mn.Length > 32)
-            check.Fault("mn", $"MN“{form.Mn.Trim()}”应与报文中的写法一致：1到32位字母、数字或者符号，不含逗号、分号和&。");
+            faults.Add("mn", $"MN“{form.Mn.Trim()}”应与报文中的写法一致：1到32位字母、数字或者符号，不含逗号、分号和&。");
         else if (mn.Length != 24)
-            check.Note("mn", $"MN为{mn.Length}位；HJ 212-2017规定24位，旧设备可用，请与报文核对。");
+            notes.Add(new("mn", $"MN为{mn.Length}位；HJ 212-2017规定24位，旧设备可用，请与报文核对。"));
         if (changed && mn.Length > 0)
-            check.Note("mn", $"已将录入的“{form.Mn}”规范为“{mn}”。");
+            notes.Add(new("mn", $"已将录入的“{form.Mn}”规范为“{mn}”。"));
 
         // The reader of packets takes blanks around a field away too.
         var password = form.Password?.Trim() is { Length: > 0 } typed ? typed : form.Password;
@@ -69,37 +69,28 @@ internal static partial class MonitorCheck
         {
             // The PW field of HJ 212 is six characters; loggers with none and with 24 are in use.
             if (password is null)
-                check.Fault("password", "请填写访问密码（PW）；设备不带密码的，提交空密码。");
+                faults.Add("password", "请填写访问密码（PW）；设备不带密码的，提交空密码。");
             else if (password.Length == 0)
-                check.Note("password", "访问密码为空：只接受不带密码的报文，请与设备核对。");
+                notes.Add(new("password", "访问密码为空：只接受不带密码的报文，请与设备核对。"));
             else if (!HeaderText().IsMatch(password) || password.Length > 64)
-                check.Fault("password", "访问密码（PW）应与报文中的写法一致：最多64位字母、数字或者符号，不含逗号、分号和&。");
+                faults.Add("password", "访问密码（PW）应与报文中的写法一致：最多64位字母、数字或者符号，不含逗号、分号和&。");
             else if (password == "123456")
-                check.Note("password", "访问密码是出厂默认的123456，建议更换。");
+                notes.Add(new("password", "访问密码是出厂默认的123456，建议更换。"));
         }
         var system = CodeText.Normalise(form.SystemType, out _);
         if (!SystemType().IsMatch(system))
-            check.Fault("systemType", "系统编码（ST）应与报文一致，为2位数字或者字母（也可以是3位数字），如废气31、废水32。");
+            faults.Add("systemType", "系统编码（ST）应与报文一致，为2位数字或者字母（也可以是3位数字），如废气31、废水32。");
         if (form.RtdInterval is < 30 or > 3600)
-            check.Fault("rtdInterval", $"实时数据间隔应在30到3600秒之间，现为{form.RtdInterval}。");
+            faults.Add("rtdInterval", $"实时数据间隔应在30到3600秒之间，现为{form.RtdInterval}。");
         if (form.MinInterval is < 1 or > 60 || 60 % Math.Max(1, form.MinInterval) != 0)
-            check.Fault("minInterval", $"分钟数据间隔应能整除60分钟，现为{form.MinInterval}。");
+            faults.Add("minInterval", $"分钟数据间隔应能整除60分钟，现为{form.MinInterval}。");
         if (form.State == MonitorState.Active && form.SuccessorId is not null)
-            check.Fault("successorId", "在用的设备不能指定接替设备；请先停用或者报废。");
-        return form with
-        {
-            Mn = mn,
-            Password = password,
-            Name = check.Required("name", "设备名称", form.Name, 100),
-            SystemType = system,
-            Key = CheckKey(form.Key?.Trim(), check),
-            Maker = check.Optional("maker", "生产厂家", form.Maker, 100),
-            Model = check.Optional("model", "型号", form.Model, 100),
-        };
+            faults.Add("successorId", "在用的设备不能指定接替设备；请先停用或者报废。");
+        return AskedFields.ReadRequest(form, faults) with { Mn = mn, Password = password, SystemType = system, Key = CheckKey(form.Key?.Trim(), faults) };
     }
 
     /// <summary>The key as 32 hexadecimal digits.</summary>
-    private static string? CheckKey(string? key, FormCheck check)
+    private static string? CheckKey(string? key, List<Refusal> faults)
     {
         if (string.IsNullOrEmpty(key))
             return key;
@@ -107,7 +98,7 @@ internal static partial class MonitorCheck
             return key.ToUpperInvariant();
         if (key.Length == 16 && key.All(char.IsAsciiLetterOrDigit))
             return Convert.ToHexString(System.Text.Encoding.ASCII.GetBytes(key));
-        check.Fault("key", "加密密钥为128位：请填32位十六进制数，或16位字母、数字。");
+        faults.Add("key", "加密密钥为128位：请填32位十六进制数，或16位字母、数字。");
         return null;
     }
 

@@ -18,55 +18,48 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Version">The version shown; 0 for a new one.</param>
 [StableSchema("OutletRequest")]
 internal sealed record OutletForm(
-    string Code,
-    string Name,
-    Medium Medium,
-    decimal? ReferenceOxygen,
-    DateOnly? BuiltOn,
-    IReadOnlyList<string>? Traits,
+    [Asks("排放口编号")] string Code,
+    [Asks("名称", Most = 100)] string Name,
+    [Asks("介质")] Medium Medium,
+    [Asks("基准氧含量（%）", Optional = true, Hint = "需要折算的排气筒填写，如垃圾焚烧 11。")] decimal? ReferenceOxygen,
+    [Asks("建成日期", Optional = true, Hint = "有的限值按建设时间区分。")] DateOnly? BuiltOn,
+    [Asks("工艺特征", Optional = true, Hint = "部分限值只对这些工艺适用。")] IReadOnlyList<string>? Traits,
     double? Longitude,
     double? Latitude,
     Datum Datum,
     bool CoordinateConfirmed,
     bool Closed,
-    string? Note,
+    [Asks("备注", Most = 1000, Optional = true)] string? Note,
     long Version
 );
 
 /// <summary>Checks what was entered about an outlet.</summary>
 internal sealed partial class OutletCheck(PlaceCheck places)
 {
-    public OutletForm Check(OutletForm form, string division, DateOnly today, FormCheck check)
+    public OutletForm Check(OutletForm form, string division, DateOnly today, List<Refusal> faults, List<FormNote> notes)
     {
+        form = AskedFields.ReadRequest(form, faults);
         var code = CodeText.Normalise(form.Code, out _);
         if (code.Length == 0)
-            check.Fault("code", "请填写排放口编号。");
+            faults.Add("code", "请填写排放口编号。");
         else if (!Number().IsMatch(code))
-            check.Fault("code", $"排放口编号“{form.Code.Trim()}”应为DA（废气）或者DW（废水）加3位数字，如DA001。");
+            faults.Add("code", $"排放口编号“{form.Code.Trim()}”应为DA（废气）或者DW（废水）加3位数字，如DA001。");
         else if (Enum.IsDefined(form.Medium) && code[1] == 'A' != (form.Medium == Medium.Air))
-            check.Fault("code", $"编号{code}是{(code[1] == 'A' ? "废气" : "废水")}排放口，与所选介质不符。");
+            faults.Add("code", $"编号{code}是{(code[1] == 'A' ? "废气" : "废水")}排放口，与所选介质不符。");
         if (!Enum.IsDefined(form.Medium))
-            check.Fault("medium", "请选择废水或者废气。");
+            faults.Add("medium", "请选择废水或者废气。");
 
         if (form.ReferenceOxygen is { } oxygen)
         {
             if (form.Medium == Medium.Water)
-                check.Fault("referenceOxygen", "废水排放口没有基准氧含量，请留空。");
+                faults.Add("referenceOxygen", "废水排放口没有基准氧含量，请留空。");
             else if (oxygen is < 0 or >= 21)
-                check.Fault("referenceOxygen", $"基准氧含量应在0到21%之间，现为{oxygen}。");
+                faults.Add("referenceOxygen", $"基准氧含量应在0到21%之间，现为{oxygen}。");
         }
         if (form.BuiltOn is { } built && (built > today || built.Year < 1949))
-            check.Fault("builtOn", "建成日期应在1949年以后、今天以前。");
-        var at = places.Coordinates(check, form.Longitude, form.Latitude, form.Datum, division, form.CoordinateConfirmed);
-        return form with
-        {
-            Code = code,
-            Name = check.Required("name", "排放口名称", form.Name, 100),
-            Longitude = at?.Longitude,
-            Latitude = at?.Latitude,
-            Traits = form.Traits ?? [],
-            Note = check.Lines("note", "备注", form.Note, 1000),
-        };
+            faults.Add("builtOn", "建成日期应在1949年以后、今天以前。");
+        var at = places.Coordinates(faults, notes, form.Longitude, form.Latitude, form.Datum, division, form.CoordinateConfirmed);
+        return form with { Code = code, Longitude = at?.Longitude, Latitude = at?.Latitude, Traits = form.Traits ?? [], Note = form.Note ?? "" };
     }
 
     [GeneratedRegex("^D[AW][0-9]{3}$")]

@@ -7,23 +7,24 @@ namespace Qingjian.Registry.Sources.Checks;
 internal sealed class PlaceCheck(Divisions divisions, Borders borders)
 {
     /// <summary>A division of the table, by code or name, of county level or below, within the caller's area.</summary>
-    /// <param name="check">Collects faults and notes under <c>division</c>.</param>
+    /// <param name="faults">Takes the faults under <c>division</c>.</param>
+    /// <param name="notes">Takes the remarks on what is accepted.</param>
     /// <param name="typed">611002, 611002000000, 611002 商州区, 商洛市商州区.</param>
     /// <param name="callerScope">Leading digits of the caller's area.</param>
     /// <param name="cityWillDo">A list may know no more than the city; the county is filled in later.</param>
-    public string Division(FormCheck check, string? typed, string callerScope, bool cityWillDo = false)
+    public string Division(List<Refusal> faults, List<FormNote> notes, string? typed, string callerScope, bool cityWillDo = false)
     {
         var code = divisions.CodeOf(typed, callerScope);
         if (code.Length == 0)
-            check.Fault("division", "请选择所在区划。");
+            faults.Add("division", "请选择所在区划。");
         else if (divisions.Find(code) is not { } division)
-            check.Fault("division", Unclear(typed!, callerScope));
+            faults.Add("division", Unclear(typed!, callerScope));
         else if (division.Level == "city" && cityWillDo && code.StartsWith(callerScope, StringComparison.Ordinal))
-            check.Note("division", $"只写到{division.Name}，请在企业档案中补到县（市、区），否则县级单位看不到。");
+            notes.Add(new("division", $"只写到{division.Name}，请在企业档案中补到县（市、区），否则县级单位看不到。"));
         else if (division.Level == "province" || divisions.Below(code).Any(d => d.Level == "county"))
-            check.Fault("division", $"{division.Name}不是县级或者乡镇级区划，请填写到县（市、区）。");
+            faults.Add("division", $"{division.Name}不是县级或者乡镇级区划，请填写到县（市、区）。");
         else if (!code.StartsWith(callerScope, StringComparison.Ordinal))
-            check.Fault("division", $"{divisions.NameOf(code)}不在您的管辖范围内。");
+            faults.Add("division", $"{divisions.NameOf(code)}不在您的管辖范围内。");
         return code;
     }
 
@@ -33,51 +34,60 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
             : read.Why!;
 
     /// <summary>Converts a coordinate to CGCS2000 and looks where it lies. Null when none is given or it is wrong.</summary>
-    /// <param name="check">Collects faults and notes under <c>longitude</c>.</param>
+    /// <param name="faults">Takes the faults under <c>longitude</c>.</param>
+    /// <param name="notes">Takes the remarks on what is accepted.</param>
     /// <param name="longitude">Degrees in <paramref name="datum"/>.</param>
     /// <param name="latitude">Degrees in <paramref name="datum"/>.</param>
     /// <param name="datum">Datum given.</param>
     /// <param name="division">Division of the object.</param>
     /// <param name="confirmed">A person has confirmed that the place is right although the map says otherwise.</param>
-    public Coordinates? Coordinates(FormCheck check, double? longitude, double? latitude, Datum datum, string division, bool confirmed)
+    public Coordinates? Coordinates(
+        List<Refusal> faults,
+        List<FormNote> notes,
+        double? longitude,
+        double? latitude,
+        Datum datum,
+        string division,
+        bool confirmed
+    )
     {
         if (longitude is null && latitude is null)
             return null;
         if (longitude is not { } lon || latitude is not { } lat)
         {
-            check.Fault(longitude is null ? "longitude" : "latitude", "经度和纬度要一起填写。");
+            faults.Add(longitude is null ? "longitude" : "latitude", "经度和纬度要一起填写。");
             return null;
         }
         var at = InCgcs2000(lon, lat, datum);
         if (!at.AreInChina)
         {
             var swapped = new Coordinates(lat, lon).AreInChina ? "，经度和纬度好像填反了" : "";
-            check.Fault("longitude", $"坐标（{Text(lon)}，{Text(lat)}）不在中国范围内{swapped}；请用十进制度填写。");
+            faults.Add("longitude", $"坐标（{Text(lon)}，{Text(lat)}）不在中国范围内{swapped}；请用十进制度填写。");
             return null;
         }
         at = new(at.Longitude.RoundTo(7), at.Latitude.RoundTo(7));
         if (datum is Datum.Gcj02 or Datum.Bd09)
-            check.Note("longitude", $"已由{(datum == Datum.Gcj02 ? "GCJ-02" : "BD-09")}换算为CGCS2000：{Text(at.Longitude)}，{Text(at.Latitude)}。");
+            notes.Add(new("longitude", $"已由{(datum == Datum.Gcj02 ? "GCJ-02" : "BD-09")}换算为CGCS2000：{Text(at.Longitude)}，{Text(at.Latitude)}。"));
         if (division.Length < 6)
             return at;
 
         switch (borders.Check(at, division))
         {
             case BorderVerdict.Outside when confirmed:
-                check.Note("longitude", $"坐标在{divisions.NameOf(division[..6])}边界之外，录入人已确认无误。");
+                notes.Add(new("longitude", $"坐标在{divisions.NameOf(division[..6])}边界之外，录入人已确认无误。"));
                 break;
             case BorderVerdict.Outside:
                 var found = borders.Find(at) is { } code ? $"，而在{divisions.NameOf(code)}" : "";
-                check.Fault("longitude", $"坐标不在{divisions.NameOf(division[..6])}边界内{found}；请核对区划、坐标和坐标系，确认无误的请注明“坐标已核实”。");
+                faults.Add("longitude", $"坐标不在{divisions.NameOf(division[..6])}边界内{found}；请核对区划、坐标和坐标系，确认无误的请注明“坐标已核实”。");
                 break;
             case BorderVerdict.NearBorder:
-                check.Note("longitude", "坐标离区划边界不足1公里，所载边界较粗，未作判定，请自行核对。");
+                notes.Add(new("longitude", "坐标离区划边界不足1公里，所载边界较粗，未作判定，请自行核对。"));
                 break;
             case BorderVerdict.InsideCity:
-                check.Note("longitude", "只载有市级边界：坐标在本市内，县级边界未核对。");
+                notes.Add(new("longitude", "只载有市级边界：坐标在本市内，县级边界未核对。"));
                 break;
             case BorderVerdict.NotChecked:
-                check.Note("longitude", "未核对：没有载入该地区的边界。");
+                notes.Add(new("longitude", "未核对：没有载入该地区的边界。"));
                 break;
             case BorderVerdict.Inside:
                 break;

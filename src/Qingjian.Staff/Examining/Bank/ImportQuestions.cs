@@ -89,12 +89,12 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
             var question = KindOf(cells, row, options, solution) is { } kind && course is not null ? ExamQuestion.Of(course, kind, db.Now) : null;
             if (question is not null)
             {
-                QuestionForm.Fill(question, cells.Text(Stem), options, solution, cells.Text(Explanation), cells.Check);
-                if (cells.Check.IsGood && question.Kind != ExamQuestionKind.CaseAnalysis)
+                QuestionForm.Fill(question, cells.Text(Stem), options, solution, cells.Text(Explanation), cells.Faults);
+                if (cells.IsGood && question.Kind != ExamQuestionKind.CaseAnalysis)
                     cells.Stores(Solution, question.Kind == ExamQuestionKind.Judgement ? question.Options[question.Solution[0] - 'A'] : question.Solution);
                 if (known.Contains(question.Likeness()))
                     cells.Known(Stem, "题库里已经有这道题。");
-                else if (cells.Check.IsGood && !above.Add(question.Likeness()))
+                else if (cells.IsGood && !above.Add(question.Likeness()))
                     cells.Fault(Stem, "本表前面已经有这道题。");
             }
             return ValueTask.FromResult(cells.Close(Titles, () =>

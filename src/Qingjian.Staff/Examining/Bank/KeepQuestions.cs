@@ -25,9 +25,10 @@ internal static class KeepQuestions
     {
         if (await (await banks.Courses(stop)).FirstOrDefaultAsync(course => course.Id == request.CourseId, stop) is not { } course)
             return Refusal.OfField("exam-course", "courseId", "请选择本单位开设的课程。").ToProblem();
-        var (question, check) = (ExamQuestion.Of(course, request.Kind, db.Now), new FormCheck());
-        QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, check);
-        if (await Unfit(question, check, db, stop) is { } why)
+        var question = ExamQuestion.Of(course, request.Kind, db.Now);
+        List<Refusal> faults = [];
+        QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, faults);
+        if (await Unfit(question, faults, db, stop) is { } why)
             return why.ToProblem();
         db.Add(question);
         await db.Commit(new Act($"{Type}.enter", Type, question.Id, $"{course.Title} 录入{question.Kind.InChinese()}"), stop);
@@ -47,9 +48,9 @@ internal static class KeepQuestions
         if (await (await banks.Questions(stop)).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } question)
             return Problems.NotFound();
         db.Expect(question, request.Version);
-        var check = new FormCheck();
-        QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, check);
-        if (await Unfit(question, check, db, stop) is { } why)
+        List<Refusal> faults = [];
+        QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, faults);
+        if (await Unfit(question, faults, db, stop) is { } why)
             return why.ToProblem();
         await db.Commit(new Act($"{Type}.correct", Type, id, $"修改{question.Kind.InChinese()}"), stop);
         live.Raise(Topic);
@@ -72,10 +73,10 @@ internal static class KeepQuestions
         return TypedResults.NoContent();
     }
 
-    private static async Task<Refusal?> Unfit(ExamQuestion question, FormCheck check, StaffDb db, CancellationToken stop)
+    private static async Task<Refusal?> Unfit(ExamQuestion question, List<Refusal> faults, StaffDb db, CancellationToken stop)
     {
-        if (!check.IsGood)
-            return check.ToRefusal();
+        if (faults.Join() is { } refusal)
+            return refusal;
         await db.ClaimUnique(["exam question", question.Likeness()], stop);
         var others = await db
             .ExamQuestions.AsNoTracking()

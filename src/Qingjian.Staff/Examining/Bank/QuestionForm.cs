@@ -5,58 +5,59 @@ internal static class QuestionForm
 {
     public const int MostOptions = 8;
 
-    public static void Fill(ExamQuestion question, string stem, IReadOnlyList<string> options, string solution, string? explanation, FormCheck check)
+    private static readonly AsksAttribute Option = new("选项") { Most = 500, Optional = true };
+    private static readonly AsksAttribute ModelAnswer = new("参考答案") { Most = 4000 };
+
+    public static void Fill(ExamQuestion question, string stem, IReadOnlyList<string> options, string solution, string? explanation, List<Refusal> faults)
     {
-        (question.Stem, question.Explanation) = (
-            check.Lines("stem", "题干", Untabbed(stem), 4000),
-            check.Lines("explanation", "解析", Untabbed(explanation), 2000)
-        );
-        if (question.Stem.Length == 0)
-            check.Fault("stem", "请填写题干。");
+        question.Stem = AskedFields.ReadText<ExamQuestion>(nameof(question.Stem), stem, faults);
+        question.Explanation = AskedFields.ReadText<ExamQuestion>(nameof(question.Explanation), explanation, faults);
         List<string> given =
         [
-            .. options.Select((option, at) => check.Optional("options", "选项", WrittenAnswers.Unlettered(Typed.Text(Untabbed(option)), at), 500)),
+            .. options.Select(
+                (option, at) => AskedFields.ReadText(Option, "options", Typed.Line(WrittenAnswers.Unlettered(Typed.Text(Untabbed(option)), at)), faults)
+            ),
         ];
         given = given[..(given.FindLastIndex(option => option.Length > 0) + 1)];
         if (Typed.Text(solution).Length == 0)
         {
-            check.Fault("solution", question.Kind == ExamQuestionKind.CaseAnalysis ? "请填写参考答案，阅卷人据此给分。" : "请填写答案。");
+            faults.Add("solution", question.Kind == ExamQuestionKind.CaseAnalysis ? "请填写参考答案，阅卷人据此给分。" : "请填写答案。");
             return;
         }
         (question.Options, question.Solution) = question.Kind switch
         {
-            ExamQuestionKind.CaseAnalysis => ([], check.Lines("solution", "参考答案", Untabbed(solution), 4000)),
-            ExamQuestionKind.Judgement => (WrittenAnswers.TrueOrFalse, Judged(given, solution, check)),
-            _ => (given, Chosen(question.Kind, given, solution, check)),
+            ExamQuestionKind.CaseAnalysis => ([], AskedFields.ReadText(ModelAnswer, "solution", solution, faults)),
+            ExamQuestionKind.Judgement => (WrittenAnswers.TrueOrFalse, Judged(given, solution, faults)),
+            _ => (given, Chosen(question.Kind, given, solution, faults)),
         };
     }
 
     // A table may have 错误 as its option A, so a letter is read through the option that it names.
-    private static string Judged(List<string> options, string solution, FormCheck check)
+    private static string Judged(List<string> options, string solution, List<Refusal> faults)
     {
         var offered = options.Count == 0 ? WrittenAnswers.TrueOrFalse : options;
         var word = WrittenAnswers.Meanings(solution, offered) is [[var letter and ('A' or 'B')]] ? offered[letter - 'A'] : solution;
         if (WrittenAnswers.Truth(word) is { } truth)
             return truth ? "A" : "B";
-        check.Fault("solution", $"判断题的答案“{solution}”认不出，请写对或错。");
+        faults.Add("solution", $"判断题的答案“{solution}”认不出，请写对或错。");
         return "";
     }
 
-    private static string Chosen(ExamQuestionKind kind, List<string> options, string solution, FormCheck check)
+    private static string Chosen(ExamQuestionKind kind, List<string> options, string solution, List<Refusal> faults)
     {
         var letters = WrittenAnswers.Meanings(solution, options) is [var meant] ? meant : WrittenAnswers.Letters(solution);
         if (options.Count is < 2 or > MostOptions)
-            check.Fault("options", $"选择题应有2到{MostOptions}个选项，现有{options.Count}个。");
+            faults.Add("options", $"选择题应有2到{MostOptions}个选项，现有{options.Count}个。");
         else if (options.IndexOf("") is >= 0 and var gap)
-            check.Fault("options", $"选项{WrittenAnswers.LetterOf(gap)}是空的，请补上，或者把后面的选项前移。");
+            faults.Add("options", $"选项{WrittenAnswers.LetterOf(gap)}是空的，请补上，或者把后面的选项前移。");
         else if (options.Distinct().Count() < options.Count)
-            check.Fault("options", "有两个选项的内容相同，请改正。");
+            faults.Add("options", "有两个选项的内容相同，请改正。");
         else if (letters is null)
-            check.Fault("solution", $"答案“{solution}”认不出，请写选项的字母，例如A或ABD。");
+            faults.Add("solution", $"答案“{solution}”认不出，请写选项的字母，例如A或ABD。");
         else if (letters[^1] - 'A' >= options.Count)
-            check.Fault("solution", $"答案里有{letters[^1]}，但这道题只有{options.Count}个选项。");
+            faults.Add("solution", $"答案里有{letters[^1]}，但这道题只有{options.Count}个选项。");
         else if (kind == ExamQuestionKind.SingleChoice && letters.Length > 1)
-            check.Fault("solution", $"单选题只能有一个答案，现为{letters}；请改正答案，或者改为多选题。");
+            faults.Add("solution", $"单选题只能有一个答案，现为{letters}；请改正答案，或者改为多选题。");
         return letters ?? "";
     }
 

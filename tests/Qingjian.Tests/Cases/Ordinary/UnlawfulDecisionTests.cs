@@ -10,6 +10,7 @@ using Qingjian.Registry.Contract;
 using Qingjian.Tests.Cases.Catalogue;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Rivers;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 using static Qingjian.Tests.Cases.Discretion.WeighingStory;
@@ -73,10 +74,10 @@ public abstract partial class UnlawfulDecisionTests(HostFixture host)
     [InlineData("《大气污染防治法（2018年修正）》第115条", "2026-03-18", "请写全称")]
     public async Task A_typed_article_does_not_get_round_the_change_of_law(string typed, string actTo, string why)
     {
-        var (check, day) = (new FormCheck(), DateOnly.Parse(actTo, CultureInfo.InvariantCulture));
+        var (faults, day) = (new List<Refusal>(), DateOnly.Parse(actTo, CultureInfo.InvariantCulture));
         var catalogue = host.Services.GetRequiredService<Rulebook>().Causes(day);
-        await host.InScope(all => Task.FromResult(TypedBasis.CitedPenalty(check, "penalty", typed, day, catalogue, all.GetRequiredService<Statutes>())));
-        check.ToRefusal().Fields!["penalty"][0].ShouldContain(why);
+        await host.InScope(all => Task.FromResult(TypedBasis.CitedPenalty(faults, "penalty", typed, day, catalogue, all.GetRequiredService<Statutes>())));
+        faults.GroupByField()["penalty"][0].ShouldContain(why);
     }
 
     [Theory]

@@ -1,58 +1,38 @@
 using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
 using Shouldly;
 using Xunit;
 
 namespace Qingjian.Tests.Platform.Edge;
 
-/// <summary>What people leave empty or write too long is told beside its field, for every request alike.</summary>
+/// <summary>A request is read by what its fields declare.</summary>
 public sealed class AskedFieldsTests
 {
-    private sealed record Request(
-        long Version,
-        [Asks("来访人", Most = 4, Code = "pass-visitor")] string Visitor,
-        [Asks("附件")] IReadOnlyList<string> FileIds,
-        [Asks("备注", Optional = true)] string? Note
+    private sealed record Visit(
+        [Asks("姓名", Most = 5)] string Name,
+        [Asks("电话", Phone = true, Optional = true)] string? Phone = null,
+        [Asks("备注", Most = 500, Optional = true)] string? Note = null
     );
 
-    private sealed record Counted([Asks("份数", Optional = true, From = 1, To = 50)] double? Copies, [Asks("差额")] int Unbounded = -1);
-
-    private sealed record Dated([Asks("发现日期", Past = true)] DateOnly Found, [Asks("期限", Optional = true, DaysAhead = 30)] DateOnly? Due);
-
-    [Theory]
-    [InlineData(0, 0, null)]
-    [InlineData(-9000, 30, null)]
-    [InlineData(0, null, null)]
-    [InlineData(1, null, "发现日期不能晚于今天，请改正。")]
-    [InlineData(0, -1, "期限应在今天到2026年12月18日之间，请改正。")]
-    [InlineData(0, 31, "期限应在今天到2026年12月18日之间，请改正。")]
-    public void A_day_keeps_its_bounds(int found, int? due, string? said)
+    [Fact]
+    public void Texts_are_tidied_in_a_copy_and_what_was_left_out_stays_null()
     {
-        var today = new DateOnly(2026, 11, 18);
-        (AskedFields.Fault(new Dated(today.AddDays(found), due is { } later ? today.AddDays(later) : null), today)?.Message).ShouldBe(said);
+        List<Refusal> faults = [];
+        var sent = new Visit(" 王\n五\u200B", "１３９１２３４５６７８", "甲\t乙\v丙");
+        AskedFields.ReadRequest(sent, faults).ShouldBe(new("王五", "13912345678", "甲 乙\n丙"));
+        AskedFields.ReadRequest(new Visit("王五", "无"), faults).ShouldBe(new("王五", ""));
+        sent.Name.ShouldStartWith(" ");
+        faults.Join().ShouldBeNull();
     }
 
     [Fact]
-    public void Bounds_of_a_day_are_not_passed_over_for_want_of_today() =>
-        Should.Throw<ArgumentNullException>(() => AskedFields.Fault(new Dated(default, null)));
-
-    [Theory]
-    [InlineData(null, true)]
-    [InlineData(1.0, true)]
-    [InlineData(50.0, true)]
-    [InlineData(0.0, false)]
-    [InlineData(50.5, false)]
-    [InlineData(double.NaN, false)]
-    public void A_number_keeps_its_bounds(double? copies, bool taken) =>
-        (AskedFields.Fault(new Counted(copies))?.Message).ShouldBe(taken ? null : "份数应在1到50之间，请改正。");
-
-    [Theory]
-    [InlineData("王五", 1, "", null)]
-    [InlineData(" \u00A0", 1, null, "visitor 请填写来访人。")]
-    [InlineData("王五王五王五", 0, "有", "visitor 来访人不超过4个字，现为6个字。|fileIds 请填写附件。")]
-    public void Each_field_has_its_word(string visitor, int files, string? note, string? said)
+    public void All_faults_are_refused_together_and_each_once_beside_its_field()
     {
-        var fault = AskedFields.Fault(new Request(1, visitor, new string[files], note));
-        (fault is null ? null : string.Join('|', fault.Fields!.Select(field => $"{field.Key} {field.Value[0]}"))).ShouldBe(said);
-        fault?.Code.ShouldBe("pass-visitor");
+        List<Refusal> faults = [];
+        AskedFields.ReadRequest(new Visit("", "139****5678", "甲\u0001"), faults, "visit.");
+        faults.Add("visit.name", "请填写姓名。");
+        var refusal = faults.Join().ShouldNotBeNull();
+        (refusal.Code, refusal.Message).ShouldBe(("field-unfit", "请填写姓名。"));
+        refusal.Fields!.Select(field => (field.Key, field.Value.Length)).ShouldBe([("visit.name", 1), ("visit.phone", 1), ("visit.note", 1)]);
     }
 }

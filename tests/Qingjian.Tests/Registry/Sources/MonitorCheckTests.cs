@@ -11,7 +11,7 @@ public class MonitorCheckTests
 {
     private static (MonitorForm Form, bool Good) Check(string systemType, string? password = "123456")
     {
-        var check = new FormCheck();
+        List<Refusal> faults = [];
         var form = MonitorCheck.Check(
             new(
                 "010000A8900016F000169DC0",
@@ -33,9 +33,10 @@ public class MonitorCheckTests
                 0
             ),
             isNew: true,
-            check
+            faults,
+            []
         );
-        return (form, check.IsGood);
+        return (form, faults.Count == 0);
     }
 
     [Theory]

@@ -130,7 +130,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
         rules.Add(new(id, title, cited, issuer, first, Corrects(cells, id, first), row.Place(), sheet.Begin(id, first, cells)));
         return rules[^1];
 
-        string Line(string column) => cells.Check.Optional(column, column, cells.Text(column), 100);
+        string Line(string column) => cells.ReadLine(column, 100);
         static bool Differs(string typed, string first) => typed.Length > 0 && Typed.NameKey(typed) != Typed.NameKey(first);
     }
 
@@ -148,9 +148,9 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
                 cells.Fault(Corrected, $"本单位没有导入过自{wrong:yyyy-MM-dd}起施行的版本，请核对。");
         }
         if (same is not null)
-            cells.Check.Note(From, $"将更正自{same.InForceFrom:yyyy-MM-dd}起施行的版本。");
+            cells.Note(From, $"将更正自{same.InForceFrom:yyyy-MM-dd}起施行的版本。");
         else if (versions.Count > 0)
-            cells.Check.Note(From, "将作为新的版本，此前的日子仍按原来的版本。");
+            cells.Note(From, "将作为新的版本，此前的日子仍按原来的版本。");
         return same?.Path;
     }
 

@@ -52,7 +52,7 @@ internal sealed class StandardRows : IRuleRows
         if (line is null)
             return;
         foreach (var (field, column) in new[] { ("clause", Sheet.Clause), ("remark", Sheet.Remark) })
-            if (cells.Check.Optional(column, column, cells.Text(column)) is { Length: > 0 } text)
+            if (cells.ReadLine(column) is { Length: > 0 } text)
                 line[field] = text;
         if (period is null)
             (category["for_reading"] ??= new JsonArray()).AsArray().Add(line);
@@ -62,7 +62,7 @@ internal sealed class StandardRows : IRuleRows
 
     private JsonNode? CategoryOf(Cells cells)
     {
-        var typed = cells.Check.Optional(Sheet.Category, Sheet.Category, cells.Text(Sheet.Category), 60);
+        var typed = cells.ReadLine(Sheet.Category, 60);
         var (name, medium) = above = (typed.Length > 0 ? typed : above.Category, cells.Choice(Sheet.Medium, Cells.Media, above.Medium));
         if (name.Length == 0)
             cells.Fault(Sheet.Category, "请填写类别；原文不分类的，可以填“全部”。");
@@ -82,7 +82,7 @@ internal sealed class StandardRows : IRuleRows
             };
             categories.Add(category);
             if (amends)
-                cells.Check.Note(Sheet.Category, "这是新的类别，只对以后登记为这一类的排放口有效。");
+                cells.Note(Sheet.Category, "这是新的类别，只对以后登记为这一类的排放口有效。");
         }
         else if ((string?)category["medium"] != word)
             cells.Fault(Sheet.Medium, $"“{name}”已经是另一种介质的类别，废水和废气的类别请用不同的名称。");
@@ -93,9 +93,9 @@ internal sealed class StandardRows : IRuleRows
     private static JsonObject ForReading(Cells cells) =>
         new()
         {
-            ["name"] = cells.Check.Optional(Sheet.Factor, Sheet.Factor, cells.Text(Sheet.Factor), 60),
-            ["limit"] = cells.Check.Optional(Sheet.Limit, Sheet.Limit, cells.Text(Sheet.Limit), 60),
-            ["unit"] = cells.Check.Optional(Sheet.Unit, Sheet.Unit, cells.Text(Sheet.Unit), 20),
+            ["name"] = cells.ReadLine(Sheet.Factor, 60),
+            ["limit"] = cells.ReadLine(Sheet.Limit, 60),
+            ["unit"] = cells.ReadLine(Sheet.Unit, 20),
         };
 
     private JsonObject? Judged(Cells cells, string period)
@@ -173,7 +173,7 @@ internal sealed class StandardRows : IRuleRows
         else if (limits.FirstOrDefault(each => (string?)each!["pollutant"] == key.Code && (string?)each["period"] == key.Period) is { } shipped)
         {
             var lost = (shipped["alternatives"] ?? shipped["only_with_trait"]) is null ? "" : "，它原有的例外和适用条件不再保留";
-            cells.Check.Note(Sheet.Limit, $"替换随程序发布的限值{shipped["limit"]}{lost}。");
+            cells.Note(Sheet.Limit, $"替换随程序发布的限值{shipped["limit"]}{lost}。");
             if (shipped["reference_oxygen"] is { } oxygen && line["reference_oxygen"] is null)
                 cells.Fault(Sheet.Oxygen, $"原来的限值按基准氧含量{oxygen}%折算，请填写基准氧含量。");
             limits[limits.IndexOf(shipped)] = line;

@@ -76,7 +76,7 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
         if (until < from)
             first.Fault(Until, "早于施行日期，请核对。");
         if (shipped is not null)
-            first.Check.Note(Kind.DocumentColumn, "本系统已有这个标准。表中各行替换或者增加相应的限值，随程序发布的其余限值保留。");
+            first.Note(Kind.DocumentColumn, "本系统已有这个标准。表中各行替换或者增加相应的限值，随程序发布的其余限值保留。");
         IEnumerable<Rule> kept = shipped is null ? [] : [shipped, .. law.Book.SupplementsOf(id)];
         return new StandardRows(id, from, existing, until, [.. kept.Select(law.TextOf)], factors, words);
     }
