@@ -22,34 +22,20 @@ public sealed record Refusal(string Code, string Message, IReadOnlyDictionary<st
     public static Refusal OfField(string code, string field, string message) => new(code, message, new Dictionary<string, string[]> { [field] = [message] });
 }
 
-/// <summary>What an act came to: a result, or a refusal. Never an exception for what the law or the input says.</summary>
-public abstract record Outcome<T>
+/// <summary>The result of an action, or its refusal. What the law or the input forbids is never an exception.</summary>
+public readonly union Outcome<T>(T, Refusal)
 {
-    private Outcome() { }
-
-    /// <summary>The act was done.</summary>
-    public sealed record Done(T Value) : Outcome<T>;
-
-    /// <summary>The act was refused.</summary>
-    public sealed record Refused(Refusal Why) : Outcome<T>;
-
-    /// <summary>Wraps a result.</summary>
-    public static implicit operator Outcome<T>(T value) => new Done(value);
-
-    /// <summary>Wraps a refusal.</summary>
-    public static implicit operator Outcome<T>(Refusal why) => new Refused(why);
-
     /// <summary>The refusal; null when it was done.</summary>
-    public Refusal? Fault() => (this as Refused)?.Why;
+    public Refusal? Fault() => Value as Refusal;
 
     /// <summary>The result, for a caller who has made sure that there is one.</summary>
-    public T Result() => ((Done)this).Value;
+    public T Result() => Try(out var value, out var why) ? value : throw new InvalidOperationException($"The action was refused: {why.Code}.");
 
     /// <summary>True and the value when done; false and the reason when refused.</summary>
     public bool Try(out T value, out Refusal why)
     {
-        value = this is Done done ? done.Value : default!;
-        why = this is Refused refused ? refused.Why : null!;
-        return this is Done;
+        value = Value is T done ? done : default!;
+        why = Fault()!;
+        return Value is not Refusal;
     }
 }

@@ -33,7 +33,7 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
         var lines = rows.OrderBy(row => row.Day)
             .ThenBy(row => row.Title, StringComparer.Ordinal)
             .Select(row => new Line(row, enterprises.GetValueOrDefault(row.EnterpriseId ?? "")));
-        return new Outcome<IAsyncEnumerable<object?[]>>.Done(lines.Select(Columns().Cells).ToAsyncEnumerable());
+        return lines.Select(Columns().Cells).ToAsyncEnumerable();
     }
 
     private PackageColumns<Line> Columns()

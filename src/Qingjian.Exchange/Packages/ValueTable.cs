@@ -47,7 +47,7 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
                 "package-too-many",
                 $"这个范围应有约 {due / 10_000:0} 万行，一次最多 {Most / 10_000} 万行，请缩短时间，或者限定地区、地点、因子。"
             );
-        return new Outcome<IAsyncEnumerable<object?[]>>.Done(Read(chosen, choice, days, stop));
+        return Read(chosen, choice, days, stop);
     }
 
     // The register forgets a factor that is taken off an outlet; its values at either end of the days tell of it.

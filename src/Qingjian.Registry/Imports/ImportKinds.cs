@@ -23,7 +23,7 @@ internal sealed class ImportKinds(IEnumerable<IImportKind> ofRooms, EntryLaw law
     /// <summary>The same for whoever may import it; null when there is none.</summary>
     public Outcome<IImportKind>? Allowed(string key) =>
         Named(key) is not { } found ? null
-        : Enters(found) ? new Outcome<IImportKind>.Done(found)
+        : Enters(found) ? found
         : Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能导入{found.Name}，请换用有此职责的岗位。");
 
     /// <summary>Whether the caller may import it. Of several posts he goes on in the one that may.</summary>

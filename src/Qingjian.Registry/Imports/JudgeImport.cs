@@ -19,7 +19,7 @@ internal static class JudgeImport
     {
         if (await KindOf(id, db, kinds, stop) is not { } kind)
             return Problems.NotFound();
-        if (!kinds.Allowed(kind.Key)!.Try(out _, out var why))
+        if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         if (!await kind.Holds(id, stop))
             return Refusal.Of("import-untraced", "这次导入已经撤销，或者是以前的版本导入的。请重新导入原表，导入时选择判定。").ToProblem();
@@ -36,7 +36,7 @@ internal static class JudgeImport
     {
         if (kinds.Named(kind) is not IExportKind export)
             return Problems.NotFound();
-        if (!kinds.Allowed(kind)!.Try(out _, out var why))
+        if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         var chosen = await db.Headings.AsNoTracking().Where(heading => heading.Kind == kind).ToListAsync(stop);
         return TypedResults.Ok(await export.Suspects([.. chosen.Select(each => (each.Heading, each.Column))], stop));

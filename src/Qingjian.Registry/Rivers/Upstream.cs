@@ -13,7 +13,7 @@ internal static class Upstream
     /// <summary>The water above the middle of a ring, no farther than the ring is wide; refused where no water is near.</summary>
     public static Outcome<IReadOnlyDictionary<string, RiverNetwork.Stretch>> Above(Reach reach, RiverNetwork rivers) =>
         reach.Metres is not { } metres ? Refusal.OfField("river-middle", "river", "沿河上游从一个点算起，请点选圆心，不要画区域。")
-        : rivers.Find(reach.Middle) is { } spot ? new Outcome<IReadOnlyDictionary<string, RiverNetwork.Stretch>>.Done(rivers.Above(spot, metres))
+        : rivers.Find(reach.Middle) is { } spot ? rivers.Above(spot, metres)
         : Refusal.OfField("river-none", "river", $"圆心周围{RiverNetwork.FarthestOff / 1000}公里内没有登记的河段，请点选河边的位置，或者先导入河段。");
 
     /// <summary>Of each enterprise that discharges there, the outlet nearest to the place, and where it lies.</summary>

@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using Qingjian.Platform.Edge;
 
 namespace Qingjian.Platform.Lists;
@@ -44,10 +45,7 @@ internal sealed class ListCall(ListQuery query, object filter, IServiceProvider 
     }
 
     /// <summary>The value of an <see cref="Outcome{T}"/> or its refusal; anything else as it is.</summary>
-    public static object? Opened(object? result) =>
-        result?.GetType() is { IsGenericType: true, BaseType: { IsGenericType: true } outcome } type && outcome.GetGenericTypeDefinition() == typeof(Outcome<>)
-            ? (type.GetProperty(nameof(Outcome<int>.Done.Value)) ?? type.GetProperty(nameof(Outcome<int>.Refused.Why)))!.GetValue(result)
-            : result;
+    public static object? Opened(object? result) => result is IUnion outcome ? outcome.Value : result;
 
     private object Argument(Type type) =>
         type == typeof(ListQuery) ? Query

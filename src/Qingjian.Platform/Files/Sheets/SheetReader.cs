@@ -20,8 +20,7 @@ public static class SheetReader
     private const long MostText = 60L << 20;
 
     /// <summary>The rows of the first visible sheet that holds any.</summary>
-    public static Outcome<IReadOnlyList<SheetRow>> Read(Stream content) =>
-        ReadAll(content).Try(out var tables, out var why) ? new Outcome<IReadOnlyList<SheetRow>>.Done(tables[0].Rows) : why;
+    public static Outcome<IReadOnlyList<SheetRow>> Read(Stream content) => ReadAll(content).Try(out var tables, out var why) ? tables[0].Rows : why;
 
     /// <summary>All tables of the file, in order, at least one; refused when there is none, when it is too large, or when it is something else. The stream
     /// must be able to seek.</summary>

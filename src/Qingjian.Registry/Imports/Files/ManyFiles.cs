@@ -64,7 +64,7 @@ internal static class ManyFiles
     {
         if (kinds.Named(kind) is not IExportKind export)
             return Problems.NotFound();
-        if (!kinds.Allowed(kind)!.Try(out _, out var why))
+        if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         var name = path is { Length: > 0 } ? path : file.FileName;
         var batch = batchId is null ? await Begin(export, SentName.Kept(name.Split('/')[0]), db, stop) : await ImportBatch.Mine(batchId, db, stop);
@@ -125,7 +125,7 @@ internal static class ManyFiles
     {
         if (await Find(id, kinds, db, stop) is not { } kind)
             return Problems.NotFound();
-        if (!kinds.Allowed(kind.Key)!.Try(out _, out var why))
+        if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         var (columns, open) = (await kind.Columns(stop), (await ViewOf(id, db, stop)).Sum.Doubts);
         var (titles, memory) = (columns.Select(column => column.Title).ToList(), await WordMemory.Of(db, kind.Key, columns, stop));
@@ -153,7 +153,7 @@ internal static class ManyFiles
         CancellationToken stop
     ) =>
         await Find(id, kinds, db, stop) is not { } kind ? Problems.NotFound()
-        : !kinds.Allowed(kind.Key)!.Try(out _, out var why) ? why.ToProblem(403)
+        : !kinds.Allowed(kind.Key)!.Value.Try(out _, out var why) ? why.ToProblem(403)
         : await Start(id, kind, FileStep.Take, file => file.Check.Good > 0 || file.Step != FileStep.None, judge == true, db, line, stop);
 
     /// <summary>What a file waits for is given up. Its good rows can still be taken.</summary>
@@ -164,7 +164,7 @@ internal static class ManyFiles
             || await ImportFile.Many(db, id).SingleOrDefaultAsync(each => each.Number == number, stop) is not { } file
         )
             return Problems.NotFound();
-        if (!kinds.Allowed(kind.Key)!.Try(out _, out var why))
+        if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         (file.Waits, file.Check) = (false, file.Check with { Waiting = 0, Refused = 0, Doubts = [], Problem = "其余的行不再导入。" });
         await db.Commit(new Act("import.file", "import", id, $"“{file.Name}”其余的行不再导入"), stop);

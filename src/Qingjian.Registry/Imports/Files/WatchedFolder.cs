@@ -69,7 +69,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
     {
         if (kinds.Named(kind) is not IExportKind)
             return Problems.NotFound();
-        if (!kinds.Allowed(kind)!.Try(out _, out var why))
+        if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         var own = db.Caller.DivisionCode;
         var folder = await db.Set<WatchedFolder>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, stop);
@@ -90,7 +90,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
     {
         if (kinds.Named(kind) is not IExportKind export)
             return Problems.NotFound();
-        if (!kinds.Allowed(kind)!.Try(out _, out var why))
+        if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         var (own, caller) = (db.Caller.DivisionCode, db.Caller);
         var folder = await db.Set<WatchedFolder>().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, stop);

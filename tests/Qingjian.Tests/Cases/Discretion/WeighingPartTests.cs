@@ -71,8 +71,7 @@ public sealed class WeighingPartTests
     {
         var lines = WeighingStory.Table().Split('\n');
         var turned = lines.Take(8).Select(line => string.Join(",,", Enumerable.Reverse(line.Split(',')))).Prepend("内容,,项目").Concat(lines.Skip(8));
-        Read(Encoding.UTF8.GetBytes(string.Join('\n', turned)))
-            .ShouldBe(Read(Encoding.UTF8.GetBytes(WeighingStory.Table())).ShouldBeOfType<Outcome<string>.Done>());
+        Read(Encoding.UTF8.GetBytes(string.Join('\n', turned))).Result().ShouldBe(Read(Encoding.UTF8.GetBytes(WeighingStory.Table())).Result());
     }
 
     [Theory]

@@ -164,5 +164,5 @@ public sealed class ExaminationTests
         return facts;
     }
 
-    private static string Refused(byte[] bytes, string name) => Examine(bytes, name).ShouldBeOfType<Outcome<MediaFacts>.Refused>().Why.Code;
+    private static string Refused(byte[] bytes, string name) => Examine(bytes, name).Fault().ShouldNotBeNull().Code;
 }

@@ -85,7 +85,7 @@ internal sealed class SigningScene : IDisposable
         return value;
     }
 
-    public static Refusal Why<T>(Outcome<T> outcome) => outcome.ShouldBeOfType<Outcome<T>.Refused>().Why;
+    public static Refusal Why<T>(Outcome<T> outcome) => outcome.Fault().ShouldNotBeNull();
 
     public void Put(string name, byte[] content) => File.WriteAllBytes(this[name], content);
 

@@ -27,7 +27,7 @@ internal static class PapersToSeal
 
     public static T Made<T>(Outcome<T> outcome) => outcome.Try(out var made, out var why) ? made : throw new InvalidOperationException(why.Message);
 
-    public static Refusal Why<T>(Outcome<T> outcome) => outcome.ShouldBeOfType<Outcome<T>.Refused>().Why;
+    public static Refusal Why<T>(Outcome<T> outcome) => outcome.Fault().ShouldNotBeNull();
 
     public static Dictionary<string, byte[]> All() =>
         new()

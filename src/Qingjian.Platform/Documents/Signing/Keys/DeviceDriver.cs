@@ -75,7 +75,7 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
             for (var fresh = library is null; ; fresh = true)
             {
                 var outcome = Attempt(login, work);
-                if (outcome is not Outcome<T>.Refused { Why.Code: Away })
+                if (outcome is not Refusal { Code: Away })
                     return outcome;
                 Unload();
                 if (fresh)

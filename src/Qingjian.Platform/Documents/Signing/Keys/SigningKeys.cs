@@ -30,7 +30,7 @@ public sealed class SigningKeys
             return fault;
         try
         {
-            return new Outcome<ISigningKey>.Done(new VerifiedKey(row.Certificate()!, signers.Of(row)));
+            return new VerifiedKey(row.Certificate()!, signers.Of(row));
         }
         catch (LostKeyException)
         {
