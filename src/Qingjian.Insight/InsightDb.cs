@@ -36,7 +36,7 @@ internal sealed class InsightDb(DbContextOptions<InsightDb> options, CallerConte
             publication.Property(p => p.Decided).AsJson();
             publication.Property(p => p.Working).AsJson();
         });
-        modelBuilder.Entity<PublicDecision>();
+        modelBuilder.Entity<PublicDecision>().Property(d => d.Fine).AsYuanText();
         modelBuilder.Entity<PublicCard>();
         modelBuilder.Entity<Announcement>();
         modelBuilder.Entity<CreditRepair>().Property(r => r.FileIds).AsJson();

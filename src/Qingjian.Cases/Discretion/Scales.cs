@@ -47,8 +47,7 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
 
     public Task<IReadOnlyList<Known>> Known(Case file, Violation one, bool fromAct, CancellationToken stop) => known.Of(file, one, fromAct, stop);
 
-    public async Task<string?> Outlier(Case file, Violation one, Money yuan, CancellationToken stop) =>
-        (await like.Of(file, one, stop)).Spread?.Outlier(yuan.Yuan);
+    public async Task<string?> Outlier(Case file, Violation one, Money yuan, CancellationToken stop) => (await like.Of(file, one, stop)).Spread?.Outlier(yuan);
 
     private static DiscretionTable Fitted(DiscretionTable table, Violation one) =>
         one.Law?.Chosen.Tier?.Fine is { } fine && table.Model == "bands" ? table.Under(fine, one.Law.Counted)

@@ -176,7 +176,7 @@ internal sealed class DecideOnSpot(
             new Draft(
                 draft,
                 limits,
-                [.. Bases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation)],
+                [.. Bases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation.Yuan)],
                 [.. others.Select(each => new DraftOfficer(each.PersonId, each.Name, each.CertificateNumber))],
                 found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(stop),
                 (await VisitOver(draft, stop))?.Message
@@ -273,7 +273,7 @@ internal sealed class DecideOnSpot(
             Basis = articles.Basis,
             CauseName = basis?.Name,
             Warning = ask.Warning,
-            Fine = ask.Fine?.Yuan,
+            Fine = ask.Fine,
             Officers = await pair.Roles(),
             Statement = $"{Passages.Ended(ask.Statement)}复核意见：{Passages.Ended(ask.Finding)}",
             DecidedAt = db.Now,

@@ -87,7 +87,7 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
         spot.Execution = standIn.Execution is { } execution ? execution with { Payments = [] } : null;
         spot.Amended = standIn.Decision?.PaperId == spot.PaperId ? null : standIn.Decision;
         if (standIn.Decision is { } decision)
-            (spot.Fine, spot.Payments) = (decision.Penalty.Fine?.Yuan, [.. standIn.Execution?.Payments ?? []]);
+            (spot.Fine, spot.Payments) = (decision.Penalty.Fine, [.. standIn.Execution?.Payments ?? []]);
         else
             (spot.RevokedOn, spot.Ground) = (standIn.Undone[^1].On, standIn.Undone[^1].Ground);
         var balance = (await debts.Book(standIn, stop)).On(db.Today);
@@ -112,7 +112,7 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
         return new(on, UndoneHow.Revoked, UndoneBy.Agency, agency.Name, spot.Ground!.Value, "", "", decision)
         {
             Account = spot.Fine is { } fine
-                ? new(spot.Number, decision.On, [new(new(fine), due)], Money.Zero, clocks.Limits(decision.On)["late_fee"].Limit, spot.Payments) { EndedOn = on }
+                ? new(spot.Number, decision.On, [new(fine, due)], Money.Zero, clocks.Limits(decision.On)["late_fee"].Limit, spot.Payments) { EndedOn = on }
                 : null,
         };
     }

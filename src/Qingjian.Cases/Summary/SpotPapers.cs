@@ -15,7 +15,7 @@ internal static class SpotPapers
             Body($"{PaperWords.Of(spot.DecidedAt)}，我局执法人员{Pair(spot)}在{spot.Place}查明你（单位）有下列违法行为：{Ended(spot.Facts)}"),
             Body($"上述行为违反了{Article(spot.Violated)}的规定。执法人员已出示执法证件，告知拟作的处罚及其事实、理由、依据，并听取了你（单位）的陈述和申辩。"),
             Body(
-                $"{(law is null ? "" : LawText.Applied(law, spot.Party, false, SpotRules.Imposed(Money.Of(spot.Fine), spot.Warning)) + BasisText.Range(law))}{BasisText.Orders([law?.Chosen])}"
+                $"{(law is null ? "" : LawText.Applied(law, spot.Party, false, SpotRules.Imposed(spot.Fine, spot.Warning)) + BasisText.Range(law))}{BasisText.Orders([law?.Chosen])}"
                     + $"依据{Article(spot.Basis)}和《行政处罚法》第二十八条第一款、第五十一条的规定，我局责令你（单位）立即"
                     + $"{(BasisText.Stopped([law?.Chosen]) is { } stop ? $"{stop}，" : "")}改正，并当场作出如下行政处罚："
             ),

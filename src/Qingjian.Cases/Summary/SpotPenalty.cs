@@ -38,7 +38,7 @@ internal sealed class SpotPenalty : ILiving<SpotState>, INumbered, IOfEnterprise
     public bool Warning { get; init; }
 
     /// <summary>Yuan; after a change, what is left.</summary>
-    public decimal? Fine { get; set; }
+    public Money? Fine { get; set; }
     public required IReadOnlyList<CaseRole> Officers { get; init; }
 
     /// <summary>What the party said and what was made of it.</summary>
@@ -81,7 +81,7 @@ internal sealed class SpotPenalty : ILiving<SpotState>, INumbered, IOfEnterprise
     /// <summary>Last instant of its clock that ends first; null while none runs.</summary>
     public DateTimeOffset? DueAt { get; set; }
 
-    public Penalty Penalty() => new(Warning, Money.Of(Fine), []);
+    public Penalty Penalty() => new(Warning, Fine, []);
 
     /// <summary>The review or suit that runs now, or null.</summary>
     public Contest? Contested() => Execution?.Contests.FirstOrDefault(each => each.Until is null);

@@ -41,8 +41,8 @@ internal static class SpotRules
         },
         new("spot-limit", "罚款不超过当场处罚的限额", "行政处罚法第五十一条", it =>
             (it.Party.CountsAs() == PartyKind.Person ? (it.Limits.Person, "公民") : (it.Limits.Organisation, "法人或者其他组织")) is var (most, whom)
-            && it.Ask.Fine?.Yuan > most
-                ? $"对{whom}当场罚款不得超过 {new Money(most)} 元。请提请立案，按普通程序办理。"
+            && it.Ask.Fine > most
+                ? $"对{whom}当场罚款不得超过 {most} 元。请提请立案，按普通程序办理。"
                 : null
         )
         {
@@ -84,8 +84,8 @@ internal static class SpotRules
         },
         new("cash-barred", "有罚款才当场收缴", "", it => it.Ask is { Cash: not null, Fine: null }, "没有罚款，不能当场收缴。") { Field = "cash" },
         new("cash-barred", "以小额为由当场收缴的，不超过法定数额", "行政处罚法第六十七条、第六十八条", it =>
-            it.Ask.Cash?.Ground == CashGround.Small && it.Ask.Fine?.Yuan > it.Limits.Cash
-                ? $"罚款超过 {new Money(it.Limits.Cash)} 元，不能以小额为由当场收缴，请当事人到银行缴纳。"
+            it.Ask.Cash?.Ground == CashGround.Small && it.Ask.Fine > it.Limits.Cash
+                ? $"罚款超过 {it.Limits.Cash} 元，不能以小额为由当场收缴，请当事人到银行缴纳。"
                 : null
         )
         {

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Summary;
 /// <param name="Person">Highest fine on the spot for a citizen.</param>
 /// <param name="Organisation">The same for a legal person or another organisation.</param>
 /// <param name="Cash">Highest fine that may be taken in cash without a further ground.</param>
-internal sealed record SummaryLimits(decimal Person, decimal Organisation, decimal Cash);
+internal sealed record SummaryLimits(Money Person, Money Organisation, Money Cash);
 
 internal sealed class SummaryLaw(IOptions<HouseOptions> house)
 {

@@ -79,6 +79,7 @@ internal static class SummaryModule
     private static void Map(ModelBuilder model) =>
         model.Entity<SpotPenalty>(spot =>
         {
+            spot.Property(s => s.Fine).AsYuanText();
             spot.Property(s => s.Party).AsJson();
             spot.Property(s => s.Officers).AsJson();
             spot.Property(s => s.Cash).AsJson();

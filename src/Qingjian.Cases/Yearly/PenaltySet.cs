@@ -109,7 +109,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
                     $"/spot-penalties/{one.Id}",
                     one.Division,
                     BeijingTime.DayOf(one.DecidedAt),
-                    new(one.Warning, Money.Of(one.Fine), []),
+                    new(one.Warning, one.Fine, []),
                     true,
                     one.State != SpotState.Revoked
                 )

@@ -98,7 +98,7 @@ internal sealed record CreditFormat(string Code, string Name, bool Persons, stri
             _ => true,
         };
 
-    private static decimal? TenThousands(decimal? yuan) => yuan is { } amount ? Math.Round(amount / 10_000, 6, MidpointRounding.AwayFromZero) : null;
+    private static decimal? TenThousands(Money? money) => money is { } amount ? Math.Round(amount.Yuan / 10_000, 6, MidpointRounding.AwayFromZero) : null;
 
     private string? Day(DateOnly? day) => day?.ToString(DateFormat, CultureInfo.InvariantCulture);
 }

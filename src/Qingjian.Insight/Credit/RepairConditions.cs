@@ -23,7 +23,7 @@ internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, Showi
             publication.RepairFrom is { } from
                 ? new("最短公示期届满", db.Today >= from, $"{BeijingTime.InChinese(from)}起可以申请")
                 : new("最短公示期届满", false, "公示期尚未确定，请稍后再看"),
-            new("履行处罚决定", done is { Served: true, Owed: <= 0, Open.Count: 0 }, Performed(done)),
+            new("履行处罚决定", done is { Served: true, Owed.Yuan: <= 0, Open.Count: 0 }, Performed(done)),
             new(
                 "改正违法行为",
                 done is { Corrected: not false },
@@ -68,7 +68,7 @@ internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, Showi
         {
             null => "没有找到案卷",
             { Served: false } => "决定书尚未送达",
-            { Owed: > 0 } => Invariant($"还有{done.Owed:0.##}元待缴，缴清后才算履行完毕"),
+            { Owed.Yuan: > 0 } => Invariant($"还有{done.Owed.Yuan:0.##}元待缴，缴清后才算履行完毕"),
             { Open: [var first, ..] } => $"还须{first}",
             _ => "没有欠缴的款项",
         };

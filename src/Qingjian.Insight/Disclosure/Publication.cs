@@ -131,7 +131,7 @@ internal sealed class PublicDecision
     public required string Place { get; init; }
     public required string Basis { get; init; }
     public required string Result { get; init; }
-    public decimal? Fine { get; init; }
+    public Money? Fine { get; init; }
     public required string Agency { get; init; }
     public required string AreaCode { get; init; }
     public DateOnly DecidedOn { get; init; }

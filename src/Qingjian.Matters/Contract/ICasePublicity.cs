@@ -34,7 +34,7 @@ public sealed record PublicityDue(string PaperId, DateOnly? PublishFrom, DateOnl
 /// <param name="Owed">Fine and late fee not yet paid, yuan.</param>
 /// <param name="Corrected">Whether the re-inspection found the order to rectify carried out; null where there was no order.</param>
 /// <param name="Open">What else has to happen in the case first, in Chinese.</param>
-public sealed record Performance(bool Served, decimal Owed, bool? Corrected, IReadOnlyList<string> Open);
+public sealed record Performance(bool Served, Money Owed, bool? Corrected, IReadOnlyList<string> Open);
 
 /// <summary>What may be said of a running case in a public notice.</summary>
 /// <param name="Division">Division of the case.</param>

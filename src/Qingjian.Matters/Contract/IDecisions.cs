@@ -43,7 +43,7 @@ public sealed record DecisionText(
     string CauseName,
     string Basis,
     string Result,
-    decimal? Fine,
+    Money? Fine,
     string Agency,
     DateOnly DecidedOn,
     string Division,
@@ -72,7 +72,7 @@ public sealed record DecisionText(
     public string? Licence { get; init; }
 
     /// <summary>Confiscated gains in yuan; null when none.</summary>
-    public decimal? Confiscated { get; init; }
+    public Money? Confiscated { get; init; }
 
     /// <summary>The decision that this one changes, as it was first made; null where it changes none.</summary>
     public FirstDecision? Changes { get; init; }

@@ -7,7 +7,7 @@ internal sealed class AmendDevice : ActOn<Device, AmendDevice.Request>
         [Asks("存放位置", Optional = true, Most = 100)] string? Location = null,
         [Asks("出厂编号", Optional = true, Most = 60)] string? Serial = null,
         [Asks("购置日期", Optional = true)] DateOnly? BoughtOn = null,
-        [Asks("单价（元）", Optional = true)] decimal? Price = null,
+        [Asks("单价（元）", Optional = true)] Money? Price = null,
         [Asks("需要检定", Optional = true)] bool NeedsCalibration = false
     ) : IAsk;
 
@@ -23,11 +23,11 @@ internal sealed class AmendDevice : ActOn<Device, AmendDevice.Request>
             ("存放位置", thing.Location != Typed.Line(ask.Location)),
             ("出厂编号", thing.Serial != Typed.Line(ask.Serial)),
             ("购置日期", thing.BoughtOn != ask.BoughtOn),
-            ("单价", thing.PriceFen != Purchase.Fen(ask.Price)),
+            ("单价", thing.Price?.Fen != ask.Price?.Fen),
             (ask.NeedsCalibration ? "为需要检定" : "为无需检定", thing.NeedsCalibration != ask.NeedsCalibration),
         ];
         (thing.Location, thing.Serial, thing.NeedsCalibration) = (Typed.Line(ask.Location), Typed.Line(ask.Serial), ask.NeedsCalibration);
-        (thing.BoughtOn, thing.PriceFen) = (ask.BoughtOn, Purchase.Fen(ask.Price));
+        (thing.BoughtOn, thing.Price) = (ask.BoughtOn, ask.Price);
         work.Say($"修改{string.Join('、', fields.Where(field => field.Changed).Select(field => field.Word))}").Keep(ask);
         return Task.FromResult<Refusal?>(null);
     }

@@ -46,7 +46,7 @@ internal sealed class Device : ILiving<EquipmentState>, IShared
     public string Serial { get; set; } = "";
     public string Location { get; set; } = "";
     public DateOnly? BoughtOn { get; set; }
-    public long? PriceFen { get; set; }
+    public Money? Price { get; set; }
     public List<DeviceRepair> Repairs { get; set; } = [];
 
     public bool NeedsCalibration { get; set; }

@@ -33,12 +33,13 @@ internal static class EquipmentModule
     public static void MapEquipment(this ModelBuilder model)
     {
         model.Entity<Device>().Property(device => device.Calibrations).AsJson();
+        model.Entity<Device>().Property(device => device.Price).HasColumnName("price_fen");
         model.Entity<Device>().Property(device => device.Repairs).AsJson();
         model.Entity<DeviceModel>().Property(each => each.Videos).AsJson();
         model.Entity<DeviceModel>().Property(each => each.Manuals).AsJson();
         model.Entity<LabelScan>();
         model.Entity<Premises>();
-        model.Entity<KindPrice>();
+        model.Entity<KindPrice>().Property(kind => kind.Price).HasColumnName("fen");
     }
 
     public static void MapEquipment(this IEndpointRouteBuilder app)

@@ -108,7 +108,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
                 cells.ReadLine(Serial, 60),
                 cells.ReadLine(Location, 100),
                 BoughtOn(cells),
-                cells.Number(Price),
+                Money.Of(cells.Number(Price)),
                 cells.Flag(Needs) || calibration is not null
             );
             cells.Stores(Number, number);

@@ -47,7 +47,7 @@ internal static partial class ListDevices
             ["calibratedUntil"] = d => d.CalibratedUntil,
             ["dueAt"] = d => d.DueAt,
             ["boughtOn"] = d => d.BoughtOn,
-            ["priceFen"] = d => d.PriceFen,
+            ["priceFen"] = d => d.Price,
         },
         ["number"] = new("装备编号", 20),
         ["kindName"] = new("种类", 27),
@@ -150,7 +150,7 @@ internal static partial class ListDevices
             d.CalibrationOn(BeijingTime.DayOf(now)),
             d.CalibratedUntil,
             d.BoughtOn,
-            d.PriceFen,
+            d.Price?.Fen,
             d.RepairFen(),
             scans,
             d.Version

@@ -53,7 +53,7 @@ internal static class ReadDevice
             d.Serial,
             d.Location,
             d.BoughtOn,
-            d.PriceFen,
+            d.Price?.Fen,
             d.State,
             d.BorrowerName,
             d.DueAt,

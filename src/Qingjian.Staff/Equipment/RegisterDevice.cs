@@ -14,7 +14,7 @@ internal static class RegisterDevice
         [Asks("出厂编号", Optional = true, Most = 60)] string? Serial = null,
         [Asks("存放位置", Optional = true, Most = 100, Example = "例如：装备室2号柜")] string? Location = null,
         [Asks("购置日期", Optional = true)] DateOnly? BoughtOn = null,
-        [Asks("单价（元）", Optional = true)] decimal? Price = null,
+        [Asks("单价（元）", Optional = true)] Money? Price = null,
         [Asks("需要检定", Optional = true, Hint = "测量用的仪器请打开：没有有效检定时不能借出，测得的数值不能作为证据。")] bool NeedsCalibration = false
     );
 
@@ -66,7 +66,7 @@ internal static class RegisterDevice
             Serial = Typed.Line(request.Serial),
             Location = Typed.Line(request.Location),
             BoughtOn = request.BoughtOn,
-            PriceFen = Purchase.Fen(request.Price),
+            Price = request.Price,
             NeedsCalibration = request.NeedsCalibration,
             RegisteredAt = now,
         };

@@ -1,12 +1,17 @@
 using System.Net;
 using System.Reflection;
+using System.Text.Json;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Exchange.Changes;
+using Qingjian.Insight;
+using Qingjian.Insight.Disclosure;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.EvidenceLog;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
+using Qingjian.Staff;
+using Qingjian.Staff.Equipment;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Tampering;
 using Qingjian.Tests.Platform.Secrets;
@@ -110,6 +115,21 @@ public abstract class LaterFormatTests(ReleasedHost host) : ReleasedDataTests(ho
             file.GetProperty("factors")[0].GetProperty("curve").GetProperty("hours").GetProperty("mid").GetArrayLength().ShouldBe(72);
             (await stranger.GetAsync($"/api/forecasts/{id}")).StatusCode.ShouldBe(HttpStatusCode.NotFound);
         }
+    }
+
+    [Fact]
+    public async Task Amounts_read_as_the_released_columns_hold_them()
+    {
+        await using var scope = Fixture.Services.AsHouse();
+        var (insight, staff) = (scope.ServiceProvider.GetRequiredService<InsightDb>(), scope.ServiceProvider.GetRequiredService<StaffDb>());
+        var fines = await insight.Database.SqlQuery<string>($"SELECT fine FROM insight_public_decision WHERE fine IS NOT NULL").ToListAsync();
+        var prices = await staff.Database.SqlQuery<long>($"SELECT price_fen FROM staff_device WHERE price_fen IS NOT NULL").ToListAsync();
+        fines.ShouldNotBeEmpty();
+        prices.ShouldNotBeEmpty();
+        (await insight.Set<PublicDecision>().Where(each => each.Fine != null).ToListAsync())
+            .Select(each => JsonSerializer.Serialize(each.Fine))
+            .ShouldBe(fines, ignoreOrder: true);
+        (await staff.Set<Device>().Where(each => each.Price != null).ToListAsync()).Select(each => each.Price!.Value.Fen).ShouldBe(prices, ignoreOrder: true);
     }
 
     [Fact]

@@ -7,21 +7,21 @@ namespace Qingjian.Cases.Discretion.Likeness;
 /// <param name="Upper">Third.</param>
 /// <param name="UsualFrom">A lower fine is an outlier.</param>
 /// <param name="UsualTo">A higher one too.</param>
-internal sealed record FineSpread(int Count, decimal Lower, decimal Median, decimal Upper, decimal UsualFrom, decimal UsualTo)
+internal sealed record FineSpread(int Count, Money Lower, Money Median, Money Upper, Money UsualFrom, Money UsualTo)
 {
     /// <summary>Fewer say nothing of what is usual.</summary>
     public const int Fewest = 5;
 
     /// <summary>Quartiles by linear interpolation, and fences 1.5 times their distance beyond; null for too few fines.</summary>
-    public static FineSpread? Of(IEnumerable<decimal> fines)
+    public static FineSpread? Of(IEnumerable<Money> fines)
     {
-        var sorted = fines.Order().ToList();
+        var sorted = fines.Select(fine => fine.Yuan).Order().ToList();
         if (sorted.Count < Fewest)
             return null;
         var (lower, median, upper) = (At(0.25m), At(0.5m), At(0.75m));
         // Where all fines are alike, one that differs by a yuan is no outlier.
         var reach = 1.5m * Math.Max(upper - lower, median / 5);
-        return new(sorted.Count, lower, median, upper, Math.Max(0, Math.Round(lower - reach)), Math.Round(upper + reach));
+        return new(sorted.Count, new(lower), new(median), new(upper), new(Math.Max(0, Math.Round(lower - reach))), new(Math.Round(upper + reach)));
 
         decimal At(decimal share)
         {
@@ -32,8 +32,8 @@ internal sealed record FineSpread(int Count, decimal Lower, decimal Median, deci
     }
 
     /// <summary>How a fine stands out, in a sentence; null where it does not.</summary>
-    public string? Outlier(decimal yuan) =>
-        yuan >= UsualFrom && yuan <= UsualTo
+    public string? Outlier(Money fine) =>
+        fine >= UsualFrom && fine <= UsualTo
             ? null
-            : $"罚款 {new Money(yuan)} 元明显{(yuan < UsualFrom ? "低于" : "高于")}最相近的{Count}件类案（中位数 {new Money(Median)} 元，通常在 {new Money(UsualFrom)} 至 {new Money(UsualTo)} 元之间）";
+            : $"罚款 {fine} 元明显{(fine < UsualFrom ? "低于" : "高于")}最相近的{Count}件类案（中位数 {Median} 元，通常在 {UsualFrom} 至 {UsualTo} 元之间）";
 }

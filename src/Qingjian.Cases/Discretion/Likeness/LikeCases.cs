@@ -38,7 +38,7 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
         string Path,
         string Facts,
         DateOnly? On,
-        decimal? Fine,
+        Money? Fine,
         double Distance,
         IReadOnlyList<double?> Apart
     );
@@ -104,7 +104,7 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
                     imported && !each.Decision.NoPenalty ? penalty.Fine
                     : penalty.Fine is null || penalty.PardonOf(1) is not null ? Money.Zero
                     : penalty.FineFor(1);
-                return Compare(each.Decision.Number, imported ? LikeOrigin.Imported : LikeOrigin.House, $"/cases/{each.Id}", fine?.Yuan, traits);
+                return Compare(each.Decision.Number, imported ? LikeOrigin.Imported : LikeOrigin.House, $"/cases/{each.Id}", fine, traits);
             })
             .DistinctBy(each => each.Name)
             .ToList();
@@ -116,10 +116,10 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
         var ids = own.ConvertAll(each => each.Id);
         var open = await db.Set<Case>().Where(each => ids.Contains(each.Id)).Select(each => "/cases/" + each.Id).ToHashSetAsync(stop);
         var nearest = Near(ours).Where(each => open.Contains(each.Path)).Take(Nearest);
-        var spread = FineSpread.Of(Near(ours).Take(Nearest).Where(each => each.Fine > 0).Select(each => each.Fine!.Value));
+        var spread = FineSpread.Of(Near(ours).Take(Nearest).Where(each => each.Fine > Money.Zero).Select(each => each.Fine!.Value));
         return new([.. Near(nearest.Concat(Near(others).Take(NearestPublished)))], ours.Count + others.Count, spread, Traits.Formula, Traits.Terms);
 
-        Like Compare(string name, LikeOrigin origin, string path, decimal? fine, Traits its)
+        Like Compare(string name, LikeOrigin origin, string path, Money? fine, Traits its)
         {
             var apart = mine.Apart(its);
             return new(name, origin, path, its.Facts, its.On, fine, Traits.Distance(apart).RoundTo(4), apart);

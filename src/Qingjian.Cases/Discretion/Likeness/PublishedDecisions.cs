@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Discretion.Likeness;
 /// <param name="Fine">Yuan; nought for no penalty, null where the notice did not say.</param>
 /// <param name="Source">Address of the notice.</param>
 /// <param name="Traits">What it is compared by.</param>
-internal sealed record PublishedDecision(string Name, decimal? Fine, string Source, Traits Traits);
+internal sealed record PublishedDecision(string Name, Money? Fine, string Source, Traits Traits);
 
 /// <summary>The published decisions that come with the program.</summary>
 internal static class PublishedDecisions
@@ -32,7 +32,7 @@ internal static class PublishedDecisions
             DateOnly? on = when.Length == 0 ? null : DateOnly.Parse(when.Length == 7 ? $"{when}-01" : when, CultureInfo.InvariantCulture);
             return new(
                 Cell(row, "doc_no") is { Length: > 0 } number ? number : Cell(row, "authority"),
-                Cell(row, "amount_yuan") is { Length: > 0 } yuan ? decimal.Parse(yuan, CultureInfo.InvariantCulture) : null,
+                Cell(row, "amount_yuan") is { Length: > 0 } yuan ? new Money(decimal.Parse(yuan, CultureInfo.InvariantCulture)) : null,
                 Cell(row, "source"),
                 new(Multiple.In(facts), null, null, facts, Cell(row, "region_code"), on)
             );

@@ -60,7 +60,7 @@ internal static class ShowTables
     /// <param name="Expected">Yuan, as the table's issuer has it.</param>
     /// <param name="Computed">Yuan; null where the table refuses.</param>
     /// <param name="Said">The calculation, or why there is none.</param>
-    internal sealed record Trial(decimal Expected, decimal? Computed, string Said);
+    internal sealed record Trial(Money Expected, Money? Computed, string Said);
 
     public static readonly Register<OwnTable, Row> Register = new("裁量表", Duty.ReadCases, t => t.ImportedAt)
     {
@@ -150,8 +150,8 @@ internal static class ShowTables
 
     private static Trial Tried(DiscretionTable table, TestVector vector) =>
         TableTrial.Run(table, vector).Try(out var result, out var why)
-            ? new(vector.Expected, result.Final.Yuan, result.Paragraph)
-            : new(vector.Expected, null, why.Message);
+            ? new(new(vector.Expected), result.Final, result.Paragraph)
+            : new(new(vector.Expected), null, why.Message);
 
     internal sealed record Shelf(MattersDb Db, Rulebook Book)
     {

@@ -16,10 +16,10 @@ internal sealed partial record TypedBasis([Asks("违法行为的名称", Most = 
     public const string Mark = "（自填依据）";
 
     /// <summary>Yuan; null where the article names no lowest fine.</summary>
-    public decimal? FineMin { get; init; }
+    public Money? FineMin { get; init; }
 
     /// <summary>Yuan; null where the article has no fine.</summary>
-    public decimal? FineMax { get; init; }
+    public Money? FineMax { get; init; }
 
     /// <summary>Further penalties that the article orders, of <see cref="FurtherPenalty.Known"/>.</summary>
     public IReadOnlyList<string>? Shall { get; init; }

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Choosing;
 /// <param name="FineMax">Yuan; null where the article has no fine.</param>
 /// <param name="Shall">Further penalties that it orders, of <see cref="FurtherPenalty.Known"/>.</param>
 /// <param name="May">Those that it allows.</param>
-internal sealed record TypedPenalty(decimal? FineMin = null, decimal? FineMax = null, IReadOnlyList<string>? Shall = null, IReadOnlyList<string>? May = null)
+internal sealed record TypedPenalty(Money? FineMin = null, Money? FineMax = null, IReadOnlyList<string>? Shall = null, IReadOnlyList<string>? May = null)
 {
     private const decimal MostFine = 1_000_000_000;
 
@@ -19,7 +19,7 @@ internal sealed record TypedPenalty(decimal? FineMin = null, decimal? FineMax = 
         ];
         if (further.Exists(each => !FurtherPenalty.Known.Contains(each.Kinds[0])))
             faults.Add($"{field}.shall", "其他处罚请从列出的种类中选择。");
-        if (FineMax is null ? FineMin is not null || further.Count == 0 : FineMax is <= 0 or > MostFine || FineMin < 0 || FineMin > FineMax)
+        if (FineMax is null ? FineMin is not null || further.Count == 0 : FineMax is { Yuan: <= 0 or > MostFine } || FineMin < Money.Zero || FineMin > FineMax)
             faults.Add($"{field}.fineMax", "请按条文填写罚款的最高额（元），最低额不能高于它；条文没有罚款的，请选择它规定的其他处罚。");
         return new() { Fine = Fine(), Further = further };
     }
@@ -27,5 +27,5 @@ internal sealed record TypedPenalty(decimal? FineMin = null, decimal? FineMax = 
     /// <summary>For the history, which keeps what a penalty was checked against.</summary>
     public string InWords() => string.Join('、', (Shall ?? []).Union(May ?? []).Prepend(Fine() is { } fine ? $"罚款{fine.InWords()}" : "不罚款"));
 
-    private StatutoryFine? Fine() => FineMax is null ? null : new() { Min = FineMin > 0 ? FineMin : null, Max = FineMax };
+    private StatutoryFine? Fine() => FineMax is null ? null : new() { Min = FineMin > Money.Zero ? FineMin?.Yuan : null, Max = FineMax?.Yuan };
 }

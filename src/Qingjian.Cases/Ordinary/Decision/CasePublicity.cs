@@ -44,7 +44,7 @@ internal sealed class CasePublicity(MattersDb db, Desk<Case> desk, Debts debts, 
         var debt = await debts.Of(file, db.Today, stop);
         return new(
             decision.ReceivedOn is not null,
-            debt?.Total.Yuan ?? decision.Penalty.Fine?.Yuan ?? 0,
+            debt?.Total ?? decision.Penalty.Fine ?? Money.Zero,
             file.Rectification is { } order ? order.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped : null,
             [.. (await tracks.Of(file, stop)).Select(track => track.BeforeClosing()).OfType<string>()]
         );

@@ -14,9 +14,9 @@ internal static class DiscussionSettings
     };
 
     /// <param name="ByLaw">Yuan from which the law demands it.</param>
-    internal sealed record View(SettingState State, DiscussionFrom From, decimal? Person, decimal? Organisation, decimal ByLaw);
+    internal sealed record View(SettingState State, DiscussionFrom From, Money? Person, Money? Organisation, Money ByLaw);
 
-    internal sealed record Choice(long Version, DiscussionFrom From, decimal? Person = null, decimal? Organisation = null);
+    internal sealed record Choice(long Version, DiscussionFrom From, Money? Person = null, Money? Organisation = null);
 
     public static void Map(IEndpointRouteBuilder app)
     {
@@ -28,7 +28,7 @@ internal static class DiscussionSettings
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<DiscussionOptions> options, Heads heads, MattersDb db, CancellationToken stop)
     {
         var (state, own) = (await desk.StateOf(Group, stop), options.Value);
-        return TypedResults.Ok(new View(state, own.From, own.Person, own.Organisation, heads.On(db.Today).DiscussedFrom));
+        return TypedResults.Ok(new View(state, own.From, Money.Of(own.Person), Money.Of(own.Organisation), new(heads.On(db.Today).DiscussedFrom)));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, Heads heads, MattersDb db, CancellationToken stop)
@@ -37,7 +37,9 @@ internal static class DiscussionSettings
             return Refusal.OfField("discussion-from", "from", "请从列表中选择。").ToProblem();
         var most = heads.On(db.Today).DiscussedFrom;
         (string Field, string Word, decimal? Yuan)[] amounts =
-            choice.From == DiscussionFrom.Amounts ? [("person", "个人", choice.Person), ("organisation", "法人和其他组织", choice.Organisation)] : [];
+            choice.From == DiscussionFrom.Amounts
+                ? [("person", "个人", choice.Person?.Yuan), ("organisation", "法人和其他组织", choice.Organisation?.Yuan)]
+                : [];
         if (Array.Find(amounts, each => !(each.Yuan > 0 && each.Yuan <= most)) is { Field: not null } unfit)
             return Refusal.OfField("discussion-from", unfit.Field, $"请填写{unfit.Word}的数额，须大于零，不高于法定的 {new Money(most)} 元。").ToProblem();
         var change = new SettingChange(choice.Version, choice.From.InChinese() + string.Concat(amounts.Select(each => $"，{each.Word} {each.Yuan} 元")));

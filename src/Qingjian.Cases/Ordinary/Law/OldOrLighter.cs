@@ -33,15 +33,15 @@ internal sealed record LawComparison(IReadOnlyList<LawCandidate> Options, string
     public string? Only { get; init; }
 
     /// <summary>The other law's highest fine in yuan, where that is below the chosen one's; nought where it does not fine.</summary>
-    public decimal? Ceiling { get; init; }
+    public Money? Ceiling { get; init; }
 
     /// <summary>Conditions that would bring further tiers of the other law among the options.</summary>
     public IReadOnlyList<Aggravation> Conditions { get; init; } = [];
 
     /// <summary>Why a fine is more than the lighter law allows, or null.</summary>
     public string? Exceeded(Money? fine) =>
-        fine?.Yuan > Ceiling
-            ? (Ceiling == 0 ? Said : $"罚款{fine}元高于较轻的{Other!.PenaltyLaw}所允许的数额。它规定的最高额 {Ceiling:#,0.##} 元。")
+        fine > Ceiling
+            ? (Ceiling == Money.Zero ? Said : $"罚款{fine}元高于较轻的{Other!.PenaltyLaw}所允许的数额。它规定的最高额 {Ceiling?.Yuan:#,0.##} 元。")
                 + $"新旧法不同的，罚款不得重于较轻的一方（{OldOrLighter.Rule}）。请在调查阶段改选较轻的依据，或者在其幅度内重新裁量。"
             : null;
 }
@@ -137,7 +137,7 @@ internal static class OldOrLighter
             Only = outcome.Only,
             Undecided = outcome.Undecided,
             Conditions = outcome.Conditions,
-            Ceiling = bounded && theirs?.Range?.Max < (own.Range!.Max ?? decimal.MaxValue) ? theirs.Range.Max : null,
+            Ceiling = bounded && theirs?.Range?.Max < (own.Range!.Max ?? decimal.MaxValue) ? Money.Of(theirs.Range.Max) : null,
         };
 
         static FineUnder? Under(LawSide? side) => side is null ? null : new(side.Range, Money.Of(side.Fine));

@@ -16,8 +16,8 @@ internal static class SuggestFine
     }
 
     internal sealed record Suggestion(
-        decimal Base,
-        decimal Final,
+        Money Base,
+        Money Final,
         bool NeedsDiscussion,
         bool ExampleOnly,
         IReadOnlyList<string> Working,
@@ -71,7 +71,7 @@ internal static class SuggestFine
         var sways = Sensitivity.Of(table, choices, adjustment);
         var known = await weighing.Known(file, one, table.LooksBackFromAct, stop);
         return TypedResults.Ok(
-            new Suggestion(result.Base.Yuan, result.Final.Yuan, result.NeedsCollectiveDiscussion, table.ExampleOnly, result.Working, result.Rulings)
+            new Suggestion(result.Base, result.Final, result.NeedsCollectiveDiscussion, table.ExampleOnly, result.Working, result.Rulings)
             {
                 Paragraph = result.Paragraph,
                 Steps = result.Steps,

@@ -111,7 +111,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
                     EnterpriseId = one.EnterpriseId,
                     Officers = HandledRow.Investigators(one.Officers),
                     Workplaces = HandledRow.WorkplacesOf(one.Officers, places),
-                    SpotFine = one.Fine,
+                    SpotFine = one.Fine.HasValue ? one.Fine.Value.Yuan : null,
                 },
                 stop
             );

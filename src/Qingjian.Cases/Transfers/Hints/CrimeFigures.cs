@@ -59,10 +59,10 @@ internal sealed record CrimeFigures
     public decimal? Limit { get; init; }
 
     /// <summary>Unlawful gains, yuan.</summary>
-    public decimal? Gain { get; init; }
+    public Money? Gain { get; init; }
 
     /// <summary>Loss of public or private property, yuan.</summary>
-    public decimal? Loss { get; init; }
+    public Money? Loss { get; init; }
 
     /// <summary>For how long a central intake of drinking water was cut.</summary>
     public decimal? IntakeHours { get; init; }

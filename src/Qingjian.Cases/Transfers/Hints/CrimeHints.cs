@@ -74,7 +74,7 @@ internal static class CrimeHints
                 CrimeMeasure.CertificateGain when pointed || figures.ManyCertificates => Gain(trigger, figures.Gain, ""),
                 CrimeMeasure.AgainCertified when pointed => Again(trigger, facts),
                 CrimeMeasure.ManyCertificates when figures.ManyCertificates => Gain(trigger, figures.Gain, "一年内虚假证明文件数量较大，"),
-                CrimeMeasure.ManyCertificates when pointed && figures.Gain >= trigger.Least => new Found(
+                CrimeMeasure.ManyCertificates when pointed && figures.Gain?.Yuan >= trigger.Least => new Found(
                     HintStanding.Unknown,
                     $"违法所得不少于{Shown(trigger.Least)}元；一年内虚假证明文件的数量是否较大须查明"
                 ),
@@ -121,8 +121,8 @@ internal static class CrimeHints
             : new(HintStanding.Unknown, $"{subject}，案由为监测数据弄虚作假；造假的是否为自动监测须查明");
     }
 
-    private static Found Gain(CrimeTrigger trigger, decimal? gain, string since) =>
-        gain is { } yuan
+    private static Found Gain(CrimeTrigger trigger, Money? gain, string since) =>
+        gain is { Yuan: var yuan }
             ? Against(trigger, yuan, "元", $"{since}违法所得{Shown(yuan)}元")
             : new(HintStanding.Unknown, $"{since}违法所得尚未录入；起点为{Shown(trigger.Least)}元");
 
@@ -135,8 +135,8 @@ internal static class CrimeHints
 
     // Either reaches it by itself; they are not added up.
     private static Found? Yuan(CrimeTrigger trigger, CrimeFigures figures) =>
-        figures.Gain is { } gain && !(figures.Loss > gain) ? Against(trigger, gain, "元", $"违法所得{Shown(gain)}元")
-        : figures.Loss is { } loss ? Against(trigger, loss, "元", $"财产损失{Shown(loss)}元")
+        figures.Gain is { Yuan: var gain } && !(figures.Loss > figures.Gain) ? Against(trigger, gain, "元", $"违法所得{Shown(gain)}元")
+        : figures.Loss is { Yuan: var loss } ? Against(trigger, loss, "元", $"财产损失{Shown(loss)}元")
         : null;
 
     private static Found Intake(CrimeTrigger trigger, decimal hours, bool county) =>

@@ -14,8 +14,8 @@ internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : 
         [Asks("重金属", Optional = true, Hint = "有多种的，填倍数最接近入罪标准的一种")] HeavyMetal? Metal = null,
         [Asks("重金属浓度", Optional = true)] decimal? Value = null,
         [Asks("排放限值", Optional = true, Hint = "单位与浓度相同")] decimal? Limit = null,
-        [Asks("违法所得（元）", Optional = true)] decimal? Gain = null,
-        [Asks("公私财产损失（元）", Optional = true)] decimal? Loss = null,
+        [Asks("违法所得（元）", Optional = true)] Money? Gain = null,
+        [Asks("公私财产损失（元）", Optional = true)] Money? Loss = null,
         [Asks("集中式饮用水水源取水中断（小时）", Optional = true)] decimal? IntakeHours = null,
         [Asks("中断的是县级城区以上的水源", Optional = true)] bool CountyIntake = false,
         [Asks("涉及放射性、传染性或者有毒物质", Optional = true)] bool Toxic = false,
@@ -49,8 +49,8 @@ internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : 
             ("tonnes", request.Tonnes),
             ("value", request.Value),
             ("limit", request.Limit),
-            ("gain", request.Gain),
-            ("loss", request.Loss),
+            ("gain", request.Gain?.Yuan),
+            ("loss", request.Loss?.Yuan),
             ("intakeHours", request.IntakeHours),
         ];
         if (Array.Find(numbers, each => each.Figure is < 0 or > Most).Field is { } field)

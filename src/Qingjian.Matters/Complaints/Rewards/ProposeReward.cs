@@ -45,7 +45,7 @@ internal static class ProposeReward
         var decision = clue.CaseId is { } file ? await decisions.Find(file, stop) : null;
         if (clue.CaseId is not null && decision is null)
             return Refusal.Of("reward-undecided", "案件还没有作出处罚决定。奖励按罚款计算，等决定以后再提出。").ToProblem();
-        var fine = decision?.Fine is { } yuan ? new Money(yuan) : (Money?)null;
+        var fine = decision?.Fine;
         var table = law.On(BeijingTime.DayOf(complaint.ReceivedAt));
         if (!LawPlaces.HoldsIn(complaint.Division)(table.Path))
             return Refusal.Of("reward-no-table", "举报当天本地没有施行中的奖励标准。请先到“系统管理 › 法规和规则 › 本地规则”导入举报奖励标准。").ToProblem();

@@ -22,14 +22,14 @@ internal sealed record RewardRule(int ClaimDays, IReadOnlyList<RewardGrade> Grad
     {
         var rule = Grades.Single(each => each.Grade == grade);
         if (fine is not { Yuan: > 0 } sum)
-            return (new Money(rule.WithoutFine), $"没有罚款，{grade.InChinese()[..2]}奖励{rule.WithoutFine:0}元");
+            return (rule.WithoutFine, $"没有罚款，{grade.InChinese()[..2]}奖励{rule.WithoutFine.Yuan:0}元");
         var share = Math.Round(sum.Yuan * rule.Percent / 100, 0, MidpointRounding.AwayFromZero);
         var working = $"罚款{sum.Yuan:0.##}元的{rule.Percent:0.##}%为{share:0}元";
-        return share > rule.Most ? (new Money(rule.Most), $"{working}，超过上限，奖励{rule.Most:0}元") : (new Money(share), working);
+        return share > rule.Most.Yuan ? (rule.Most, $"{working}，超过上限，奖励{rule.Most.Yuan:0}元") : (new Money(share), working);
     }
 }
 
 /// <param name="Percent">Share of the fine.</param>
 /// <param name="Most">Most, in yuan.</param>
 /// <param name="WithoutFine">Where there was no fine, in yuan.</param>
-internal sealed record RewardGrade(HelpGrade Grade, decimal Percent, decimal Most, decimal WithoutFine);
+internal sealed record RewardGrade(HelpGrade Grade, decimal Percent, Money Most, Money WithoutFine);

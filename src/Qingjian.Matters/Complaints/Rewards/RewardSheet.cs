@@ -49,7 +49,7 @@ internal sealed class RewardSheet : IRuleSheet
             if (percent is not (> 0 and <= 100))
                 cells.Fault(Percent, "请填写大于0、不超过100的比例。");
             if (grade is { } known)
-                grades.Add(new(known, percent ?? 0, most, without));
+                grades.Add(new(known, percent ?? 0, new(most), new(without)));
         }
 
         private static decimal Yuan(Cells cells, string column)

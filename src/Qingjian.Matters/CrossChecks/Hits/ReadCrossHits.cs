@@ -34,7 +34,7 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
     );
 
     /// <param name="Article">Null where the catalogue has no basis for the day of the act.</param>
-    internal sealed record Offence(string Name, string? Article, decimal? LeastYuan, decimal? MostYuan);
+    internal sealed record Offence(string Name, string? Article, Money? LeastYuan, Money? MostYuan);
 
     internal sealed record Neighbour(string Id, string Name, string About, int Metres, double Longitude, double Latitude);
 
@@ -150,8 +150,8 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
                 .Select(row => new Offence(
                     row.ItemName is null ? row.Name : $"{row.Name}（{row.ItemName}）",
                     row.PenaltyArticle,
-                    row.FineBasis == "yuan" ? row.FineMin : null,
-                    row.FineBasis == "yuan" ? row.FineMax : null
+                    row.FineBasis == "yuan" ? Money.Of(row.FineMin) : null,
+                    row.FineBasis == "yuan" ? Money.Of(row.FineMax) : null
                 ));
     }
 

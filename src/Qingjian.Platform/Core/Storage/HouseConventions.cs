@@ -31,6 +31,9 @@ public static class HouseConventions
         return property;
     }
 
+    /// <summary>Keeps an amount in a released column that holds yuan as text. A new column holds whole fen and needs no mapping.</summary>
+    public static PropertyBuilder<Money?> AsYuanText(this PropertyBuilder<Money?> property) => property.HasConversion<YuanTexts>();
+
     /// <summary>CreditCode becomes credit_code.</summary>
     public static string Snake(string name)
     {
@@ -59,4 +62,10 @@ public static class HouseConventions
         );
 
     private sealed class Fens() : ValueConverter<Money, long>(v => v.Fen, v => Money.FromFen(v));
+
+    private sealed class YuanTexts()
+        : ValueConverter<Money, string>(
+            v => v.Yuan.ToString(CultureInfo.InvariantCulture),
+            v => new Money(decimal.Parse(v, NumberStyles.Float, CultureInfo.InvariantCulture))
+        );
 }

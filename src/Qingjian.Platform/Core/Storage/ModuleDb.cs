@@ -179,7 +179,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
                 type.SetTableName($"{Prefix}_{HouseConventions.Snake(type.ClrType.Name)}");
             foreach (var property in type.GetProperties())
             {
-                property.SetColumnName(HouseConventions.Snake(property.Name));
+                property.SetColumnName(HouseConventions.Snake(property.GetColumnName()));
                 ColumnCipher.Map(property);
             }
             if (typeof(IVersioned).IsAssignableFrom(type.ClrType))

@@ -8,7 +8,7 @@ internal sealed record Equipped(Holder Holder, StandardLevel Level, int? Offices
 /// <summary>Holds what the organisations of the caller's area have today against what the standard asks of them.</summary>
 internal sealed class CountGaps(StaffDb db, EquipmentLaw law, Holders holders)
 {
-    private sealed record Bought(string Division, string KindCode, long Fen, int Pieces);
+    private sealed record Bought(string Division, string KindCode, Money Price);
 
     public async Task<IReadOnlyList<Equipped>> In(string? division, CancellationToken stop)
     {
@@ -19,14 +19,13 @@ internal sealed class CountGaps(StaffDb db, EquipmentLaw law, Holders holders)
             .GroupBy(d => new { d.OrganisationId, d.KindCode })
             .Select(same => new { same.Key, Count = same.Count() })
             .ToDictionaryAsync(same => (same.Key.OrganisationId, same.Key.KindCode), same => same.Count, stop);
-        var typed = (await db.Set<KindPrice>().AsNoTracking().Where(price => price.Fen != null).ToListAsync(stop)).ToLookup(price => price.KindCode);
+        var typed = (await db.Set<KindPrice>().AsNoTracking().Where(price => price.Price != null).ToListAsync(stop)).ToLookup(price => price.KindCode);
         // Of the whole city for a county too, so that both see one cost.
         var bought = (
             await db.Set<Device>()
                 .IgnoreQueryFilters()
-                .Where(d => d.PriceFen != null)
-                .GroupBy(d => new { d.Division, d.KindCode })
-                .Select(same => new Bought(same.Key.Division, same.Key.KindCode, same.Sum(d => d.PriceFen!.Value), same.Count()))
+                .Where(d => d.Price != null)
+                .Select(d => new Bought(d.Division, d.KindCode, d.Price!.Value))
                 .ToListAsync(stop)
         ).ToLookup(each => (each.Division[..4], each.KindCode));
         var area = DivisionScope.Prefix(division ?? "");
@@ -41,7 +40,7 @@ internal sealed class CountGaps(StaffDb db, EquipmentLaw law, Holders holders)
             GapLine Line(EquipmentKind kind)
             {
                 var quota = Quota.Of(kind, level, holder.People, own?.Offices);
-                var (fen, from) = PriceOf(card.Division, typed[kind.Code], [.. bought[(card.Division[..4], kind.Code)]]);
+                var (unitPrice, from) = PriceOf(card.Division, typed[kind.Code], [.. bought[(card.Division[..4], kind.Code)]]);
                 return new(
                     card.Id,
                     card.ShortName,
@@ -52,9 +51,9 @@ internal sealed class CountGaps(StaffDb db, EquipmentLaw law, Holders holders)
                     quota.Basis,
                     quota.Need,
                     have.GetValueOrDefault((card.Id, kind.Code)),
-                    fen,
+                    unitPrice?.Fen,
                     from,
-                    typed[kind.Code].FirstOrDefault(price => price.Area == db.Caller.Division)?.Fen
+                    typed[kind.Code].FirstOrDefault(price => price.Area == db.Caller.Division)?.Price?.Fen
                 );
             }
         }
@@ -71,11 +70,11 @@ internal sealed class CountGaps(StaffDb db, EquipmentLaw law, Holders holders)
             )
         );
 
-    private static (long? Fen, string? From) PriceOf(string division, IEnumerable<KindPrice> typed, List<Bought> bought)
+    private static (Money? Price, string? From) PriceOf(string division, IEnumerable<KindPrice> typed, List<Bought> bought)
     {
         if (typed.Where(price => division.StartsWith(price.Area, StringComparison.Ordinal)).MaxBy(price => price.Area.Length) is { } nearest)
-            return (nearest.Fen, "参考单价");
-        var pieces = bought.Sum(each => each.Pieces);
-        return pieces == 0 ? (null, null) : ((bought.Sum(each => each.Fen) + (pieces / 2)) / pieces, $"本市{pieces}件的购置均价");
+            return (nearest.Price, "参考单价");
+        var pieces = bought.Count;
+        return pieces == 0 ? (null, null) : (Money.Round(bought.Sum(each => each.Price).Yuan / pieces), $"本市{pieces}件的购置均价");
     }
 }

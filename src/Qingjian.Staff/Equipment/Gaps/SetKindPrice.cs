@@ -12,13 +12,13 @@ internal sealed class KindPrice
     public required string KindCode { get; init; }
 
     /// <summary>Null once it was taken back.</summary>
-    public long? Fen { get; set; }
+    public Money? Price { get; set; }
 }
 
 internal static class SetKindPrice
 {
     internal sealed record Request(
-        [Asks("参考单价（元）", Optional = true, Hint = "用于您管辖范围内的各单位。留空则用上级的参考单价，再没有就用本市的购置均价。")] decimal? Price = null
+        [Asks("参考单价（元）", Optional = true, Hint = "用于您管辖范围内的各单位。留空则用上级的参考单价，再没有就用本市的购置均价。")] Money? Price = null
     );
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
@@ -44,8 +44,8 @@ internal static class SetKindPrice
                     KindCode = kind,
                 }
             ).Entity;
-        price.Fen = Purchase.Fen(request.Price);
-        var said = request.Price is { } yuan ? $"定为{yuan:N2}元" : "取消";
+        price.Price = request.Price;
+        var said = request.Price is { } yuan ? $"定为{yuan}元" : "取消";
         await db.Commit(new Act("equipment-gap.price", ListGaps.Type, id, $"{found.Name}的参考单价{said}"), stop);
         live.Raise(DeviceLife.Table.Topic);
         return TypedResults.NoContent();

@@ -180,9 +180,9 @@ public sealed class WeighingPartTests
     [Fact]
     public void An_outlier_needs_five_fines_to_stand_out_from_and_more_than_a_yuan()
     {
-        FineSpread.Of([1, 2, 3, 4]).ShouldBeNull();
-        var alike = FineSpread.Of(Enumerable.Repeat(100000m, 5))!;
-        (alike.Outlier(130000), alike.Outlier(70000)).ShouldBe((null, null));
-        alike.Outlier(69999)!.ShouldContain("明显低于");
+        FineSpread.Of([new(1), new(2), new(3), new(4)]).ShouldBeNull();
+        var alike = FineSpread.Of(Enumerable.Repeat(new Money(100000), 5))!;
+        (alike.Outlier(new(130000)), alike.Outlier(new(70000))).ShouldBe((null, null));
+        alike.Outlier(new(69999))!.ShouldContain("明显低于");
     }
 }

@@ -246,18 +246,18 @@ public sealed class CaseLawTests
     public void Like_is_compared_with_like(string code, string key, bool defied, string other, int? ceiling)
     {
         var compared = Compared(Choice(code, key), defied: defied)!;
-        (compared.Other!.Key, compared.Ceiling, compared.Undecided).ShouldBe((other, ceiling, false));
+        (compared.Other!.Key, compared.Ceiling?.Yuan, compared.Undecided).ShouldBe((other, ceiling, false));
     }
 
     [Fact]
     public void The_tier_that_answers_hangs_on_the_party_and_on_what_the_officer_says()
     {
         var old = Choice("V042", "V042/pre_code");
-        Compared(old, Trader)!.Ceiling.ShouldBe(100_000);
-        Compared(old with { Found = [Aggravation.Serious] }, Trader)!.Ceiling.ShouldBe(500_000);
+        Compared(old, Trader)!.Ceiling!.Value.Yuan.ShouldBe(100_000);
+        Compared(old with { Found = [Aggravation.Serious] }, Trader)!.Ceiling!.Value.Yuan.ShouldBe(500_000);
         Compared(old)!.Ceiling.ShouldBeNull();
         BasisRules.Reasons.WhyNow(Applied(old))!.Code.ShouldBe("compared-unsaid");
-        Compared(old with { Compared = "V042/code#collect" })!.Ceiling.ShouldBe(1_000_000);
+        Compared(old with { Compared = "V042/code#collect" })!.Ceiling!.Value.Yuan.ShouldBe(1_000_000);
         Refuse(old with { Compared = "V042/code#other-operator" }, Firm)!.Code.ShouldBe("no-candidate");
     }
 
@@ -287,7 +287,7 @@ public sealed class CaseLawTests
         var gone = all.FindAll(each => each.Successor == CauseBasis.NoSuccessor);
         gone.ShouldNotBeEmpty();
         gone.ShouldAllBe(each => each.Compared!.Applies == LawApplied.Neither && each.Compared.Said.Contains("不再处罚"));
-        all.ShouldContain(each => each.Compared!.Ceiling == 0 && each.Compared.Said.Contains("改正"));
+        all.ShouldContain(each => each.Compared!.Ceiling == Money.Zero && each.Compared.Said.Contains("改正"));
         // Whatever else has ended is answered by an article in force.
         all.Except(gone).Where(each => each.Compared!.Said.Contains("不再处罚")).Select(each => each.Key).ShouldBeEmpty();
     }

@@ -59,7 +59,7 @@ public sealed class CrimeHintTests
         Found(Oxygen with { Cause = "V005" }).ShouldBe("evasion:Unknown");
         Found(Oxygen with { Cause = "V011" }, new() { Tampered = true }).ShouldBe("tampering:Unknown");
         Found(Oxygen with { Cause = "V012" }).ShouldBe("false-gain:Unknown false-again:Below");
-        Found(Oxygen with { Cause = "V055" }, new() { Gain = 100_000 }).ShouldBe("false-gain:Below false-again:Below false-many:Unknown");
+        Found(Oxygen with { Cause = "V055" }, new() { Gain = new(100_000) }).ShouldBe("false-gain:Below false-again:Below false-many:Unknown");
         Found(Oxygen with { Cause = "V214" }).ShouldBe("cheating-tools:Unknown");
     }
 
@@ -82,7 +82,7 @@ public sealed class CrimeHintTests
                 new()
                 {
                     Tonnes = 100,
-                    Gain = 1_000_000,
+                    Gain = new(1_000_000),
                     IntakeHours = 12,
                     CountyIntake = true,
                 }

@@ -56,7 +56,7 @@ internal static class RawFigures
                 .Average(one => 100 * ((one.Decision!.Penalty.Fine?.Yuan / one.Assessment!.Suggested?.Yuan) - 1))!
                 .Value,
             ["head-count.average"] = heads,
-            ["case-kinds.spot-fines"] = (await db.Set<SpotPenalty>().ToListAsync()).Sum(one => one.Fine ?? 0),
+            ["case-kinds.spot-fines"] = (await db.Set<SpotPenalty>().ToListAsync()).Sum(one => one.Fine?.Yuan ?? 0),
             ["inspections.count"] = visits.Count,
             ["inspections.person-times"] = visits.Sum(one => one.Crew.Count),
             ["inspections.find-rate"] = Share(visits, one => one.Found == true),

@@ -1,0 +1,74 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+using Qingjian.Platform.Datasets;
+using Qingjian.Platform.Edge;
+using Qingjian.Vocabulary;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Architecture;
+
+/// <summary>An amount of money in an entity, a request or an answer is <see cref="Money"/>. It is recognised by its name or by 元 in its label.</summary>
+public sealed partial class MoneyTests
+{
+    /// <summary>Types and properties that stay plain numbers.</summary>
+    private static readonly string[] Excepted =
+    [
+        // The database adds up the ledger of fines in whole fen, and it cannot add converted values.
+        "FineStretch",
+        "ReadFines",
+        // A late fee is exact to less than a fen until it is rounded once.
+        "FineBalance.ExactFee",
+        // These bounds are yuan, multiples or percents, as the basis beside them says.
+        "CauseChoice",
+        "LawCandidate",
+        "HandbookModule.Violation",
+        // These answers and the stored repairs were released in whole fen.
+        "DeviceRepair.CostFen",
+        "GapLine",
+        "SumGaps.Sum.CostFen",
+        "ListDevices.Row",
+        "ReadDevice",
+        // It holds what a text says before anybody has decided that it is an amount.
+        "FinesInWords",
+    ];
+
+    private sealed record Sample(decimal? Fine, long CostFen, double[] Prices, [Asks("数额（元）")] decimal Sum, Money Reward, decimal FineParticles);
+
+    [GeneratedRegex(
+        "(Fine|Fee|Yuan|Fen|Price|Cost|Reward|Paid|Owed|Confiscated|Gain|Loss|Refund|Payment|Compensation|Investment|Income|Subsidy|Tax)s?(Min|Max)?$"
+    )]
+    private static partial Regex AmountName { get; }
+
+    public static TheoryData<string> Projects => WallTests.Rooms;
+
+    // Judgement calculates with unrounded decimals, and the rows of a data set are plain figures for its measures.
+    [Theory]
+    [MemberData(nameof(Projects))]
+    public void No_amount_is_a_plain_number(string project) =>
+        Assembly
+            .Load($"Qingjian.{project}")
+            .GetTypes()
+            .Where(type => project != "Judgement" && type != typeof(Money) && !type.IsAssignableTo(typeof(CountedRow)) && !type.Name.StartsWith('<'))
+            .SelectMany(FindPlainAmounts)
+            .Where(name => !Excepted.Any(excepted => $"{name}.".StartsWith($"{excepted}.", StringComparison.Ordinal)))
+            .ShouldBeEmpty("Declare an amount of money as Money.");
+
+    [Fact]
+    public void The_check_finds_amounts_by_their_names_and_labels() =>
+        FindPlainAmounts(typeof(Sample)).Select(name => name.Split('.')[^1]).ShouldBe(["Fine", "CostFen", "Prices", "Sum"]);
+
+    private static IEnumerable<string> FindPlainAmounts(Type type) =>
+        from property in type.GetProperties(BindingFlags.Public | BindingFlags.Instance | BindingFlags.DeclaredOnly)
+        where IsPlainNumber(property.PropertyType)
+        where
+            AmountName.IsMatch(property.Name)
+            || AskedFields.Of(type).Any(field => field.Property.Name == property.Name && field.Asks.Label.Contains("元）", StringComparison.Ordinal))
+        select $"{type.FullName!.Split('.')[^1].Replace('+', '.')}.{property.Name}";
+
+    private static bool IsPlainNumber(Type type) =>
+        type == typeof(decimal)
+        || type == typeof(double)
+        || type == typeof(long)
+        || ((type.GetElementType() ?? (type.GenericTypeArguments is [var only] ? only : null)) is { } inner && IsPlainNumber(inner));
+}
