@@ -3,12 +3,9 @@ import { computed, ref, watch } from 'vue'
 import { post } from '@/api/client'
 import { asProblem } from '@/api/problem'
 import type { Schemas } from '@/api/served'
-import { words } from '@/api/words'
 import ActDialog from './ActDialog.vue'
-import AskedInput from './AskedInput.vue'
-import { blank, bodyOf, faultsOf, fieldsIn, isOutOfBounds, shownOf, type Asking, type Filled } from './asked'
-import DraftButton from './assistant/DraftButton.vue'
-import FormField from './FormField.vue'
+import { blank, bodyOf, faultsOf, fieldsIn, type Asking, type Filled } from './asked'
+import AskFields from './AskFields.vue'
 import PaperPreview from './PaperPreview.vue'
 import { sayDone } from './say'
 import TickList from './TickList.vue'
@@ -47,8 +44,6 @@ async function save() {
   }
   if (props.tells) sayDone(`已${props.title}`)
 }
-const choicesOf = (name: keyof typeof words) =>
-  Object.entries(words[name] as Record<string, { word: string }>).map(([key, { word }]) => [key, word] as const)
 </script>
 
 <template>
@@ -58,16 +53,7 @@ const choicesOf = (name: keyof typeof words) =>
       <template v-for="[label, said] in about" :key="label"><dt>{{ label }}</dt><dd>{{ plainText(said) }}</dd></template>
     </dl>
     <TickList v-if="ticks" v-model="model[ticks.key] as Schemas['ReviewItem'][]" :path="ticks.ticksOf ?? path" />
-    <template v-for="{ kind, control, ...field } in shownOf(fields, model)" :key="field.key">
-      <FormField v-if="kind !== 'ticks'" v-slot="{ id }" :field="field.key" :label="kind === 'tick' ? '' : field.label" :required="field.required"
-        :hint="field.hint || undefined">
-        <component :is="control.is" v-if="control" :id="id" v-model="model[field.key]" v-bind="control.takes?.(model)" />
-        <AskedInput v-else-if="kind !== 'rows'" :id="id" v-model="model[field.key]" :kind="kind" :label="field.label" :required="field.required"
-          :most="field.most" :example="field.example" :unfit="day => isOutOfBounds(field, day)" :picks="field.picks" :offers="field.offers"
-          :choices="field.choices ? Object.entries(field.choices) : field.words && choicesOf(field.words)" />
-        <DraftButton v-if="field.draft" v-model="model[field.key] as string" :label="field.label" :of="field.draft" />
-      </FormField>
-    </template>
+    <AskFields v-model="model" :fields="fields" />
     <slot :body="body" />
     <template v-if="preview" #beside><PaperPreview :path="preview" :body="whole ? body : undefined" :held="sent" /></template>
   </ActDialog>

@@ -3,9 +3,9 @@ import { ref } from 'vue'
 import { call, get } from '@/api/client'
 import type { Schemas } from '@/api/served'
 import { useDivisions } from '@/frame/divisions'
+import { fieldsIn } from '@/ui/asked'
+import AskFields from '@/ui/AskFields.vue'
 import DivisionSelect from '@/ui/DivisionSelect.vue'
-import FormField from '@/ui/FormField.vue'
-import NamePicker from '@/ui/NamePicker.vue'
 import FormPage from '@/ui/FormPage.vue'
 import { sayDone } from '@/ui/say'
 import { useLoad } from '@/ui/useLoad'
@@ -29,6 +29,15 @@ const model = ref({
   division: now?.division ?? divisions.chosen, documentPrefix: now?.documentPrefix ?? '', parentId: now?.parentId ?? null,
   address: now?.address ?? '', phone: now?.phone ?? '', creditCode: now?.creditCode ?? null, closed: now?.closed ?? false,
   reviewBody: now?.reviewBody ?? '', court: now?.court ?? '', bank: now?.bank ?? '', version: now?.version ?? 0,
+})
+const unlessForPapers = { when: () => !props.forPapers }
+const ofAgency = { when: () => model.value.kind === 'bureau' || model.value.kind === 'branch' }
+const fields = fieldsIn({
+  path: '/api/organisations',
+  fit: {
+    kind: { ...unlessForPapers, kind: 'radio', choices: kindWord }, division: unlessForPapers, parentId: unlessForPapers,
+    creditCode: { hint: props.forPapers ? '可以后补。' : '' }, reviewBody: ofAgency, court: ofAgency, bank: ofAgency,
+  },
 })
 
 async function save() {
@@ -66,37 +75,15 @@ async function save() {
     <dd>{{ organisation.people }} 人</dd>
   </dl>
   <FormPage v-else v-model="model" name="" :save="save" @saved="emit('saved')" @cancel="emit('cancel')">
-    <FormField v-slot="{ id }" field="name" label="机构名称" required><el-input :id="id" v-model="model.name" maxlength="100" /></FormField>
-    <FormField v-slot="{ id }" field="shortName" label="简称" required><el-input :id="id" v-model="model.shortName" maxlength="50" /></FormField>
-    <FormField v-if="!forPapers" field="kind" label="类别" required>
-      <el-radio-group aria-label="类别" v-model="model.kind">
-        <el-radio v-for="(word, key) in kindWord" :key="key" :value="key">{{ word }}</el-radio>
-      </el-radio-group>
-    </FormField>
-    <FormField v-if="!forPapers" v-slot="{ id }" field="division" label="管辖区划" required>
-      <DivisionSelect :id="id" v-model="model.division" above />
-    </FormField>
-    <FormField v-slot="{ id }" field="documentPrefix" label="文书字头" hint="文书编号的开头，如“银环”。">
-      <el-input :id="id" v-model="model.documentPrefix" maxlength="20" />
-    </FormField>
-    <FormField v-if="!forPapers" v-slot="{ id }" field="parentId" label="上级机构">
-      <el-select :id="id" v-model="model.parentId" clearable filterable placeholder="无">
-        <el-option v-for="one in (all.data.value?.items ?? []).filter(other => other.id !== organisation?.id)" :key="one.id" :value="one.id"
-          :label="plainText(one.name)" />
-      </el-select>
-    </FormField>
-    <FormField v-slot="{ id }" field="address" label="地址"><el-input :id="id" v-model="model.address" maxlength="200" /></FormField>
-    <FormField v-slot="{ id }" field="phone" label="电话"><el-input :id="id" v-model="model.phone" maxlength="40" /></FormField>
-    <FormField v-slot="{ id }" field="creditCode" label="统一社会信用代码" :hint="forPapers ? '可以后补。' : undefined">
-      <el-input :id="id" v-model="model.creditCode" maxlength="30" />
-    </FormField>
-    <template v-if="model.kind === 'bureau' || model.kind === 'branch'">
-      <FormField v-slot="{ id }" field="reviewBody" label="复议机关" hint="本级人民政府；市局的分局写市政府，也可以写所在地的县区政府（行政复议法第二十四条）。">
-        <NamePicker :id="id" v-model="model.reviewBody" picks="government" />
-      </FormField>
-      <FormField v-slot="{ id }" field="court" label="管辖法院" hint="当事人提起行政诉讼的法院。"><NamePicker :id="id" v-model="model.court" picks="court" /></FormField>
-      <FormField v-slot="{ id }" field="bank" label="缴款银行" hint="当事人缴纳罚款的银行。"><el-input :id="id" v-model="model.bank" maxlength="100" /></FormField>
-    </template>
+    <AskFields v-model="model" :fields="fields">
+      <template #division="{ id }"><DivisionSelect :id="id" v-model="model.division" above /></template>
+      <template #parentId="{ id }">
+        <el-select :id="id" v-model="model.parentId" clearable filterable placeholder="无">
+          <el-option v-for="one in (all.data.value?.items ?? []).filter(other => other.id !== organisation?.id)" :key="one.id" :value="one.id"
+            :label="plainText(one.name)" />
+        </el-select>
+      </template>
+    </AskFields>
     <el-checkbox v-if="organisation && !forPapers" v-model="model.closed">已撤销</el-checkbox>
   </FormPage>
 </template>

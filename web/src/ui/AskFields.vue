@@ -1,0 +1,31 @@
+<script setup lang="ts" generic="Model extends object">
+import { computed } from 'vue'
+import { words } from '@/api/words'
+import AskedInput from './AskedInput.vue'
+import { isOutOfBounds, shownOf, type Filled, type FittedField } from './asked'
+import DraftButton from './assistant/DraftButton.vue'
+import FormField from './FormField.vue'
+
+/** Shows the fields that the server declares, inside a dialog or a FormPage. A slot with the key of a field replaces its control. */
+defineProps<{ fields: readonly FittedField[] }>()
+defineSlots<Record<string, ((control: { id: string }) => unknown) | undefined>>()
+const model = defineModel<Model>({ required: true })
+const filled = computed(() => model.value as Filled)
+
+const choicesOf = (name: keyof typeof words) =>
+  Object.entries(words[name] as Record<string, { word: string }>).map(([key, { word }]) => [key, word] as const)
+</script>
+
+<template>
+  <template v-for="{ kind, control, ...field } in shownOf(fields, filled)" :key="field.key">
+    <FormField v-if="kind !== 'ticks'" v-slot="{ id }" :field="field.key" :label="kind === 'tick' ? '' : field.label" :required="field.required"
+      :hint="field.hint || undefined">
+      <slot v-if="$slots[field.key]" :id="id" :name="field.key" />
+      <component :is="control.is" v-else-if="control" :id="id" v-model="filled[field.key]" v-bind="control.takes?.(filled)" />
+      <AskedInput v-else-if="kind !== 'rows'" :id="id" v-model="filled[field.key]" :kind="kind" :label="field.label" :required="field.required"
+        :most="field.most" :example="field.example" :unfit="day => isOutOfBounds(field, day)" :picks="field.picks" :offers="field.offers"
+        :choices="field.choices ? Object.entries(field.choices) : field.words && choicesOf(field.words)" />
+      <DraftButton v-if="field.draft" v-model="filled[field.key] as string" :label="field.label" :of="field.draft" />
+    </FormField>
+  </template>
+</template>
