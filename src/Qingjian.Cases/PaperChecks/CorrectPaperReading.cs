@@ -75,6 +75,7 @@ internal static class CorrectPaperReading
         (string Field, decimal? Value)[] amounts =
         [
             ("fine", typed.Fine),
+            ("confiscated", typed.Confiscated),
             ("latePercent", typed.LatePercent),
             .. typed.Parts.Select(part => ("parts", (decimal?)part)),
             .. typed.Charges.SelectMany(charge => new[] { charge.Fine, charge.Counted }, (_, yuan) => ("charges", yuan)),

@@ -7,7 +7,15 @@ namespace Qingjian.Judgement;
 /// <param name="Inclusive">Whether the figure itself counts; null leaves it to ruling U7.</param>
 /// <param name="Source">Article, Chinese.</param>
 /// <param name="Trust">Trust in the row.</param>
-public sealed record HearingArea(string Division, decimal Person, decimal Organisation, bool? Inclusive, string Source, Trust Trust);
+public sealed record HearingArea(string Division, decimal Person, decimal Organisation, bool? Inclusive, string Source, Trust Trust)
+{
+    /// <summary>Whether the figure itself counts on a day, by this row or else by ruling U7.</summary>
+    public bool IncludesFigure(Rulebook book, DateOnly day)
+    {
+        ArgumentNullException.ThrowIfNull(book);
+        return Inclusive ?? book.RulingsOn(day)?.Find("U7")?.Setting != "exclusive";
+    }
+}
 
 /// <summary>较大数额罚款的听证门槛, by area.</summary>
 /// <param name="Rule">The law file.</param>

@@ -88,6 +88,9 @@ public sealed record PaperReading(CheckedKind Kind)
     /// <summary>The kinds beside the fine, of <see cref="FurtherPenalty.Known"/>.</summary>
     public IReadOnlyList<string> Others { get; init; } = [];
 
+    /// <summary>The unlawful gains that are confiscated, in yuan; the largest amount where several are named.</summary>
+    public decimal? Confiscated { get; init; }
+
     /// <summary>The paper says that the penalty is mitigated (减轻).</summary>
     public bool Mitigated { get; init; }
 

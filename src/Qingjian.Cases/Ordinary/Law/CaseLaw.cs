@@ -337,7 +337,6 @@ internal sealed class CaseLaw(Rulebook book)
         // Without a rule every fine opens the hearing: one too many is harmless, withholding one is fatal.
         if (book.HearingOn(division, day) is not { } area)
             return new ThresholdForCase(0, 0, true, "听证门槛未载入，一律告知听证权利");
-        var inclusive = area.Inclusive ?? book.RulingsOn(day)?.Find("U7")?.Setting != "exclusive";
-        return new ThresholdForCase(area.Person, area.Organisation, inclusive, area.Source);
+        return new ThresholdForCase(area.Person, area.Organisation, area.IncludesFigure(book, day), area.Source);
     }
 }

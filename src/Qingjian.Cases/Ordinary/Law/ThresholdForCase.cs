@@ -9,18 +9,16 @@ internal sealed record ThresholdForCase(decimal Person, decimal Organisation, bo
 {
     public decimal For(PartyKind kind) => kind == PartyKind.Person ? Person : Organisation;
 
-    /// <summary>Whether one amount in yuan reaches it. Fine and confiscation are looked at separately, per decision item (ruling U7).</summary>
-    public bool Reached(PartyKind kind, Money amount) => Inclusive ? amount.Yuan >= For(kind) : amount.Yuan > For(kind);
-
-    /// <summary>What makes a penalty a heavy one (办法30 art 46), or null. A confiscation whose amount nobody gave may be large, and counts as such.</summary>
+    /// <summary>What makes a penalty a heavy one, in words, or null.</summary>
     public string? Heavy(PartyKind kind, Penalty penalty) =>
-        penalty.Other.Where(other => other != PenaltyKinds.Confiscation || penalty.Confiscated is null).ToList() is [_, ..] kinds
-            ? $"拟{string.Join("、", kinds)}"
-        : penalty.Fine is { } fine && Reached(kind, fine)
-            ? $"较大数额罚款：{(penalty.Parts?.Count(part => part.Fine is not null) > 1 ? "各项合计 " : "")}{fine} 元，门槛为{Said(kind)}"
-        : penalty.Confiscated is { } gains && Reached(kind, gains) ? $"没收较大数额违法所得：{gains} 元，门槛为{Said(kind)}"
-        : penalty.Referred is { Count: > 0 } referred ? $"拟{string.Join("、", referred.Select(each => each.Step))}"
-        : null;
+        HearingGrounds.Find(penalty.Other, penalty.Fine?.Yuan, penalty.Confiscated?.Yuan, For(kind), Inclusive) switch
+        {
+            { Kinds: [_, ..] kinds } => $"拟{string.Join("、", kinds)}",
+            { LargeFine: true } =>
+                $"较大数额罚款：{(penalty.Parts?.Count(part => part.Fine is not null) > 1 ? "各项合计 " : "")}{penalty.Fine} 元，门槛为{Said(kind)}",
+            { LargeConfiscation: true } => $"没收较大数额违法所得：{penalty.Confiscated} 元，门槛为{Said(kind)}",
+            _ => penalty.Referred is { Count: > 0 } referred ? $"拟{string.Join("、", referred.Select(each => each.Step))}" : null,
+        };
 
     /// <summary>For example 法人和其他组织 200,000 元以上.</summary>
     public string Said(PartyKind kind) =>

@@ -4,7 +4,6 @@ namespace Qingjian.Judgement.Proofreading;
 internal static class HearingCheck
 {
     private const string Point = "是否告知听证权利";
-    private static readonly string[] Light = ["警告", "通报批评", "没收违法所得", "没收非法财物", "责令限期拆除"];
 
     public static void Run(Proof proof)
     {
@@ -72,40 +71,47 @@ internal static class HearingCheck
             proof.Unchecked(Point, "没有载入作出文书时的听证门槛，请对照当时的规定");
             return;
         }
-        var inclusive = area.Inclusive ?? proof.Book.RulingsOn(proof.Day)?.Find("U7")?.Setting != "exclusive";
-        bool Reaches(decimal? fine, decimal threshold) => inclusive ? fine >= threshold : fine > threshold;
+        var inclusive = area.IncludesFigure(proof.Book, proof.Day);
         var parts = reading.Parts.Concat(reading.Charges.Select(charge => charge.Fine).OfType<decimal>()).ToList();
         var threshold = reading.Form == PartyForm.NaturalPerson ? area.Person : area.Organisation;
-        var heavy = reading.Others.Except(Light).ToList();
-        var certain = heavy.Count > 0 || Reaches(parts.Count > 1 ? parts.Max() : reading.Fine, threshold);
-        // No text says whose figure holds for a 个体工商户, or whether several fines are added up.
-        threshold = reading.Form == PartyForm.IndividualBusiness && !certain ? area.Person : threshold;
-        if (!certain && !Reaches(reading.Fine, threshold))
+        var grounds = HearingGrounds.Find(reading.Others, parts.Count > 1 ? parts.Max() : reading.Fine, reading.Confiscated, threshold, inclusive);
+        var certain = grounds.AreCertain;
+        if (!certain)
         {
-            if (reading.Fine is not null)
+            // No text says whose figure holds for a 个体工商户, or whether several fines are added up.
+            threshold = reading.Form == PartyForm.IndividualBusiness ? area.Person : threshold;
+            grounds = HearingGrounds.Find(reading.Others, reading.Fine, reading.Confiscated, threshold, inclusive);
+        }
+        if (!grounds.Exist)
+        {
+            if (reading.Fine is not null || reading.Confiscated is not null)
                 proof.Compared(Point);
             return;
         }
-        var why =
-            heavy.Count > 0
-                ? $"{string.Join('、', heavy)}属于应当告知听证权利的处罚"
-                : $"罚款{Proof.Yuan(reading.Fine!.Value)}，达到{Proof.Yuan(threshold)}的听证门槛";
+        var counted =
+            certain ? ""
+            : grounds.LargeFine && parts.Count > 1 ? "各项合计"
+            : "个体工商户按公民计算时，";
+        var why = grounds switch
+        {
+            { NamedKinds: [_, ..] kinds } => $"{string.Join('、', kinds)}属于应当告知听证权利的处罚",
+            { LargeFine: true } => $"{counted}罚款{Proof.Yuan(reading.Fine ?? parts.Max())}，达到{Proof.Yuan(threshold)}的听证门槛",
+            { LargeConfiscation: true } => $"{counted}没收违法所得{Proof.Yuan(reading.Confiscated!.Value)}，达到{Proof.Yuan(threshold)}的听证门槛",
+            _ => $"{string.Join('、', grounds.Kinds)}达到{Proof.Yuan(threshold)}或者属于其他较重的处罚的，应当告知听证权利",
+        };
         var finding = new PaperFinding(
             "hearing-untold",
             !certain ? FindingGrade.Doubt
                 : proof.IsDecision && !recited ? FindingGrade.Defect
                 : FindingGrade.Grave,
             proof.IsDecision ? "没有写告知听证权利的情况" : "没有告知听证权利",
-            certain
-                ? $"{why}，文中没有提到听证。"
-                : $"{(parts.Count > 1 ? "各项合计" : "个体工商户按公民计算时，")}{why}，文中没有提到听证。请按本地的规定核对。"
+            $"{why}，文中没有提到听证。{(certain ? "" : "请按本地的规定核对。")}"
         )
         {
-            Marks = proof.Marks(nameof(PaperReading.Fine)),
-            Quotes =
-                heavy.Count > 0
-                    ? [proof.Quote($"{Proof.PenaltyRules}第46条")]
-                    : [proof.Quote($"{Proof.PenaltyLaw}第63条第1款第1项", "听证"), proof.Quote($"{Proof.PenaltyRules}第89条第1款")],
+            Marks = proof.Marks(nameof(PaperReading.Fine), nameof(PaperReading.Confiscated)),
+            Quotes = grounds is { NamedKinds: [], LargeFine: true }
+                ? [proof.Quote($"{Proof.PenaltyLaw}第63条第1款第1项", "听证"), proof.Quote($"{Proof.PenaltyRules}第89条第1款")]
+                : [proof.Quote($"{Proof.PenaltyRules}第46条")],
         };
         proof.Lacks(finding, at, "听证权利");
     }

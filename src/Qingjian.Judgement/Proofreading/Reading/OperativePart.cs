@@ -22,6 +22,9 @@ internal sealed partial class OperativePart
         (Start, End) = chosen.End > 0 ? chosen : parts.LastOrDefault();
         Fines = fines.FindAll(fine => fine.Start >= Start && fine.Start < End);
         Others = KindsIn(Start, End);
+        Confiscated = amounts
+            .Where(each => each.Start >= Start && each.Start < End && Gains.IsMatch(text.Before(each.Start, 40)))
+            .MaxBy(each => each.Value.Yuan);
     }
 
     public int Start { get; }
@@ -33,6 +36,9 @@ internal sealed partial class OperativePart
 
     /// <summary>The kinds beside the fine.</summary>
     public List<string> Others { get; }
+
+    /// <summary>The largest amount of unlawful gains that it confiscates.</summary>
+    public Found<ReadAmount>? Confiscated { get; }
 
     private Regex Anchor => kind == CheckedKind.Notice ? Proposes : Decides;
 
@@ -61,6 +67,9 @@ internal sealed partial class OperativePart
 
     [GeneratedRegex("逾期|拒不|否则|另行|可以|报经|报请")]
     private static partial Regex Conditional { get; }
+
+    [GeneratedRegex("没收[^,;罚]{0,12}违法所得(?:[合共总]?计|人民币|金额|为|[:,(¥￥])*$")]
+    private static partial Regex Gains { get; }
 
     /// <summary>The single fines. One that is followed by another in the same breath is only a step to that one, as in 罚款10万元,从轻后罚款8万元.</summary>
     public List<decimal> Listed()

@@ -23,6 +23,7 @@ internal sealed partial class PaperScan
             FiledOn = Note(nameof(PaperReading.FiledOn), Days.Filed())?.Value,
             SignedOn = Note(nameof(PaperReading.SignedOn), Days.Signed(Operative.End > 0 ? Operative.End : text.Plain.Length / 2))?.Value,
             Others = Operative.Others,
+            Confiscated = Note(nameof(PaperReading.Confiscated), Operative.Confiscated)?.Value.Yuan,
             Mitigated = Mitigation
                 .Matches(text.Plain)
                 .Any(match => !Denied.IsMatch(text.Before(match.Index, 40, "。;,\n")) && !Refused.IsMatch(text.After(match.Index, 40))),

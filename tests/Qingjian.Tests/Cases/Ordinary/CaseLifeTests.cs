@@ -194,7 +194,7 @@ public class CaseLifeTests
     [InlineData(PartyKind.Person, 5000, true)]
     [InlineData(PartyKind.Person, 4999, false)]
     public void The_hearing_is_offered_at_exactly_the_threshold(object kind, double fine, bool offered) =>
-        new ThresholdForCase(5000, 200000, true, "").Reached((PartyKind)kind, new Money(fine.ToDecimal())).ShouldBe(offered);
+        (new ThresholdForCase(5000, 200000, true, "").Heavy((PartyKind)kind, new(false, new Money(fine.ToDecimal()), [])) is not null).ShouldBe(offered);
 
     [Fact]
     public void A_penalty_with_a_larger_fine_or_a_kind_not_told_is_heavier()

@@ -53,6 +53,22 @@ public sealed class SecondReaderTests
         Reader.Read(Paint.With(usual, other)).Result().Fine.ShouldBe(50_000);
     }
 
+    [Theory]
+    [InlineData("没收违法所得50万元", 500_000, FindingGrade.Grave)]
+    [InlineData("没收你单位违法所得人民币贰拾万元整（¥200000元）", 200_000, FindingGrade.Grave)]
+    [InlineData("没收违法所得共计199999元", 199_999, null)]
+    [InlineData("没收违法所得", null, FindingGrade.Doubt)]
+    [InlineData("没收非法财物", null, FindingGrade.Doubt)]
+    [InlineData("给予警告", null, null)]
+    public void A_confiscation_is_held_against_the_threshold_of_a_hearing_apart_from_the_fine(string penalty, int? confiscated, FindingGrade? grade)
+    {
+        var paper = Paint.With("伍万元整", $"伍万元整，并{penalty}");
+        var read = Reader.Read(paper).Result();
+        (read.Fine, read.Confiscated).ShouldBe((50_000m, (decimal?)confiscated));
+        Check(paper).Findings.Select(finding => (finding.Code, finding.Grade)).ShouldBe(grade is { } found ? [("hearing-untold", found)] : []);
+        Check(paper.With("未提出陈述、申辩", "未提出陈述、申辩，也未要求听证")).Findings.ShouldBeEmpty();
+    }
+
     [Fact]
     public void Party_days_articles_amount_and_remedies_are_read_past_quotations_and_gaps()
     {

@@ -74,6 +74,9 @@ async function save() {
           <el-option v-for="kind in check.kinds" :key="kind" :value="kind" :label="kind" />
         </el-select>
       </FormField>
+      <FormField v-if="typed.others.includes('没收违法所得') || check.reading?.confiscated" v-slot="{ id }" field="confiscated" label="没收违法所得（元）">
+        <el-input-number :id="id" v-model="typed.confiscated" v-bind="figure" />
+      </FormField>
       <FormField v-if="typed.parts.length" field="parts" label="分项罚款（元）" hint="读错的一项请清空">
         <el-input-number v-for="(_, at) in typed.parts" :key="at" v-model="typed.parts[at]" v-bind="figure" :aria-label="`第${at + 1}项罚款`" />
       </FormField>
