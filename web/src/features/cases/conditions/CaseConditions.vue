@@ -27,7 +27,7 @@ const jump = (stage: string) => document.getElementById(`stage-${stage}`)?.scrol
         <el-input v-model="query" class="no-print" clearable placeholder="步骤、词语或者条款，如：处罚法第44条" aria-label="查找条件" />
         <el-button class="no-print" @click="print">打印</el-button>
       </div>
-      <p class="hint">下列条件不满足的，任何人都办不了，其他系统通过接口办理也一样。</p>
+      <p class="hint">下列条件不满足的，任何人都办不了，其他系统通过接口办理也一样。查封扣押、移送、复议诉讼等程序只列出发起的一步，此后各步的条件不在这一页。</p>
       <nav class="line no-print" aria-label="阶段">
         <button v-for="stage in shown.stages" :key="stage.key" type="button" class="as-link" @click="jump(stage.key)">{{ stage.title }}</button>
       </nav>
