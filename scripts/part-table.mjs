@@ -75,7 +75,6 @@ const ofFolders = folders.flatMap(([name, names, minutes, retoldMinutes, further
 const systemCampaigns = [
   ['kills', 'the program is killed 200 times amid packets', ['doubled_by_kills']],
   ['stops', 'orderly stops, and answers before the disk has synced', ['doubled_by_orderly_stops', '.OrderlyStopTests.', '.AnswerAfterSyncTests.']],
-  ['fail-over', 'the primary dies under qingjian-db', ['.FailOverTests.', '.PromotionTests.']],
   ['patroni', 'the primary dies under Patroni; restores from its archive', ['.AutomaticFailOverTests.', '.PatroniArchiveTests.', '.PatroniSetUpTests.']],
   ['backup', '5 GB are backed up under load and restored', ['.BackupTests.']],
   ['upgrade', 'killed migrations and moves', ['.UpgradeTests.']],
@@ -136,7 +135,7 @@ export const parts = [
   ...ofFolders,
   {
     name: 'system',
-    what: 'the real program; in CI once each: kill, fail-over, backup, upgrade',
+    what: 'the real program; in CI once each: kill, backup, upgrade',
     run: system('system', 'run=full&run!=long'),
     long: system('system', notNamed(systemCampaigns.flatMap(([, , words]) => words))),
     minutes: 6,

@@ -22,7 +22,7 @@ public sealed class AutomaticFailOverTests(ITestOutputHelper output)
         await using var three = await PatroniServers.Prepare();
         await three.Says(0, "已建好", "first");
         await three.BootAll();
-        await using var cluster = new BusyCluster(three, Setting("QINGJIAN_RATE", 2000), apart: false);
+        await using var cluster = new BusyCluster(three, Setting("QINGJIAN_RATE", 2000));
         await cluster.Start();
         var deaths = Deaths(three, cluster);
         for (var round = 0; round < Setting("QINGJIAN_KILLS", 10); round++)

@@ -15,8 +15,7 @@ namespace Qingjian.SystemTests;
 /// <summary>Two gateways on three database machines, with loggers that send and a person who works, and a record of all that they were answered.</summary>
 /// <param name="three">Running.</param>
 /// <param name="perSecond">Packets of all loggers.</param>
-/// <param name="apart">Worker and web are programs of their own.</param>
-internal sealed class BusyCluster(DatabaseMachines three, int perSecond, bool apart) : IAsyncDisposable
+internal sealed class BusyCluster(PatroniServers three, int perSecond) : IAsyncDisposable
 {
     private static readonly string[] Pages = ["/api/overview", "/api/inbox?box=todo", "/api/links", "/api/orders"];
 
@@ -30,11 +29,9 @@ internal sealed class BusyCluster(DatabaseMachines three, int perSecond, bool ap
     private Desk? desk;
     private long began;
 
-    public HostProcess Web => programs[apart ? "web" : "gateway-1"];
+    public HostProcess Web => programs["gateway-1"];
 
     public int Answered => loggers.Sum(logger => logger.Answered);
-
-    public int CutUnanswered => loggers.Sum(logger => logger.CutUnanswered);
 
     private string Said => string.Join('\n', programs.Select(program => $"{program.Key}: {program.Value.Said}"));
 
@@ -44,7 +41,7 @@ internal sealed class BusyCluster(DatabaseMachines three, int perSecond, bool ap
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode($"{folder}/master.key", UnixFileMode.UserRead);
         await Start(1);
-        await Task.WhenAll([Start(0), .. apart ? new[] { Start("worker", "worker", Ports.Free()), Start("web", "web", Ports.Free()) } : []]);
+        await Start(0);
         desk = await Desk.Of("jiankong", Web);
         loggers = Checkout
             .Plants.Select(
@@ -134,14 +131,7 @@ internal sealed class BusyCluster(DatabaseMachines three, int perSecond, bool ap
         keys.ExecuteScalar().ShouldBe((long)answered.Count, "keys, counted past the product's own reader");
     }
 
-    private Task Start(int gateway) =>
-        Start(
-            $"gateway-{gateway}",
-            apart ? "gateway"
-                : gateway == 0 ? "gateway,worker"
-                : "gateway,worker,web",
-            ports[gateway]
-        );
+    private Task Start(int gateway) => Start($"gateway-{gateway}", gateway == 0 ? "gateway,worker" : "gateway,worker,web", ports[gateway]);
 
     private Task Start(string name, string roles, int port)
     {

@@ -14,13 +14,12 @@ public sealed class PatroniArchiveTests
     [LongFact]
     public async Task A_moved_cluster_comes_back_from_its_encrypted_archive_to_the_end_or_to_a_time()
     {
-        await using var former = await ThreeServers.Start();
-        await former.Ask(0, "CREATE TABLE kept AS SELECT generate_series(1, 1000) AS n");
-        await using var three = await PatroniServers.Prepare(former);
-        three.ConnectionString.ShouldBe(former.ConnectionString);
+        await using var former = new FormerPrimary();
+        await former.Start();
+        await using var three = await PatroniServers.Prepare(former.Settings);
+        three.ConnectionString.ShouldContain($"Password={FormerPrimary.HousePassword};");
         await three.Says(2, "qingjian-cluster adopt", "first");
         await three.Says(0, "已复制", "adopt");
-        await former.StopAll();
         var primary = await three.BootAll();
         await OnlyTheClusterIsAnswered(three);
         await AskAsProgram(three, "CREATE TABLE platform_inbox (listener TEXT, fact_id BIGINT, at BIGINT)");

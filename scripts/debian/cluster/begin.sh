@@ -86,7 +86,7 @@ SQL
 adopt() {
   local primary
   demand_nothing_yet
-  primary=$(writer "$@") || refuse "没有找到 qingjian-db 的主库。请让它继续运行，并用 qingjian-db status 确认可以写入。"
+  primary=$(writer "$@") || refuse "没有找到 qingjian-db 的主库。请让三台机器上的数据库继续运行；已经停止的，请装回原来的安装包再启动。"
   demand_no_program "$primary"
   say "从 $primary 复制数据。"
   connect "$primary" "$BIN/pg_basebackup" -D "$data.new" --checkpoint=fast || refuse "没有复制完，原因见上。请确认 $FOLDER 放得下整个数据库，再执行一次。"
@@ -94,7 +94,7 @@ adopt() {
   "$BIN/postgres" --single -D "$data.new" -c log_min_messages=fatal postgres >/dev/null
   begin_generation 0 "$data.new"
   pgbackrest stanza-create --no-online
-  say "已复制。现在先在三台机器上执行 systemctl disable --now qingjian-db，再在三台上执行 systemctl enable --now qingjian-cluster。"
+  say "已复制。现在先在三台机器上执行 systemctl stop qingjian-db，再在三台上执行 systemctl enable --now qingjian-cluster。"
 }
 
 demand_no_program() {
