@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Net.Http.Headers;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
@@ -133,7 +132,7 @@ internal sealed class CrowdHouse : IAsyncDisposable
         );
         await db.Commit(new Act("bench.sign-in", "account", account, "测量登录"), default);
         var client = new HttpClient { BaseAddress = Pages, DefaultRequestHeaders = { { "X-Requested-With", "qingjian" } } };
-        client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", secret);
+        client.DefaultRequestHeaders.Add("Cookie", $"{Sessions.Cookie}={secret}");
         return client;
     }
 

@@ -60,7 +60,7 @@ internal static class SourceBench
                 Environment =
                 {
                     ["QINGJIAN_URL"] = $"{page.BaseAddress}".TrimEnd('/'),
-                    ["QINGJIAN_TOKEN"] = page.DefaultRequestHeaders.Authorization!.Parameter,
+                    ["QINGJIAN_TOKEN"] = page.DefaultRequestHeaders.GetValues("Cookie").Single().Split('=')[1],
                 },
             }
         )!;

@@ -92,15 +92,6 @@ public static class CasesModule
         app.MapPaperChecks();
     }
 
-    /// <summary>Makes cases of the decisions that earlier releases imported into a table of their own; at start, once the law is loaded.</summary>
-    public static async Task AdoptOldDecisions(this IServiceProvider services, CancellationToken stop)
-    {
-        if (!await services.GetRequiredService<HouseStore>().Any("SELECT 1 FROM matters_old_decision", stop))
-            return;
-        await using var scope = services.AsHouse();
-        await scope.ServiceProvider.GetRequiredService<ImportOldDecisions>().Adopt(stop);
-    }
-
     private static Life<Case, CaseState> Acts()
     {
         var life = CaseLife.Ordinary();

@@ -78,6 +78,7 @@ internal static class House
         if (Background.Wanted)
         {
             builder.Services.AddHostedService(all => all.GetRequiredService<ReadOnlyCopy>());
+            builder.Services.AddRecurring<RunDataMigrations>(RunDataMigrations.Every);
             builder.Services.AddSingleton<Preparation>().AddHostedService(all => all.GetRequiredService<Preparation>());
             StopOnDamage.AddTo(builder.Services);
         }

@@ -1,10 +1,7 @@
-using Qingjian.Cases;
 using Qingjian.Matters;
 using Qingjian.Monitoring;
 using Qingjian.Monitoring.Contract;
 using Qingjian.Platform;
-using Qingjian.Platform.Cluster;
-using Qingjian.Platform.Search;
 
 namespace Qingjian.Host;
 
@@ -29,22 +26,9 @@ internal sealed class Preparation(IServiceProvider services) : IStartsEarly
         await services.RecallRules(stop);
         await services.RecallCalendar(stop);
         await services.RecallStatutes(stop);
+        await services.GetRequiredService<DataMigrations>().RunUnfinished(atStart: true, stop);
+        await services.RecallStoredQuotes(stop);
         var law = services.GetRequiredService<ILawInForce>().Book;
-        var caughtUp = services.GetRequiredService<CaughtUp>();
-        // While a cluster is upgraded machine by machine, the older programs go on storing rows after the first has caught up.
-        if (services.GetRequiredService<Node>().Clustered)
-            await caughtUp.Forget(stop);
-        await caughtUp.Once(
-            $"{law.Digest} {law.Calendar.Years.Count()}",
-            async () =>
-            {
-                await services.CatchUpLives(stop);
-                await services.CatchUpSearch(stop);
-                await services.RecountWaitingDeadlines(stop);
-            },
-            stop
-        );
-        await services.HideEarlierInformants(stop);
-        await services.AdoptOldDecisions(stop);
+        await services.GetRequiredService<CaughtUp>().Once($"{law.Digest} {law.Calendar.Years.Count()}", () => services.RecountWaitingDeadlines(stop), stop);
     }
 }

@@ -52,6 +52,7 @@ public static class InsightModule
             .AddSingleton<PublicSources>()
             .AddSingleton<ExceedingMonths>();
         services.AddDue<FigureDoubt, Rulebook>("答复期限", doubt => doubt.State == DoubtState.Raised, doubt => doubt.DueAt, RaiseDoubt.SetDue);
+        services.AddKeyedScoped<IDataMigration, SetMissingTerms>(DataMigration.PublicationTerms);
         services.AddSingleton<ShowingTerms>().AddRecurring<TakeDownInTime>(TakeDownInTime.Every);
         services
             .AddLife<InsightDb, Announcement>(AnnouncementLife.Table)

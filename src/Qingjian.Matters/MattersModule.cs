@@ -25,6 +25,7 @@ using Qingjian.Matters.Samples;
 using Qingjian.Matters.Targeting;
 using Qingjian.Matters.Tracks;
 using Qingjian.Platform;
+using Qingjian.Platform.Masking;
 using Qingjian.Platform.Overview;
 using Qingjian.Platform.Search;
 
@@ -68,7 +69,7 @@ public static class MattersModule
             .AddDrafting()
             .AddPast();
         services.AddScoped<IOverviewSource, MattersOverview>().AddScoped<IStageSource, MatterStages>().AddScoped<IRelatedMatters, RelatedMatters>();
-        services.AddScoped<FindStoredInformants>().AddRecurring<RecallStoredQuotes>(TimeSpan.FromMinutes(5));
+        services.AddKeyedScoped<IDataMigration, FindStoredInformants>(DataMigration.StoredInformants);
         return services.AddScoped<ISourceHappenings, MattersHappenings>();
     }
 
@@ -122,13 +123,17 @@ public static class MattersModule
     /// <summary>Takes the statutes that the legal desk loaded; their articles are not parsed before somebody reads one.</summary>
     public static Task RecallStatutes(this IServiceProvider services, CancellationToken stop) => services.GetRequiredService<LoadedStatutes>().Take(stop);
 
-    /// <summary>Has the informants hidden who stand in what an earlier build stored; at each start, before a page is answered.</summary>
-    public static async Task HideEarlierInformants(this IServiceProvider services, CancellationToken stop)
-    {
-        await using var scope = services.AsHouse();
-        await scope.ServiceProvider.GetRequiredService<FindStoredInformants>().Run(stop);
-        await scope.ServiceProvider.GetRequiredService<RecallStoredQuotes>().Run(stop);
-    }
+    /// <summary>Loads the words that are hidden in stored texts; at each start, after the data migrations and before a page is answered.</summary>
+    public static async Task RecallStoredQuotes(this IServiceProvider services, CancellationToken stop) =>
+        StoredQuotes.Add(
+            await services
+                .GetRequiredService<HouseStore>()
+                .Rows(
+                    "SELECT words_before, hidden, words_after FROM matters_stored_quote",
+                    row => new Quote(row.GetString(0), row.GetString(1), row.GetString(2)),
+                    stop
+                )
+        );
 
     /// <summary>Works out again the deadlines that waited for a year of the calendar; at a start with another build or law.</summary>
     public static Task RecountWaitingDeadlines(this IServiceProvider services, CancellationToken stop) => RecountWaiting.Run(services, stop);

@@ -53,6 +53,9 @@ public static class PlatformModule
             );
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<HouseStore>().AddSingleton<Migrations>().AddSingleton<CaughtUp>().AddSingleton<LiveSignals>();
+        services.AddSingleton<DataMigrations>();
+        services.AddKeyedScoped<IDataMigration, WriteMissingTurns>(DataMigration.InboxItems);
+        services.AddKeyedScoped<IDataMigration, EnterEarlierSteps>(DataMigration.StepEvidence);
         services.AddSingleton<LiveLines>().AddHostedService(all => all.GetRequiredService<LiveLines>());
         services.AddSingleton(all => all.GetRequiredService<HouseStore>().Restored);
         services.TryAddSingleton(all => new ScheduleHold(all.GetRequiredService<RestoredCopy>().Confirmed));

@@ -123,6 +123,7 @@ public static class RegistryModule
             .AddScoped<IImportKind, ListingImport>()
             .AddScoped<IImportKind, RiverImport>()
             .AddScoped<ImportKinds>()
+            .AddKeyedScoped<IDataMigration, ConvertImportTraces>(DataMigration.ImportTraces)
             .AddScoped<CheckImport>()
             .AddScoped<TakeImport>()
             .AddScoped<ReadFiles>()

@@ -29,7 +29,6 @@ internal sealed class Crowd
     // The first page of each list in each area, from which people open single things.
     private readonly Dictionary<(string Area, string List), string[]> things = [];
     private int signals;
-    private string bell = Bell.Paths[0];
 
     private sealed record Person(HttpClient Client, bool Heads, string Area);
 
@@ -96,9 +95,6 @@ internal sealed class Crowd
     private async Task WarmUp(List<Person> people)
     {
         var began = Now;
-        // The pages of earlier versions ask another route for their bell.
-        if (await Send(people[1], bell, new(HttpMethod.Get, bell), default) is null)
-            bell = "/api/inbox/counts";
         foreach (var person in people.Where(each => each.Heads && each.Area != City).DistinctBy(each => each.Area))
         foreach (var list in Lists)
             things[(person.Area, list)] = Ids(await Send(person, list, new(HttpMethod.Get, list), default));
@@ -223,19 +219,18 @@ internal sealed class Crowd
 
     private Task Ask(Visit visit, Part part, bool unasked, CancellationToken stop) =>
         Task.WhenAll(
-            part.Paths.Select(path => path == Bell.Paths[0] ? bell : path)
-                .Select(async path =>
-                {
-                    var request = new HttpRequestMessage(HttpMethod.Get, path.Replace("{id}", visit.Thing, StringComparison.Ordinal));
-                    if (unasked)
-                        request.Headers.Add(Unasked.Header, "1");
-                    if (await Send(visit.Who, path, request, stop) is not { } answer || path != visit.Page.Parts[0].Paths[0])
-                        return;
-                    visit.Shown = answer;
-                    if (visit.Page == Clues)
-                        foreach (var id in Ids(answer))
-                            visit.Seen.TryAdd(id, Now);
-                })
+            part.Paths.Select(async path =>
+            {
+                var request = new HttpRequestMessage(HttpMethod.Get, path.Replace("{id}", visit.Thing, StringComparison.Ordinal));
+                if (unasked)
+                    request.Headers.Add(Unasked.Header, "1");
+                if (await Send(visit.Who, path, request, stop) is not { } answer || path != visit.Page.Parts[0].Paths[0])
+                    return;
+                visit.Shown = answer;
+                if (visit.Page == Clues)
+                    foreach (var id in Ids(answer))
+                        visit.Seen.TryAdd(id, Now);
+            })
         );
 
     private async Task<string?> Send(Person person, string route, HttpRequestMessage request, CancellationToken stop)

@@ -4,7 +4,7 @@ using Qingjian.Host;
 using Qingjian.Monitoring.Judging.Exceedance;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Schedule;
-using Qingjian.Platform.Search;
+using Qingjian.Platform.Storage;
 using Qingjian.Simulator.Loggers;
 using Qingjian.Vocabulary;
 using Link = Qingjian.Simulator.Loggers.Link;
@@ -21,7 +21,7 @@ internal static class Day
     {
         await using var house = await place.Open(scheduled: false);
         var filling = Stopwatch.StartNew();
-        await house.Services.CatchUpSearch(default);
+        await house.Services.GetRequiredService<DataMigrations>().Run(DataMigration.SearchIndex, default);
         Console.WriteLine($"copies entered into the search index: {filling.Elapsed.TotalSeconds:0} s");
         using var queries = new Queries(place);
         using var lead = await house.As(Role.EnforcementLead, "person1");

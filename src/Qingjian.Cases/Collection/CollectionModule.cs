@@ -40,6 +40,7 @@ internal static class CollectionModule
         services.AddScoped<FineLedger>().AddScoped<IFineLedger>(all => all.GetRequiredService<FineLedger>());
         services.AddScoped<Receipts>().AddScoped<IReceipts>(all => all.GetRequiredService<Receipts>());
         services.AddScoped<IImportKind, ImportPayments>().AddScoped<IPayable, PayableCases>();
+        services.AddKeyedScoped<IDataMigration, FillNotYetDue>(DataMigration.FinesNotYetDue);
         return services.AddRecurring<CatchUpLedger>(TimeSpan.FromHours(1));
     }
 

@@ -19,8 +19,8 @@ public enum DiscussionFrom
 /// <summary>Section <c>Discussion</c> of the settings.</summary>
 public sealed class DiscussionOptions
 {
-    /// <summary>The default is what earlier releases did. The set-up of a new installation stores <see cref="DiscussionFrom.Law"/>.</summary>
-    public DiscussionFrom From { get; set; } = DiscussionFrom.Hearing;
+    /// <summary>The rule that the bureau follows.</summary>
+    public DiscussionFrom From { get; set; }
 
     /// <summary>Yuan for a citizen, with <see cref="DiscussionFrom.Amounts"/>.</summary>
     public decimal? Person { get; set; }

@@ -145,7 +145,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
             return now;
         if (now.Method == ServiceMethod.PublicNotice)
             return now;
-        ServePaper.Request asked = new(now.Method, "", null, "", now.ReceivedOn, now.Witness, now.RefusalReason, now.ProofFileId, 0, now.Through ?? "");
+        ServePaper.Request asked = new(now.Method, "", null, "", now.ReceivedOn, now.Witness, now.RefusalReason, now.ProofFileId, 0, now.Through);
         if (await work.Check(WaysOfService.Rules, (work, paper, asked)) is { } why)
             return Refusal.Of(why.Code, $"{why.Message}缺的内容请一并更正；缺凭证的，先在案件里“上传送达凭证”。");
         var through = await WaysOfService.Through(work, paper, asked);

@@ -38,8 +38,7 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneSe
             thing.Witness,
             thing.RefusalReason,
             thing.ReceiptId,
-            0,
-            ""
+            0
         )
         {
             ServedBy = signed.ServedByNames,

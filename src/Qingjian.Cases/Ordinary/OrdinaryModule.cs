@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Configuration;
 using Qingjian.Cases.Contract;
 using Qingjian.Cases.Ordinary.Accounts;
 using Qingjian.Cases.Ordinary.Approving;
@@ -49,7 +50,13 @@ internal static class OrdinaryModule
         services.AddSingleton(new FirstStep("case.propose-filing", "提请立案", typeof(ProposeFiling), CaseStage.Filing));
         services.AddSingleton<ApprovalLaw>().AddScoped<Approvals>().AddScoped<FileMaterials>();
         services.AddSingleton<Heads>().AddScoped<HeadsMeeting>().AddScoped<DiscussionLaw>().AddScoped<CaseDesks>().AddScoped<LaterSteps>();
-        services.AddSetting<DiscussionOptions>(DiscussionSettings.Group).AddOptions<DiscussionOptions>().BindConfiguration(DiscussionSettings.Section);
+        services
+            .AddSetting<DiscussionOptions>(DiscussionSettings.Group)
+            .AddOptions<DiscussionOptions>()
+            // The demo city shows a discussion with an ordinary fine.
+            .Configure<IConfiguration>((rule, settings) => rule.From = settings.GetValue<bool>("Demo:Enabled") ? DiscussionFrom.Hearing : rule.From)
+            .BindConfiguration(DiscussionSettings.Section);
+        services.AddKeyedScoped<IDataMigration, StoreDiscussionRule>(DataMigration.DiscussionRule);
         services.AddSingleton<IssuingPowers>().AddScoped<Successor>().AddScoped<IAfterVisit, ReturnToCase>();
         services
             .AddRecurring<WatchClocks>(TimeSpan.FromHours(1))
@@ -62,7 +69,7 @@ internal static class OrdinaryModule
         services.Hears<PersonRenamed, FollowPersonName>();
         services.AddScoped<Matters.Complaints.ICaseCourse, CourseOfCase>();
         services.AddScoped<IRunningDeadlines, RecountClocks>().AddScoped<IDecisions, Decisions>().AddScoped<ICasePublicity, CasePublicity>();
-        RecountClocks.AddDues(services);
+        services.AddKeyedScoped<IDataMigration, RewriteCaseDeadlines>(DataMigration.CaseDeadlines);
         services.AddScoped<IReportable, ReportableCases>().AddScoped<IBriefs, Approving.CaseBriefs>();
         return services.AddScoped<ISourceSearch, FindCases>().AddScoped<IBundleSource, CaseBundle>().AddScoped<IKeptEvidence, KeptCaseEvidence>();
     }

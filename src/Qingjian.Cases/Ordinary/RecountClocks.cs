@@ -6,17 +6,6 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Works the running clocks of cases out again, and what their inbox lines tell of them.</summary>
 internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningDeadlines
 {
-    /// <summary>Lets the scheduled recount follow an upgrade that moves no clock. Earlier builds kept the party's last day as that of the case.</summary>
-    public static void AddDues(IServiceCollection services) =>
-        services
-            .AddDue<Case, MattersDb>(
-                "待办的期限",
-                file => file.HeardUntil != null && file.Decision == null,
-                file => file.DueOn is { } day ? BeijingTime.EndOf(day) : null,
-                (file, store) => file.Watch([.. store.Set<DeadlineInstance>().AsNoTracking().Where(c => c.OwnerId == file.Id && c.DoneOn == null)])
-            )
-            .AddDueTurns<Case>(file => file.State != CaseState.Closed);
-
     private IQueryable<DeadlineInstance> Running => db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(c => c.DoneOn == null);
 
     public Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken stop) => Recount(Running, book, because, stop);

@@ -13,7 +13,7 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
     /// <param name="ReceiverRelation">Relation of a substitute receiver to the party.</param>
     /// <param name="ReceivedOn">Day of receipt; for a public notice the day it was published.</param>
     /// <param name="ProofFileId">Signed proof, picture of the leaving, postal receipt, record of the electronic arrival, or the notice as it appeared.</param>
-    /// <param name="Through">Number of the letter, or the body that was entrusted or passed it on; empty for other ways. Null asks no proof of the way.</param>
+    /// <param name="Through">Number of the letter, or the body that was entrusted or passed it on; empty for other ways.</param>
     internal sealed record Request(
         [Asks("送达方式")] ServiceMethod Method,
         [Asks("收件人")] string Receiver,

@@ -15,7 +15,7 @@ internal sealed class ImportOldDecisions(
     InquiryLaw origins,
     IAgencies agencies,
     ILogger<ImportOldDecisions> log
-) : PastCases(office, desk, book, origins, agencies)
+) : PastCases(office, desk, book, origins, agencies), IDataMigration
 {
     public const string Basis = "处罚依据",
         Imposed = "处罚内容";
@@ -69,10 +69,10 @@ internal sealed class ImportOldDecisions(
 
     /// <summary>Makes cases of the rows that earlier releases kept in a table of their own, under the same ids. A row that cannot become one stays
     /// there with its reason, and is tried again at the next start.</summary>
-    public async Task Adopt(CancellationToken stop)
+    async Task<bool> IDataMigration.Run(CancellationToken stop)
     {
         if (await Db.Set<OldDecision>().OrderBy(each => each.ImportedAt).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(stop) is not [_, ..] all)
-            return;
+            return true;
         Reader.Lenient = true;
         var prepared = await Prepare(stop);
         foreach (var ids in all.Chunk(200))
@@ -89,6 +89,7 @@ internal sealed class ImportOldDecisions(
                         );
             }
         await Db.Set<OldDecisionFault>().Where(fault => !Db.Set<OldDecision>().Any(old => old.Id == fault.Id)).ExecuteDeleteAsync(stop);
+        return !await Db.Set<OldDecision>().AnyAsync(stop);
 
         async Task<DbUpdateException?> Commit(string[] ids)
         {

@@ -10,7 +10,7 @@ internal static class PastCasesModule
         services
             .AddRows(model => model.Entity<OldDecision>())
             .AddRows(model => model.Entity<OldDecisionFault>())
-            .AddScoped<ImportOldDecisions>()
+            .AddKeyedScoped<IDataMigration, ImportOldDecisions>(DataMigration.OldDecisions)
             .AddPastImport<ImportOldDecisions>()
             .AddPastImport<ImportOpenCases>();
 

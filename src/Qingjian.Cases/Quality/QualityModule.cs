@@ -25,6 +25,7 @@ internal static class QualityModule
             .Corrects<ReviewRound>(it => it.NotCorrected("批次封存后才能证明抽取没有被干预。范围选错的，请作废后重新封存。").WithdrawnBy("void"))
             .AddLife<MattersDb, FileReview>(ScoringLives.File)
             .Corrects<FileReview>(it => it.CorrectedBy("object", "answer").NotWithdrawn("案卷是随机抽中的，撤回就等于挑卷。"));
+        services.AddKeyedScoped<IDataMigration, ClearFilingDays>(DataMigration.FilingDays);
         services.AddRecurring<SettleScores>(TimeSpan.FromHours(1)).AddRecurring<KeepTallies>(TimeSpan.FromMinutes(5));
         return services
             .Hears<CaseDecided, KeepTallies>()

@@ -42,7 +42,6 @@ internal sealed class DecideOnSpot(
     /// <param name="BasisKey">A basis of the catalogue, by its key; null where the two articles are typed.</param>
     /// <param name="Violated">The duty that was broken, e.g. 某条例第10条.</param>
     /// <param name="Basis">The article that punishes it.</param>
-    /// <param name="Person">A citizen as the party; null takes the party of the clue.</param>
     /// <param name="Cash">Where the fine was taken on the spot.</param>
     internal sealed record Request(
         string SecondOfficerId,
@@ -58,11 +57,10 @@ internal sealed class DecideOnSpot(
         string? BasisKey = null,
         string? Violated = null,
         string? Basis = null,
-        Citizen? Person = null,
         CashTaken? Cash = null
     )
     {
-        /// <summary>The party as the officer enters it; it goes before <see cref="Person"/>.</summary>
+        /// <summary>The party as the officer enters it; null takes the party of the clue.</summary>
         public PartyInput? Party { get; init; }
 
         /// <summary>What the typed <see cref="Basis"/> provides for; required with it.</summary>
@@ -75,8 +73,6 @@ internal sealed class DecideOnSpot(
         [Asks(OneFine.Label, Most = 500, Optional = true)]
         public string? AnotherAct { get; init; }
     }
-
-    internal sealed record Citizen(string Name, string IdNumber, string Address);
 
     /// <param name="Ground">Why it is allowed.</param>
     /// <param name="ReceiptNo">Number of the finance office's receipt.</param>
@@ -221,10 +217,10 @@ internal sealed class DecideOnSpot(
         if (InFuture(ask.ActTo) is { } future)
             return future;
         var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, stop), ask.ActTo, stop), db.Today);
-        var party = ask.Person is { } one ? new Party(PartyKind.Person, one.Name.Trim(), one.IdNumber.Trim(), null, one.Address.Trim(), null) : draft.Party;
+        var party = draft.Party;
         if (ask.Party is { } entered && !entered.Read(draft.Party).Try(out party, out var faulty))
             return faulty;
-        var source = (ask.Party is null ? ask.Person is null : party.Is(draft.Party)) ? clue.EnterpriseId : null;
+        var source = ask.Party is null || party.Is(draft.Party) ? clue.EnterpriseId : null;
         var limits = summary.On(today);
         if (draft.Agency is null)
             return SpotCases.NoAgency;

@@ -20,16 +20,6 @@ internal static class SpotRules
     public static readonly Rule<SpotDraft>[] OfRequest =
     [
         new(
-            "required",
-            "当事人是公民的，有姓名、身份证件号码和住址",
-            "",
-            it => it.Ask.Person is { } one && new[] { one.Name, one.IdNumber, one.Address }.Any(text => string.IsNullOrWhiteSpace(text) || text.Length > 200),
-            "请填写当事人的姓名、身份证件号码和住址。"
-        )
-        {
-            Field = "person",
-        },
-        new(
             "spot-penalty",
             "处罚是警告，或者大于零的罚款",
             "",

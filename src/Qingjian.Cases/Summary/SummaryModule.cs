@@ -64,7 +64,8 @@ internal static class SummaryModule
             .AddAttachments<MattersDb, SpotPenalty>(nameof(SpotPenalty.Execution), Duty.ReadCases);
         services.AddSingleton(new FirstStep("spot-penalty.decide", "当场处罚", typeof(DecideOnSpot), CaseStage.OnTheSpot));
         services.AddScoped<SpotCases>().AddScoped<IStandIns>(all => all.GetRequiredService<SpotCases>()).AddScoped<IFollowsOnTheSpot, FollowsOnTheSpot>();
-        services.AddRecurring<CatchUpSpotPenalties>(TimeSpan.FromHours(1)).AddScoped<IPayable, PayableSpotPenalties>().AddScoped<DecideOnSpot>();
+        services.AddKeyedScoped<IDataMigration, CatchUpSpotPenalties>(DataMigration.SpotPenaltyClocks);
+        services.AddScoped<IPayable, PayableSpotPenalties>().AddScoped<DecideOnSpot>();
         return services.AddScoped<ISourceHappenings, SpotHappenings>().AddScoped<IConduct, SpotConduct>();
     }
 

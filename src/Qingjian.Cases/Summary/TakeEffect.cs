@@ -22,15 +22,14 @@ internal sealed class TakeEffect(SpotCases cases, CaseOffice office, Debts debts
 }
 
 /// <summary>Does that for the penalties that an older build stored without.</summary>
-[Job("补全当场处罚的记录")]
-internal sealed class CatchUpSpotPenalties(MattersDb db, Desk<SpotPenalty> desk) : IRecurring
+internal sealed class CatchUpSpotPenalties(MattersDb db, Desk<SpotPenalty> desk) : IDataMigration
 {
-    public async Task Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken stop)
     {
         var behind = await db.Set<SpotPenalty>()
             .Where(spot => spot.State != SpotState.Revoked && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == spot.Id && clock.Key == "litigation"))
             .Select(spot => spot.Id)
             .ToListAsync(stop);
-        await desk.Each<TakeEffect, Plain>(behind, spot => new(spot.Version), stop);
+        return await desk.Each<TakeEffect, Plain>(behind, spot => new(spot.Version), stop) == behind.Count;
     }
 }

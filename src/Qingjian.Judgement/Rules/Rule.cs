@@ -9,7 +9,7 @@ namespace Qingjian.Judgement;
 /// <param name="Clause">Article, table or section.</param>
 /// <param name="InForceFrom">First day on which it holds.</param>
 /// <param name="InForceUntil">Last day on which it holds; null while open.</param>
-/// <param name="Trust">Trust in the wording, as last checked. A setting keeps the word <c>memory</c>, since released programs know three.</param>
+/// <param name="Trust">Trust in the wording, as last checked. A setting counts as <c>memory</c>, the word that sealed verdicts hold for it.</param>
 /// <param name="Origin">Where the content was taken from.</param>
 /// <param name="Note">Remark of the converter.</param>
 /// <param name="Path">Path below the law folder, with forward slashes.</param>

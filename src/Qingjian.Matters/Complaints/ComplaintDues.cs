@@ -8,12 +8,7 @@ internal static class ComplaintDues
     public static IServiceCollection AddComplaintDues(this IServiceCollection services) =>
         services
             .AddDue<Complaint, ReceiveComplaint>("受理期限", c => c.State == ComplaintState.Received, c => c.AcceptBy, Accepting)
-            .AddDue<Complaint, ReceiveComplaint>(
-                "办结期限（届满后的延长不生效）",
-                c => c.State == ComplaintState.Accepted && c.Extended && c.CloseBy == null,
-                c => c.CloseBy,
-                Unextend
-            )
+            .AddKeyedScoped<IDataMigration, CancelLateExtensions>(DataMigration.LateExtensions)
             .AddDue<Complaint, ReceiveComplaint>("办结期限", c => c.State == ComplaintState.Accepted && c.CloseBy != null, c => c.CloseBy, Closing)
             .AddDue<Complaint, ReceiveComplaint>("复查复核期限", c => (string)(object)c.Appeals != "[]", c => c.OpenAppeal?.AnswerBy, Reviewing)
             .AddDue<Clue, ReceiveComplaint>(
@@ -29,15 +24,8 @@ internal static class ComplaintDues
         one.DueAt = ReceiveComplaint.Nearer(one.AcceptBy, one.OuterDueAt);
     }
 
-    // Older builds took an extension that came too late, and kept no deadline then.
-    private static void Unextend(Complaint one, ReceiveComplaint receive)
-    {
-        (one.Extended, one.ExtendedFor) = (false, null);
-        Closing(one, receive);
-    }
-
     // An extension that was granted stands, whatever its day.
-    private static void Closing(Complaint one, ReceiveComplaint receive)
+    public static void Closing(Complaint one, ReceiveComplaint receive)
     {
         var accepted = BeijingTime.DayOf(one.AcceptedAt ?? one.ReceivedAt);
         one.CloseBy = receive.Last("complaint_close", accepted, one.Extended ? accepted : null);

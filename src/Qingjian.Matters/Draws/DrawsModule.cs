@@ -32,6 +32,7 @@ internal static class DrawsModule
                     .NotCorrected("名单、数量和公开随机数的来源封存后不能改，否则结果无法复算；错了的请作废后重新准备。")
                     .WithdrawnBy("void", "annul")
             )
+            .AddKeyedScoped<IDataMigration, CallOffVoidTasks>(DataMigration.VoidDrawTasks)
             .AddRecurring<WatchDraws>(TimeSpan.FromMinutes(1))
             .AddRecurring<CheckDrawnVisits>(TimeSpan.FromMinutes(30));
 

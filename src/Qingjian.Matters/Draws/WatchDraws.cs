@@ -1,10 +1,8 @@
-using Qingjian.Matters.Inquiry.Tasks;
-
 namespace Qingjian.Matters.Draws;
 
 /// <summary>Publishes a draw whose visits are over. Of one that is not finished on its last day, the finished visits are published.</summary>
 [Job("双随机结果公开")]
-internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk, Desk<FieldTask> tasks) : IRecurring
+internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)
     {
@@ -13,15 +11,6 @@ internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk, Desk<FieldTask> 
                 await desk.Each<PublishDraw, Plain>([draw.Id], each => new(each.Version), stop);
             else if (draw.PartlyAt is null && db.Today >= draw.PublishBy)
                 await desk.Each<PublishFinished, Plain>([draw.Id], each => new(each.Version), stop);
-
-        // Earlier builds left the tasks of a void draw open.
-        var orphans = await (
-            from task in db.Tasks
-            join draw in db.Set<Draw>() on task.DrawId equals draw.Id
-            where draw.State == DrawState.Voided && CallOffDrawnTask.Coming.Contains(task.State)
-            select task.Id
-        ).ToListAsync(stop);
-        await tasks.Each<CallOffDrawnTask, Reasoned>(orphans, task => new(task.Version, "抽查已经作废"), stop);
     }
 }
 

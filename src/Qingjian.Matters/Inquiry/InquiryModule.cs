@@ -101,6 +101,7 @@ internal static class InquiryModule
         services.AddScoped<SourceDoubts>();
         services.AddScoped<IMapLayer, CluesOnMap>().AddScoped<IMapLayer, TasksOnMap>().AddScoped<IMapLayer, OfficersOnMap>();
         services.AddOutreach().AddThirdPartyFindings().Corrects<AlertMode>(AlertedTasks.Corrections);
+        services.AddKeyedScoped<IDataMigration, RetimeTasks>(DataMigration.TaskDeadlines);
         services.AddRecurring<EscalateTasks>(TimeSpan.FromMinutes(2));
         return services
             .AddScoped<PrintedRecord>()

@@ -7,16 +7,18 @@ namespace Qingjian.Matters.Past;
 /// <summary>Looks once at each complaint and clue that an earlier build stored, and notes where its informant stands (<see cref="StoredQuotes"/>). No text is
 /// changed. A row that needs a lost key is looked at again at the next start.</summary>
 internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealInformant seal, InformantMasks masks, ILogger<FindStoredInformants> log)
+    : IDataMigration
 {
     private const int AtOnce = 200;
 
     private readonly HashSet<Quote> quotes = [];
     private readonly List<(string Type, string Id, string Number, string Label, string Text)> originals = [];
 
-    public async Task Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken stop)
     {
         await Each<Complaint>("matters_complaint", Complaints, stop);
         await Each<Clue>("matters_clue", Clues, stop);
+        return !await house.Any("SELECT 1 FROM matters_complaint WHERE NOT screened UNION ALL SELECT 1 FROM matters_clue WHERE NOT screened", stop);
     }
 
     private async Task Each<T>(string table, Func<List<T>, CancellationToken, Task<List<string>>> look, CancellationToken stop)

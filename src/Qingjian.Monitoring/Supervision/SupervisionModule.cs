@@ -86,6 +86,9 @@ public static class SupervisionModule
             .Corrects<VerdictChange>(it => it.CorrectedBy("reopen").NotWithdrawn("变更由监测数据判出；不认可新判定的，请对数据作人工审核。"))
             .AddScoped<CompareVerdicts>()
             .AddScoped<RejudgeByLimits>()
+            .AddScoped<FlaggedValues>()
+            .AddKeyedScoped<IDataMigration, RestateOpenOrders>(DataMigration.OrderSummaries)
+            .AddKeyedScoped<IDataMigration, RereadCutFlags>(DataMigration.DataFlags)
             .AddRecurring<RereadFlags>(RereadFlags.Every)
             .AddRecurring<FollowLimits>(FollowLimits.Every);
         return services;

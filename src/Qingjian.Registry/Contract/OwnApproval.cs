@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Contract;
 
 /// <summary>A head with a second post is asked to approve what he handles himself. Another head has to where there is one. The only head of a small
-/// bureau may, and so may programs that do not ask for the later guards; the time line then says that he did.</summary>
+/// bureau may; the time line then says that he did.</summary>
 public static class OwnApproval
 {
     /// <summary>What the line of the time line ends with.</summary>

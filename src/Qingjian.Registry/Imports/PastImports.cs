@@ -38,7 +38,7 @@ internal static class PastImports
             .ThenBy(b => b.Id)
             .Skip((Math.Clamp(page ?? 1, 1, int.MaxValue / PageSize) - 1) * PageSize)
             .Take(PageSize)
-            .Select(b => new { Batch = b, Traced = db.ImportTraces.Any(t => t.ImportId == b.Id) || db.Set<ChangeTrace>().Any(t => t.ImportId == b.Id) })
+            .Select(b => new { Batch = b, Traced = db.Set<ChangeTrace>().Any(t => t.ImportId == b.Id) })
             .ToListAsync(stop);
         var ids = batches.ConvertAll(each => each.Batch.Id);
         var acts = await db.Set<AuditRow>()

@@ -49,12 +49,7 @@ internal static class UndoImport
         if (kind is IUndoingKind own && !await IsTraced(id, kind, db, stop))
             await own.Undo(id, null, report, stop);
         else
-        {
-            var undo = new UndoTraces(kind.Db, rules);
-            await undo.Run(id, null, CheckImport.MostShown, null, report, stop);
-            await foreach (var (_, trace) in ImportTrace.AsChanges(db, id, stop))
-                await undo.Preview(trace, report, stop);
-        }
+            await new UndoTraces(kind.Db, rules).Run(id, null, CheckImport.MostShown, null, report, stop);
         await kind.Db.Forget();
         return TypedResults.Ok(Undone.Of(report));
     }
@@ -101,7 +96,6 @@ internal static class UndoImport
             else
             {
                 await MarkUndoing(true);
-                await ImportTrace.Convert(db, id, Record, stop);
                 await undo.Run(id, request.From, Math.Max(1, request.Most ?? int.MaxValue), Record, report, stop);
                 await MarkUndoing(report.Next is not null);
                 if (!undo.Wrote && request.From is null && report.Next is null)

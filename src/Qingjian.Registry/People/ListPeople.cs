@@ -26,8 +26,7 @@ internal static class ListPeople
 
     /// <param name="Organisation">Id of an organisation.</param>
     /// <param name="On">A past Beijing day: the list as it stood when that day ended.</param>
-    /// <param name="Training">A certificate whose holder is overdue for post training has the state <c>lapsed</c>, which older programs do not know.</param>
-    internal sealed record Filter(string? Organisation = null, DateOnly? On = null, bool? Training = null);
+    internal sealed record Filter(string? Organisation = null, DateOnly? On = null);
 
     private static readonly Register<Row, Row> Register = new("执法人员名录", Duty.ReadPeople, ("people.export", "list", "people"), Found)
     {
@@ -106,7 +105,7 @@ internal static class ListPeople
                 && query.Says([p.Name, p.Initials, .. certificates[p.Id].Select(c => c.Number)])
             )
             .ToList();
-        var untrained = await bars.Untrained(day, filter.Training == true ? found.ConvertAll(p => p.Id) : [], stop);
+        var untrained = await bars.Untrained(day, found.ConvertAll(p => p.Id), stop);
         var organisations = await db.Organisations.AsNoTracking().ToDictionaryAsync(o => o.Id, o => o.ShortName, stop);
         var away = await db.Absences.Where(a => a.From <= day && a.Until >= day).Select(a => a.PersonId).ToHashSetAsync(stop);
         return

@@ -50,7 +50,6 @@ internal static class ShowPerson
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
         string id,
-        bool? training,
         RegistryDb db,
         Divisions divisions,
         IOptions<RegistryOptions> options,
@@ -65,8 +64,7 @@ internal static class ShowPerson
         var certificates = await db.Certificates.AsNoTracking().Where(c => c.PersonId == id).OrderByDescending(c => c.ValidTo).ToListAsync(stop);
         var absences = await db.Absences.AsNoTracking().Where(a => a.PersonId == id).OrderByDescending(a => a.From).Take(50).ToListAsync(stop);
         var warning = options.Value.CertificateWarningDays;
-        // Only for a caller who asks, as in the list: older programs do not know the state.
-        var untrained = training == true && (await bars.Untrained(day, [id], stop)).Contains(id);
+        var untrained = (await bars.Untrained(day, [id], stop)).Contains(id);
         var history = await db.Set<AuditRow>()
             .AsNoTracking()
             .Where(r => r.ObjectType == "person" && r.ObjectId == id && r.Result == "done")

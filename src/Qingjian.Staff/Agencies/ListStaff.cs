@@ -36,15 +36,30 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
 
     private const string Unknown = "未登记";
 
+    private static readonly (string Key, Func<Row, bool> Holds)[] TabRules =
+    [
+        ("onPost", row => row.Seconded != CareerNoteKind.Lent),
+        ("lent", row => row.Seconded == CareerNoteKind.Lent),
+        ("borrowed", row => row.Seconded == CareerNoteKind.Borrowed),
+        // Whoever is borrowed fills a post of the unit that lent him.
+        ("established", row => row.Tenure == StaffTenure.Established && row.Seconded != CareerNoteKind.Borrowed),
+        ("certified", row => row.Seconded != CareerNoteKind.Lent && row.Certified),
+        ("uncertified", row => row.Seconded != CareerNoteKind.Lent && row is ({ Certified: false, Work: StaffWork.Enforcement } or { Lapsed: true })),
+        ("lapsed", row => row.Lapsed || row.Training == QualificationStanding.Expired),
+        ("untrained", row => row.Training is null && (row.Certified || row.Lapsed)),
+        ("unfiled", row => row.Tenure is null),
+    ];
+
     private static readonly Register<Computed<Row>, Row> Register = new Register<Computed<Row>, Row>(
         "在编在岗",
         Duty.ReadPeople,
         ("staff-files.export", "list", "staff-files"),
-        Cut,
+        Found,
         one => one.Row
     )
     {
         Topic = "people",
+        Tabs = AllTabs(),
         ["name"] = new("姓名", 14),
         ["organisation"] = new("单位", 17),
         ["tenure"] = new("编制", row => row.Tenure?.InChinese() ?? Unknown, 11),
@@ -68,24 +83,7 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
 
     public static void Map(RouteGroupBuilder staff) => Register.Map<Filter>(staff, "/staff-files");
 
-    public static IEnumerable<string> Tabs(Row row)
-    {
-        var lent = row.Seconded == CareerNoteKind.Lent;
-        (string Key, bool Holds)[] tabs =
-        [
-            ("onPost", !lent),
-            ("lent", lent),
-            ("borrowed", row.Seconded == CareerNoteKind.Borrowed),
-            // Whoever is borrowed fills a post of the unit that lent him.
-            ("established", row.Tenure == StaffTenure.Established && row.Seconded != CareerNoteKind.Borrowed),
-            ("certified", !lent && row.Certified),
-            ("uncertified", !lent && row is ({ Certified: false, Work: StaffWork.Enforcement } or { Lapsed: true })),
-            ("lapsed", row.Lapsed || row.Training == QualificationStanding.Expired),
-            ("untrained", row.Training is null && (row.Certified || row.Lapsed)),
-            ("unfiled", row.Tenure is null),
-        ];
-        return tabs.Where(tab => tab.Holds).Select(tab => tab.Key);
-    }
+    public static IEnumerable<string> Tabs(Row row) => TabRules.Where(tab => tab.Holds(row)).Select(tab => tab.Key);
 
     public async Task<List<Row>> Rows(ListQuery query, CancellationToken stop)
     {
@@ -123,26 +121,26 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
         ];
     }
 
-    // The released counts name only the tabs that have rows, so the page is cut here.
-    private static async Task<Page<Computed<Row>>> Cut(ListQuery query, Filter filter, ListStaff list, CancellationToken stop)
+    private static Tabs<Computed<Row>> AllTabs()
     {
-        var rows = await list.Found(query, filter, stop);
-        var under = rows.Where(row => string.IsNullOrEmpty(query.State) || Tabs(row).Contains(query.State)).Select(row => new Computed<Row>(row));
-        if (Register.Orders.ContainsKey(query.Sort?.TrimStart('-') ?? ""))
-            under = under.AsQueryable().Sorted(query, Register.Orders);
-        return under.ToList().ToPage(query, rows.SelectMany(Tabs).CountBy(tab => tab).ToDictionary());
+        var tabs = new Tabs<Computed<Row>>();
+        foreach (var (key, holds) in TabRules)
+            tabs.Add(key, one => holds(one.Row));
+        return tabs;
     }
 
-    private async Task<List<Row>> Found(ListQuery query, Filter filter, CancellationToken stop)
+    private static async Task<List<Computed<Row>>> Found(ListQuery query, Filter filter, ListStaff list, IPersonnel personnel, CancellationToken stop)
     {
         HashSet<string>? units =
             string.IsNullOrEmpty(filter.Agency) ? null
             : filter.Own == true ? [filter.Agency]
             : [.. new AgencyTree(await personnel.Employers(stop)).Within(filter.Agency)];
-        return (await Rows(query, stop)).FindAll(row =>
-            units?.Contains(row.OrganisationId) != false
-            && (filter.Work is null || row.Work == filter.Work.Value.Value)
-            && query.Says(row.Name, row.Organisation)
-        );
+        return
+        [
+            .. from row in await list.Rows(query, stop)
+            where units?.Contains(row.OrganisationId) != false
+            where (filter.Work is null || row.Work == filter.Work.Value.Value) && query.Says(row.Name, row.Organisation)
+            select new Computed<Row>(row),
+        ];
     }
 }

@@ -48,7 +48,7 @@ internal sealed class FormerPrimary : IAsyncDisposable
             . "$0/scripts/setup.sh"
             PATH=$(postgres_bin):$PATH owner=()
             [ "$(id -u)" -ne 0 ] || { chown postgres "$1"; owner=(setpriv --reuid=postgres --regid=postgres --clear-groups); }
-            cd "$1" && "${owner[@]}" bash -ec "$2" former "${@:3}" >output 2>&1 </dev/null
+            cd "$1" && HOME=$1 "${owner[@]}" bash -ec "$2" former "${@:3}" >output 2>&1 </dev/null
             """;
         return (await Process.RunAsync("bash", ["-c", launcher, Checkout.Root, folder, script, $"{port}", HousePassword])).ExitCode;
     }

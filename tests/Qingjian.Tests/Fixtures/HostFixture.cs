@@ -8,6 +8,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Qingjian.Cases.Contract;
 using Qingjian.Host;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Facts;
@@ -98,6 +99,8 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
             );
             builder.Configuration.AddInMemoryCollection(Settings);
             builder.Services.AddSingleton<TimeProvider>(Clock);
+            // The cases of the stories are discussed, as in the demo city, unless a test stores another rule.
+            builder.Services.Configure<DiscussionOptions>(rule => rule.From = DiscussionFrom.Hearing);
             builder.Services.AddSingleton<EndpointDataSource>(_ => CompiledEndpoints.Share(app));
             builder.Services.AddSingleton(CompiledEndpoints.Description);
             builder.Services.AddSingleton(CompiledEndpoints.Json);
@@ -227,6 +230,9 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System;
         return await work(scope.ServiceProvider);
     }
+
+    /// <summary>Runs a data migration again, on rows that the test has stored as an earlier version did.</summary>
+    public Task Migrate(DataMigration migration) => Services.GetRequiredService<DataMigrations>().Run(migration, default);
 
     /// <summary>Tells all pending facts now, until none is left.</summary>
     public async Task TellFacts()

@@ -52,7 +52,6 @@ internal sealed class RecordsOffice(Func<string, CancellationToken, Task<Person>
                 continue;
             var whole = new
             {
-                kind = party.Text("kind"),
                 form = party.Text("form"),
                 name = party.Text("name"),
                 address = party.Text("address"),

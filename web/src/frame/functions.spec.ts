@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { createMemoryHistory, createRouter, type RouteRecordRaw } from 'vue-router'
+import type { RouteRecordRaw } from 'vue-router'
 import { catalogue } from './catalogue'
 import { findFunctions, functionAt, functionsOf } from './functions'
 import { menuOf } from './menus'
-import released from './released-addresses.txt?raw'
 import { roleWords } from './roles'
 import { named } from './routes'
 
@@ -14,11 +13,6 @@ const routeAt = (path: string) => routes.find(route => route.path === path)!
 const declared = Object.values(catalogue).flat()
 const roles = Object.keys(roleWords) as (keyof typeof roleWords)[]
 const all = (off: string[] = []) => functionsOf(routes, { role: 'enforcementOfficer', may: duty => duty !== 'manageSettings', off })
-
-it('opens every released address', () => {
-  const router = createRouter({ history: createMemoryHistory(), routes })
-  expect(released.trim().split('\n').filter(path => router.resolve(path.replace(/:\w+\??/g, '7')).matched.length === 0)).toEqual([])
-})
 
 it('names only pages that exist, each once, and only functions that exist', () => {
   const paths = declared.flatMap(one => one.paths)

@@ -17,7 +17,7 @@ internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger
         db.Set<Case>()
             .IgnoreQueryFilters()
             .Where(file => Served.Contains(file.State))
-            .Where(file => !db.Set<FineStretch>().Any(row => row.AccountId == file.Id && row.PostedVersion == file.Version && row.NotYetDue != null))
+            .Where(file => !db.Set<FineStretch>().Any(row => row.AccountId == file.Id && row.PostedVersion == file.Version))
             .Select(file => file.Id);
 
     private IQueryable<string> Unwatched =>

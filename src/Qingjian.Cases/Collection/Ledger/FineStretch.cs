@@ -52,8 +52,8 @@ internal sealed class FineStretch : IScoped, IOfEnterprise
     public long Cancelled { get; init; }
     public long ToRefund { get; init; }
 
-    /// <summary>What is open while the time to pay it still runs; null in a row of an earlier build.</summary>
-    public long? NotYetDue { get; init; }
+    /// <summary>What is open while the time to pay it still runs.</summary>
+    public long NotYetDue { get; init; }
 
     /// <summary>Something is to be paid or given back: the few rows that most questions are about.</summary>
     public bool Unsettled { get; init; }

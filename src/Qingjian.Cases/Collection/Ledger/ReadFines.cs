@@ -120,7 +120,7 @@ internal static class ReadFines
                 WrittenOff = row.WrittenOff,
                 Cancelled = row.Cancelled,
                 Outstanding = row.Imposed + ((row.Fee + (row.FeePerDay * (day - row.FromDay)) + 50) / 100) - row.Paid - row.WrittenOff - row.Cancelled,
-                NotYetDue = row.NotYetDue ?? (row.Fee == 0 ? row.Imposed - row.Paid - row.WrittenOff - row.Cancelled : 0),
+                NotYetDue = row.NotYetDue,
                 ToRefund = row.ToRefund,
                 Unsettled = row.Unsettled,
             };
@@ -159,7 +159,7 @@ internal static class ReadFines
                     same.Sum(row => row.WrittenOff),
                     same.Sum(row => row.Cancelled),
                     same.Sum(row => row.ToRefund),
-                    same.Sum(row => row.NotYetDue ?? (row.Fee == 0 ? row.Imposed - row.Paid - row.WrittenOff - row.Cancelled : 0))
+                    same.Sum(row => row.NotYetDue)
                 ),
             })
             .ToListAsync(stop);

@@ -8,10 +8,7 @@ namespace Qingjian.Cases.Ordinary;
 internal static class DiscussionSettings
 {
     public const string Section = "Discussion";
-    public static readonly SettingGroup Group = new("discussion", "集体讨论", Section)
-    {
-        AtSetup = ($"{Section}:From", nameof(DiscussionFrom.Law), DiscussionFrom.Law.InChinese()),
-    };
+    public static readonly SettingGroup Group = new("discussion", "集体讨论", Section);
 
     /// <param name="ByLaw">Yuan from which the law demands it.</param>
     internal sealed record View(SettingState State, DiscussionFrom From, Money? Person, Money? Organisation, Money ByLaw);

@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>机构意见: the step of the head of the unit (大队长) between the proposal and the approval of a filing.</summary>
 internal sealed record UnitOpinion(UnitStanding Standing)
 {
-    /// <summary>The approval is in no inbox meanwhile. Programs that do not know the step find it there at once.</summary>
+    /// <summary>The approval is in no inbox meanwhile. False where a head of the unit may approve the filing himself.</summary>
     public bool Holds { get; init; }
 
     /// <summary>His opinion, or why he sent the proposal back.</summary>

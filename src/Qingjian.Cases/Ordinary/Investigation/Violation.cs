@@ -49,7 +49,7 @@ internal sealed record Violation(
     public bool Unfined() => Law?.Chosen is { FineMin: null, FineMax: null, FineBasis: "" };
 }
 
-/// <summary>The violations of a case as one list. The first stands in the columns of the case, where programs read it.</summary>
+/// <summary>The violations of a case as one list. The first stands in the columns of the case.</summary>
 internal static class CaseViolations
 {
     /// <summary>At least one, in their order.</summary>

@@ -1,9 +1,13 @@
+using System.Text.Json.Serialization;
+
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>A penalty: a warning, a fine, other kinds, or several of them.</summary>
 /// <param name="Warning">警告.</param>
 /// <param name="Other">Further kinds from <see cref="PenaltyKinds"/>.</param>
 /// <param name="OtherBasis">The article that provides for the kinds which the basis of the case does not know.</param>
+/// <remarks>Stored penalties may repeat the fine as <c>amount</c>.</remarks>
+[JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record Penalty(bool Warning, Money? Fine, IReadOnlyList<string> Other, string? OtherBasis = null)
 {
     /// <summary>没收违法所得, yuan; null where nothing is confiscated.</summary>
@@ -26,9 +30,6 @@ internal sealed record Penalty(bool Warning, Money? Fine, IReadOnlyList<string> 
 
     /// <summary>What falls on each violation, in their order, where there are several; null for one.</summary>
     public IReadOnlyList<PenaltyPart>? Parts { get; init; }
-
-    /// <summary>The fine under the name that released programs read too.</summary>
-    public Money? Amount => Fine;
 
     /// <summary>What its fine is called where it is held against a threshold: that of several violations is their sum.</summary>
     public string FineWord() => Parts?.Count(part => part.Fine is not null) > 1 ? "各项罚款合计" : "罚款";

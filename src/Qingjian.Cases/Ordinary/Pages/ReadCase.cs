@@ -11,7 +11,7 @@ using Qingjian.Platform.OfficialSeals;
 namespace Qingjian.Cases.Ordinary.Pages;
 
 /// <summary>The file of a case: head, sections, papers, clocks, time line, and what may be done next.</summary>
-internal static partial class ReadCase
+internal static class ReadCase
 {
     internal sealed record CaseFile(
         Case Case,
@@ -219,7 +219,7 @@ internal static partial class ReadCase
     public static void Map(RouteGroupBuilder cases)
     {
         cases.MapGet("/{id}", Handle).Requires(Duty.ReadCases).WithSummary("案件详情：文书、期限、经过和可办的事");
-        cases.MapGet("/{id}/choices", Choose).Requires(Duty.ReadCases).WithSummary("办理案件时的可选项");
+        cases.MapGet("/{id}/choices", ReadCaseChoices.Handle).Requires(Duty.ReadCases).WithSummary("办理案件时的可选项");
         cases.MapGet("/{id}/basis-outlook", CheckBasis.Handle).Requires(Duty.ReadCases).WithSummary("选定某一档依据后的新旧法比较和可以认定的情形");
     }
 

@@ -99,7 +99,7 @@ internal static partial class CaseText
     private static List<string> Kinds(Penalty penalty, Func<Money, string> written, string fined = "罚款", IReadOnlyList<Violation>? punished = null) =>
         [
             .. penalty.Warning ? [PenaltyKinds.Warning] : Array.Empty<string>(),
-            .. penalty.Amount is { } fine ? [fined + written(fine)] : Array.Empty<string>(),
+            .. penalty.Fine is { } fine ? [fined + written(fine)] : Array.Empty<string>(),
             .. penalty.Other.Select(kind =>
                 kind == PenaltyKinds.Confiscation && penalty.Confiscated is { } gains
                     ? kind + written(gains)

@@ -130,7 +130,7 @@ internal static class PenaltyDecision
 
     private static Paragraph Performing(Agency agency, Penalty penalty, DeadlineTable limits) =>
         Body(
-            penalty.Amount is null
+            penalty.Fine is null
                 ? "本决定自送达之日起生效。"
                 : $"限于收到本决定书之日起{limits["pay_fine"].LimitOnPaper}内，到{agency.Bank ?? "指定的银行"}或者通过电子支付系统缴纳罚款。到期不缴纳罚款的，依据{Cited(limits["late_fee"])}的规定，"
                     + $"每日按罚款数额的{limits["late_fee"].LimitOnPaper}加处罚款，加处罚款的数额不超过罚款的数额。"

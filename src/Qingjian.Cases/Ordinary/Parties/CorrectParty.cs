@@ -4,12 +4,12 @@ namespace Qingjian.Cases.Ordinary;
 /// only proposed, for the head who filed the case filed it against the former one.</summary>
 internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnCase<CorrectParty.Request>(office)
 {
-    /// <param name="Kind">Counts only without <see cref="Form"/>.</param>
-    /// <param name="CreditCode">统一社会信用代码 of an organisation, or the number of a person's identity document.</param>
+    /// <param name="Form">Its kind as the officer enters it.</param>
+    /// <param name="CreditCode">统一社会信用代码 of an organisation.</param>
     /// <param name="Reason">What it rests on; needed where something that stood there is changed.</param>
     /// <param name="Version">Version of the case shown.</param>
     internal sealed record Request(
-        PartyKind Kind,
+        PartyForm? Form,
         string Name,
         string? CreditCode,
         string? LegalRepresentative,
@@ -19,9 +19,6 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
         long Version
     ) : IAsk
     {
-        /// <summary>Its kind as the officer enters it.</summary>
-        public PartyForm? Form { get; init; }
-
         /// <summary>Number of the identity document of a 自然人 or of the 经营者.</summary>
         public string? IdNumber { get; init; }
 
@@ -134,20 +131,18 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
 
     private static Outcome<Party> Read(Request request, Party was)
     {
-        var (entered, person) = (request.Form is not null, request.Form is { } named ? named == PartyForm.NaturalPerson : request.Kind == PartyKind.Person);
+        var person = request.Form == PartyForm.NaturalPerson;
         if (was.Post is not null && !person)
             return Refusal.OfField("party-responsible", "form", "本案的当事人是责任人员，只能是自然人。");
-        // Whoever names no form leaves the one that was entered, as long as the kind stays.
-        var form = request.Form ?? (request.Kind == was.Kind ? was.Form : null);
-        var input = new PartyInput(form, request.Name)
+        var input = new PartyInput(request.Form, request.Name)
         {
             CreditCode = request.CreditCode,
             Representative = request.LegalRepresentative,
-            IdNumber = request.IdNumber ?? (person ? request.CreditCode : was.OperatorNumber),
+            IdNumber = request.IdNumber ?? (person ? null : was.OperatorNumber),
             Address = request.Address,
             Phone = request.Phone,
         };
-        if (!(entered ? input.Read(was, "") : input.ReadAs(request.Kind, was)).Try(out var party, out var why))
+        if (!input.Read(was, "").Try(out var party, out var why))
             return why;
         List<Refusal> faults = [];
         var post =

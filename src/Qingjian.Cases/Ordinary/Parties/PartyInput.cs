@@ -28,30 +28,20 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
         if (Form is not { } form)
             return Refusal.OfField("party-form", $"{at}form", "请选择当事人类别：法人、其他组织、个体工商户或者自然人。听证门槛和文书写法都取决于它。");
         List<Refusal> faults = [];
-        var party = Check(faults, form == PartyForm.NaturalPerson, known, at, $"{at}idNumber", $"{at}representative");
+        var party = Check(faults, form == PartyForm.NaturalPerson, known, at);
         if (party.Kind == PartyKind.Person && NamesBusiness(party.Name))
             faults.Add($"{at}name", $"“{party.Name}”不像自然人的姓名。没有营业执照的，请填写实际经营者的姓名；有营业执照的，请按执照选择类别。");
         return faults.Join() is { } refusal ? refusal : party;
     }
 
-    /// <summary>The same for a caller who knows two kinds only, and the fields by the names that he knows.</summary>
-    public Outcome<Party> ReadAs(PartyKind kind, Party known)
+    private Party Check(List<Refusal> faults, bool person, Party? known, string at)
     {
-        List<Refusal> faults = [];
-        var party = Check(faults, kind == PartyKind.Person, known, "", "creditCode", "legalRepresentative");
-        if (party.Address.Length == 0)
-            faults.Add("address", $"请填写{party.Words().Address}。");
-        return faults.Join() is { } refusal ? refusal : party;
-    }
-
-    private Party Check(List<Refusal> faults, bool person, Party? known, string at, string numberField, string representativeField)
-    {
-        var (words, trader) = (PartyWords.Of(person ? PartyForm.NaturalPerson : Form), Form == PartyForm.IndividualBusiness);
+        var (words, trader) = (PartyWords.Of(Form), Form == PartyForm.IndividualBusiness);
         // The labels depend on the kind of the party.
         var head = new AsksAttribute(words.Representative) { Most = 50, Optional = !trader || !string.IsNullOrWhiteSpace(Name) };
-        var representative = person ? null : AskedFields.ReadText(head, representativeField, Representative, faults);
+        var representative = person ? null : AskedFields.ReadText(head, $"{at}representative", Representative, faults);
         var name = AskedFields.ReadText(new(words.Name) { Most = 100, Optional = trader }, $"{at}name", Name, faults);
-        var number = person || trader ? Identity(faults, numberField, IdNumber, known?.IdNumber()) : null;
+        var number = person || trader ? Identity(faults, $"{at}idNumber", IdNumber, known?.IdNumber()) : null;
         return new Party(
             person ? PartyKind.Person : PartyKind.Organisation,
             name.Length > 0 ? name : representative ?? "",
@@ -82,7 +72,7 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
     private string? Code(List<Refusal> faults, string field, Party? known)
     {
         var code = CodeText.Normalise(CreditCode, out _);
-        var held = code != known?.CreditCode || (Form is not null && IdentityNumber.IsRight(code));
+        var held = code != known?.CreditCode || IdentityNumber.IsRight(code);
         if (code.Length > 0 && held && !Vocabulary.CreditCode.Read(code).Try(out _, out var why))
             faults.Add(
                 field,

@@ -7,7 +7,6 @@ internal static class WaysOfService
 {
     private const string Ways = "《生态环境行政处罚办法》第五十九条、《行政处罚法》第六十一条";
 
-    /// <summary>A program of format 1 does not send <c>through</c>: it hands in the signed confirmation, and has made its notice elsewhere.</summary>
     public static readonly Rule<(CaseWork Work, Paper Paper, ServePaper.Request Ask)>[] Rules =
     [
         new("unstamped", "电子送达的文书已经盖章", "", async it =>
@@ -31,19 +30,13 @@ internal static class WaysOfService
             "left-unproved",
             "留置送达有见证人，或者有照片、录像",
             Ways,
-            it => it.Ask is { Method: ServiceMethod.Left, Through: not null } && string.IsNullOrWhiteSpace(it.Ask.Witness) && it.Ask.ProofFileId is null,
+            it => it.Ask.Method == ServiceMethod.Left && string.IsNullOrWhiteSpace(it.Ask.Witness) && it.Ask.ProofFileId is null,
             "留置送达须有见证人，或者上传记录送达过程的照片、录像。"
         )
         {
             Field = "witness",
         },
-        new(
-            "no-carrier",
-            "邮寄送达写明邮件号码",
-            Ways,
-            it => it.Ask is { Method: ServiceMethod.Post, Through: not null } && Unnamed(it.Ask),
-            "邮寄送达须写明邮件号码。"
-        )
+        new("no-carrier", "邮寄送达写明邮件号码", Ways, it => it.Ask.Method == ServiceMethod.Post && Unnamed(it.Ask), "邮寄送达须写明邮件号码。")
         {
             Field = "through",
         },
@@ -51,19 +44,13 @@ internal static class WaysOfService
             "no-postal-receipt",
             "邮寄送达有回执",
             Ways,
-            it => it.Ask is { Method: ServiceMethod.Post, Through: not null } && it.Ask.ProofFileId is null,
+            it => it.Ask.Method == ServiceMethod.Post && it.Ask.ProofFileId is null,
             "邮寄送达以回执上的收件日期为准，请上传回执。"
         )
         {
             Field = "proofFileId",
         },
-        new(
-            "no-carrier",
-            "委托送达写明受委托的机关",
-            Ways,
-            it => it.Ask is { Method: ServiceMethod.Entrusted, Through: not null } && Unnamed(it.Ask),
-            "委托送达须写明受委托的机关。"
-        )
+        new("no-carrier", "委托送达写明受委托的机关", Ways, it => it.Ask.Method == ServiceMethod.Entrusted && Unnamed(it.Ask), "委托送达须写明受委托的机关。")
         {
             Field = "through",
         },
@@ -71,7 +58,7 @@ internal static class WaysOfService
             "no-carrier",
             "转交送达写明转交的机关或者单位",
             Ways,
-            it => it.Ask is { Method: ServiceMethod.Forwarded, Through: not null } && Unnamed(it.Ask),
+            it => it.Ask.Method == ServiceMethod.Forwarded && Unnamed(it.Ask),
             "转交送达须写明代为转交的机关或者单位。"
         )
         {
@@ -79,19 +66,9 @@ internal static class WaysOfService
         },
         new(
             "no-confirmation",
-            "没有在本系统签订确认书而电子送达的，上传签名的确认书",
-            "《行政处罚法》第六十一条",
-            it => it.Ask is { Method: ServiceMethod.Electronic, Through: null, ProofFileId: null },
-            "电子送达须有当事人签名的送达地址（方式）确认书，请上传。"
-        )
-        {
-            Field = "proofFileId",
-        },
-        new(
-            "no-confirmation",
             "电子送达经当事人事先同意并签订确认书",
             "《行政处罚法》第六十一条第二款",
-            async it => it.Ask is { Method: ServiceMethod.Electronic, Through: not null } && await Agreed(it.Work, it.Ask) is null,
+            async it => it.Ask.Method == ServiceMethod.Electronic && await Agreed(it.Work, it.Ask) is null,
             "电子送达须当事人事先同意并签订确认书。请先办理“送达地址确认”并登记签名的确认书，或者改用其他方式。"
         )
         {
@@ -101,7 +78,7 @@ internal static class WaysOfService
             "no-arrival",
             "电子送达有拍照、截屏等记录",
             "《生态环境行政处罚办法》第六十条",
-            it => it.Ask is { Method: ServiceMethod.Electronic, Through: not null } && it.Ask.ProofFileId is null,
+            it => it.Ask.Method == ServiceMethod.Electronic && it.Ask.ProofFileId is null,
             "电子送达须以拍照、截屏等方式记录，请上传。"
         )
         {
@@ -111,16 +88,14 @@ internal static class WaysOfService
             "not-announced",
             "公告送达已经发出公告",
             "《民事诉讼法》第九十五条",
-            async it => it.Ask is { Method: ServiceMethod.PublicNotice, Through: not null } && await Announcement.Of(it.Work, it.Paper) is null,
+            async it => it.Ask.Method == ServiceMethod.PublicNotice && await Announcement.Of(it.Work, it.Paper) is null,
             "公告送达须先发出公告。请在这份文书旁点“公告”，期满后再登记送达。"
         )
         {
             Field = "method",
         },
         new("received-day", "刊登日期不早于公告写明的日期", "", async it =>
-            it.Ask is { Method: ServiceMethod.PublicNotice, Through: not null }
-            && await Announcement.Of(it.Work, it.Paper) is { } notice
-            && it.Ask.ReceivedOn < notice.PublishedOn
+            it.Ask.Method == ServiceMethod.PublicNotice && await Announcement.Of(it.Work, it.Paper) is { } notice && it.Ask.ReceivedOn < notice.PublishedOn
                 ? $"刊登日期不能早于公告写明的{BeijingTime.InChinese(notice.PublishedOn)}。"
                 : null
         )
@@ -131,7 +106,7 @@ internal static class WaysOfService
             "no-publication",
             "公告送达有刊登的报纸或者网页",
             "《民事诉讼法》第九十五条",
-            it => it.Ask is { Method: ServiceMethod.PublicNotice, Through: not null } && it.Ask.ProofFileId is null,
+            it => it.Ask.Method == ServiceMethod.PublicNotice && it.Ask.ProofFileId is null,
             "请上传刊登公告的报纸或者网页，记入案卷。"
         )
         {
@@ -141,15 +116,13 @@ internal static class WaysOfService
 
     /// <summary>Through what or whom the paper went; empty where it was handed over or left.</summary>
     public static async Task<string> Through(CaseWork work, Paper paper, ServePaper.Request request) =>
-        request.Through is null
-            ? ""
-            : request.Method switch
-            {
-                ServiceMethod.Post or ServiceMethod.Entrusted or ServiceMethod.Forwarded => Typed.Line(request.Through),
-                ServiceMethod.Electronic => (await Agreed(work, request))!,
-                ServiceMethod.PublicNotice => $"{(await Announcement.Of(work, paper))!.Medium}，{BeijingTime.InChinese(request.ReceivedOn)}刊登",
-                _ => "",
-            };
+        request.Method switch
+        {
+            ServiceMethod.Post or ServiceMethod.Entrusted or ServiceMethod.Forwarded => Typed.Line(request.Through),
+            ServiceMethod.Electronic => (await Agreed(work, request))!,
+            ServiceMethod.PublicNotice => $"{(await Announcement.Of(work, paper))!.Medium}，{BeijingTime.InChinese(request.ReceivedOn)}刊登",
+            _ => "",
+        };
 
     private static bool Unnamed(ServePaper.Request request) => Typed.Line(request.Through).Length == 0;
 

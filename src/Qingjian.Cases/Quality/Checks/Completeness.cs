@@ -85,7 +85,7 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
             yield return new($"缺{name}", file.PathTo("papers"));
     }
 
-    // A program that does not know the checklist seals without it. Photos are not looked at here.
+    // A stored record may have been sealed with open questions. Photos are not looked at here.
     private static int Unanswered(Inspection record) =>
         record.Checklist is { } list
             ? list.Faults(record.Content.Answers, list.Asked(record.Content.Answers).Select(each => each.Question.Id).ToHashSet())

@@ -15,11 +15,7 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
         Among(
             db.Set<Case>()
                 .IgnoreQueryFilters()
-                // Earlier releases counted nought days until the filing where an import had no day of discovery.
-                .Where(file =>
-                    !db.Set<CaseTally>()
-                        .Any(tally => tally.Id == file.Id && tally.CaseVersion == file.Version && (file.ImportedOn == null || tally.FilingDays != 0))
-                )
+                .Where(file => !db.Set<CaseTally>().Any(tally => tally.Id == file.Id && tally.CaseVersion == file.Version))
                 .Select(file => file.Id),
             changed,
             stop

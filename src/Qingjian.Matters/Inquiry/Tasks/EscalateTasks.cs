@@ -2,11 +2,10 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>The clock of tasks: tells when a step has used up 80, 100 or 150 per cent of its time.</summary>
 [Job("任务超时提醒")]
-internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, TaskClock clock, Desk<FieldTask> desk) : IRecurring
+internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Desk<FieldTask> desk) : IRecurring
 {
     public async Task Run(CancellationToken stop)
     {
-        await Retime(stop);
         var (now, last) = (db.Now, law.LastEscalation);
         var open = await db
             .Tasks.AsNoTracking()
@@ -15,26 +14,6 @@ internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, TaskClock cloc
         await desk.Each<EscalateTask, EscalateTask.Late>(open.Where(task => Late(task) is not null).Select(task => task.Id), Late, stop);
 
         EscalateTask.Late? Late(FieldTask task) => Reached(task, law.Steps(BeijingTime.DayOf(task.StepSince)).Body, now) is { } percent ? new(percent) : null;
-    }
-
-    // Earlier builds timed a visit that was planned ahead, and each step of a drawn task, from the moment the step began.
-    private async Task Retime(CancellationToken stop)
-    {
-        var copies = await db
-            .Tasks.AsNoTracking()
-            .Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State) && (task.VisitOn != null || task.DrawId != null))
-            .ToListAsync(stop);
-        var early = copies.Where(IsEarly).ToDictionary(task => task.Id, task => task.Version);
-        await desk.Each<RetimeTask, Plain>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, stop);
-
-        bool IsEarly(FieldTask copy)
-        {
-            if (copy.CountsFrom() == copy.StepSince && !copy.WaitsWithItsDraw())
-                return false;
-            var stored = copy.StepDue;
-            clock.Start(copy, copy.StepSince);
-            return copy.StepDue > stored;
-        }
     }
 
     /// <summary>Pure: the highest mark newly reached, or null.</summary>

@@ -56,13 +56,12 @@ internal sealed class TaskRules(MattersDb db, ISources sources, IListings listin
                 Field = "enterpriseId",
                 Advice = "请撤回任务，另行安排非现场检查。",
             },
-            DueAhead("task-due", "dueAt").For<FieldTask>(task => task.DueAt),
+            DueAhead("dueAt").For<FieldTask>(task => task.DueAt),
             VisitAhead.For<FieldTask>(task => task.VisitOn),
         ];
 
     public static Refusal OfOthers(FieldTask task) => Refusal.OfCaller("step-of-others", $"按本单位的联动规则，{task.WaitsFor}不由您的岗位办理。");
 
-    /// <summary>Triage and correction were released with their own code and field.</summary>
-    public Rule<DateTimeOffset?> DueAhead(string code, string field) =>
-        new(code, "办结期限还没有过去", "", due => due <= db.Now, "办结期限已经过去，请改正。") { Field = field };
+    public Rule<DateTimeOffset?> DueAhead(string field) =>
+        new("task-due", "办结期限还没有过去", "", due => due <= db.Now, "办结期限已经过去，请改正。") { Field = field };
 }

@@ -15,7 +15,7 @@ internal sealed class TriageTask(TaskRules rules) : ActOn<FieldTask, TriageTask.
     public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
         DateTimeOffset? due = ask.DueOn is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
-        if (work.CheckNow([rules.DueAhead("due-past", "dueOn")], due) is { } why)
+        if (work.CheckNow([rules.DueAhead("dueOn")], due) is { } why)
             return Task.FromResult<Refusal?>(why);
         work.Because(ask.Instruction);
         // Triage never takes a task out of an alert.

@@ -9,8 +9,7 @@ internal static class CheckOneself
 {
     private const int MostDays = 31;
 
-    /// <param name="Statistic">0 where the figures are withheld, as are threshold and score: released programs expect numbers here.</param>
-    /// <param name="FiguresWithheld">An enterprise reads what the check means in the place of its figures.</param>
+    /// <param name="Statistic">Null, as are threshold and score, for an enterprise, which reads what the check means instead.</param>
     internal sealed record Line(
         string Code,
         string Name,
@@ -19,12 +18,11 @@ internal static class CheckOneself
         string FactorName,
         DateTimeOffset From,
         DateTimeOffset To,
-        decimal Statistic,
-        decimal Threshold,
-        decimal Score,
+        decimal? Statistic,
+        decimal? Threshold,
+        decimal? Score,
         string Say,
-        string Cure,
-        bool FiguresWithheld
+        string Cure
     );
 
     /// <param name="Checks">How many checks were made.</param>
@@ -109,11 +107,10 @@ internal static class CheckOneself
             GatherSeries.NameOf(hit.Factor),
             BeijingTime.InstantOf(hit.From),
             BeijingTime.InstantOf(hit.To),
-            figures ? Math.Round(hit.Statistic, 4) : 0m,
-            figures ? Math.Round(hit.Threshold, 4) : 0m,
-            figures ? Math.Round(hit.Score, 2) : 0m,
+            figures ? Math.Round(hit.Statistic, 4) : null,
+            figures ? Math.Round(hit.Threshold, 4) : null,
+            figures ? Math.Round(hit.Score, 2) : null,
             figures ? hit.Say : WithoutThresholds.Meaning(check.Means, check.Source),
-            check.Cure,
-            !figures
+            check.Cure
         );
 }

@@ -9,14 +9,12 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Monitoring.Line.Sharing;
 
 /// <summary>A command that one program asks another to send.</summary>
-/// <param name="In">Null from a program of an older build.</param>
-internal sealed record Errand(string Mn, int Command, IReadOnlyDictionary<string, string> Fields, string AskedBy, Errand.Post? In)
+internal sealed record Errand(string Mn, int Command, IReadOnlyDictionary<string, string> Fields, string AskedBy, Errand.Post In)
 {
     public const string Topic = "line.errands";
 
     /// <summary>Who asked, as far as his audit record tells.</summary>
-    public Caller Asker() =>
-        In is null ? Caller.System with { Name = AskedBy } : new(In.PersonId, AskedBy, In.Id, In.Title, null, null, In.Division, null, In.Address);
+    public Caller Asker() => new(In.PersonId, AskedBy, In.Id, In.Title, null, null, In.Division, null, In.Address);
 
     internal sealed record Post(string Id, string Title, string PersonId, string Division, string? Address);
 

@@ -20,8 +20,6 @@ internal sealed class UpholdOrder(MonitoringDb db) : ActOn<SupervisionOrder, Che
     public override async Task<Refusal?> Do(SupervisionOrder thing, CheckOrder.Request ask, Work work)
     {
         await db.Settle(thing, "upheld", work);
-        // Earlier versions left the figures of a withdrawn verdict in the order.
-        await db.Restate(thing, work.Stop);
         var standing = thing.Standing;
         work.Say("核实为超标，转为线索")
             .Tell(

@@ -35,7 +35,7 @@ internal sealed class AnswerSharing(KeptAnswers kept, IConfiguration settings)
 
     private Request? Of(HttpContext http) =>
         HttpMethods.IsGet(http.Request.Method)
-        && http.Request.Headers.XRequestedWith == "qingjian"
+        && http.Request.Headers.Authorization.Count == 0
         && http.RequestServices.GetRequiredService<CallerContext>()
             is { Segment: null, OpenedId: null, Current: { Role: not null, Granted: null, EnterpriseId: null, IsOutside: false, OnlyReports: false } caller }
             ? new(kept, caller, http.RequestServices)

@@ -23,31 +23,41 @@ public static class CountedDues
         Func<T, string>? caveat = null
     )
         where T : class, ILiving
-        where TBy : notnull
+        where TBy : notnull =>
+        services.AddSingleton(
+            new Kind(
+                (scope, stop) =>
+                    scope.GetRequiredService<Desk<T>>().RecountDue(name, runs, due, thing => count(thing, scope.GetRequiredService<TBy>()), caveat, stop)
+            )
+        );
+
+    /// <summary>Works one deadline out again now. The parameters are those of <see cref="AddDue"/>.</summary>
+    /// <returns>False if somebody else has changed one of the entities meanwhile.</returns>
+    public static async Task<bool> RecountDue<T>(
+        this Desk<T> desk,
+        string name,
+        Expression<Func<T, bool>> runs,
+        Func<T, DateTimeOffset?> due,
+        Action<T> count,
+        Func<T, string>? caveat,
+        CancellationToken stop
+    )
+        where T : class, ILiving
     {
-        return services.AddSingleton(new Kind(Recount));
+        ArgumentNullException.ThrowIfNull(desk);
+        // It is tried on copies first, because hardly any deadline moves.
+        var moving = (await desk.All.Where(runs).ToListAsync(stop)).Where(copy => Move(copy) is not null).Select(copy => copy.Id).ToList();
+        return await desk.Amend(moving, runs, "recount", Move, stop) == moving.Count;
 
-        async Task Recount(IServiceProvider scope, CancellationToken stop)
-        {
-            var (desk, by) = (scope.GetRequiredService<Desk<T>>(), scope.GetRequiredService<TBy>());
-            // Tried on copies first: hardly any moves.
-            var copies = await desk.All.Where(runs).ToListAsync(stop);
-            await desk.Amend(copies.Where(copy => Move(copy, by) is not null).Select(copy => copy.Id), runs, "recount", thing => Move(thing, by), stop);
-        }
-
-        string? Move(T thing, TBy by)
+        string? Move(T thing)
         {
             var was = Day(thing);
-            count(thing, by);
+            count(thing);
             return Day(thing) is var now && now != was ? $"按现行工作日历，{name}由{was}重算为{now}" : null;
         }
 
         string Day(T thing) => due(thing) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + caveat?.Invoke(thing) : "不能确定";
     }
-
-    /// <summary>Has the stored inbox items of these things written again where this build gives other steps or days.</summary>
-    public static IServiceCollection AddDueTurns<T>(this IServiceCollection services, Expression<Func<T, bool>> runs)
-        where T : class, ILiving => services.AddSingleton(new Kind((scope, stop) => OutdatedTurns.Rewrite(scope.GetRequiredService<Desk<T>>().Db, runs, stop)));
 
     /// <summary>Works out again what was declared here, in a scope of the house. Each thing that moves has a commit of its own.</summary>
     public static async Task Recount(IServiceProvider scope, CancellationToken stop)

@@ -32,7 +32,7 @@ public static class LivesModule
             .AddSingleton(EntityLookup.CreateFor(life))
             .AddSingleton<IManyActs>(new ManyActs<T>(life))
             .AddSingleton(new ActsOnRows(typeof(T), new ManyActs<T>(life).Duties))
-            .AddSingleton(new TurnsOf((scope, stop) => CatchUp.Turns<T>(scope.GetRequiredService<TDb>(), stop)));
+            .AddSingleton(new TurnsOf((scope, stop) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), stop)));
         return services.AddScoped(scope => new Desk<T>(
             scope.GetRequiredService<TDb>(),
             life,
@@ -41,10 +41,6 @@ public static class LivesModule
             scope.GetRequiredService<LiveSignals>()
         ));
     }
-
-    /// <summary>Writes for stored things what was not kept when they were stored: whose turn it is, and the entry of each step. At the first start
-    /// of a build, after the migrations.</summary>
-    public static Task CatchUpLives(this IServiceProvider services, CancellationToken stop) => CatchUp.Run(services, stop);
 
     /// <summary>Maps every act for people as <c>POST /{id}/name</c>, each with its duty.</summary>
     /// <param name="group">Address of the things.</param>

@@ -4,13 +4,15 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Lives;
 
 /// <summary>Writes again the inbox items that an earlier build counted differently. The thing does not change, so its time line gets no line.</summary>
-internal static class OutdatedTurns
+public static class OutdatedTurns
 {
     private const int AtOnce = 200;
 
+    /// <summary>Rewrites the items of the entities that <paramref name="runs"/> selects, where their steps or days differ.</summary>
     public static async Task Rewrite<T>(ModuleDb db, Expression<Func<T, bool>> runs, CancellationToken stop)
         where T : class, ILiving
     {
+        ArgumentNullException.ThrowIfNull(db);
         foreach (var ids in (await db.Set<T>().Where(runs).Select(thing => thing.Id).ToListAsync(stop)).Chunk(AtOnce))
         {
             var things = await db.Set<T>().AsNoTracking().Where(thing => ids.Contains(thing.Id)).ToListAsync(stop);

@@ -1,5 +1,4 @@
 using Microsoft.EntityFrameworkCore.Metadata;
-using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 
@@ -7,21 +6,19 @@ namespace Qingjian.Platform.Search;
 
 /// <summary>Enters into the search index what an earlier build stored, the oldest first. It asks in plain SQL, because to translate a question for each
 /// kind of thing would take seconds.</summary>
-internal static class FillSearchIndex
+internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) : IDataMigration
 {
     private const int AtOnce = 200;
     private const string Titled = "JOIN platform_turn turn ON turn.object_id = thing.id AND turn.ordinal = 0";
 
     private sealed record Table(IEntityType Type, string From, string At, bool HasTitle);
 
-    public static async Task Run(IServiceProvider services, CancellationToken stop)
+    public async Task<bool> Run(CancellationToken stop)
     {
-        await using var scope = services.AsHouse();
-        var house = services.GetRequiredService<HouseStore>();
         List<Table> tables =
         [
-            .. services.GetServices<LifeStore>().Select(life => TableOf(life.Thing, life.Db, "turn.since", true)),
-            .. services.GetServices<SearchedTable>().Select(other => TableOf(other.Thing, other.Db, $"thing.{other.At}", false)),
+            .. scope.GetServices<LifeStore>().Select(life => TableOf(life.Thing, life.Db, "turn.since", true)),
+            .. scope.GetServices<SearchedTable>().Select(other => TableOf(other.Thing, other.Db, $"thing.{other.At}", false)),
         ];
         var lacking = new List<(Table Table, string Id, long At)>();
         foreach (var table in tables)
@@ -38,7 +35,7 @@ internal static class FillSearchIndex
         {
             var read = new Dictionary<(Table, string), SearchRow>();
             foreach (var same in some.GroupBy(each => each.Table, each => (object)each.Id))
-            foreach (var row in await Read(house, same.Key, [.. same], stop))
+            foreach (var row in await Read(same.Key, [.. same], stop))
                 read[(same.Key, row.ThingId)] = row;
             var rows = some.Select(each => read.GetValueOrDefault((each.Table, each.Id))).OfType<SearchRow>().ToList();
             if (rows.Count > 0)
@@ -49,15 +46,16 @@ internal static class FillSearchIndex
                     [.. rows.SelectMany(row => new[] { row.Thing, row.ThingId, row.Area, StoredText.Mended(row.Words) })]
                 );
         }
+        return true;
 
         Table TableOf(Type thing, Func<IServiceProvider, ModuleDb> context, string at, bool hasTitle)
         {
-            var type = context(scope.ServiceProvider).Model.FindEntityType(thing)!;
+            var type = context(scope).Model.FindEntityType(thing)!;
             return new(type, $"{type.GetTableName()} thing {(hasTitle ? Titled : "")}", at, hasTitle);
         }
     }
 
-    private static Task<List<SearchRow>> Read(HouseStore house, Table table, object[] ids, CancellationToken stop)
+    private Task<List<SearchRow>> Read(Table table, object[] ids, CancellationToken stop)
     {
         var thing = table.Type.ClrType;
         string[] columns =

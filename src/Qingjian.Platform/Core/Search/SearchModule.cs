@@ -79,12 +79,10 @@ public static class SearchModule
     private const int Usual = 12,
         Most = 100;
 
-    /// <summary>Enters stored things into the search index. At the first start of a build, once their turns are written.</summary>
-    public static Task CatchUpSearch(this IServiceProvider services, CancellationToken stop) => FillSearchIndex.Run(services, stop);
-
     internal static IServiceCollection AddMatterSearch(this IServiceCollection services) =>
         services
             .AddSingleton(new SearchedTable(typeof(Paper), "issued_at", scope => scope.GetRequiredService<PlatformDb>()))
+            .AddKeyedScoped<IDataMigration, FillSearchIndex>(DataMigration.SearchIndex)
             .AddSingleton<SearchedKinds>()
             .AddScoped<Candidates>()
             .AddScoped<IIndexedIds, Candidates>()

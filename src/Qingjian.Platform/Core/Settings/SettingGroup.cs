@@ -7,11 +7,7 @@ namespace Qingjian.Platform.Settings;
 /// <param name="Id">Of its row; never changes.</param>
 /// <param name="Title">In Chinese, for the audit trail.</param>
 /// <param name="Keys">Keys or sections of the configuration. When a file, a variable or a flag gives any of them, nothing stored of the group counts.</param>
-public sealed record SettingGroup(string Id, string Title, params string[] Keys)
-{
-    /// <summary>What a new installation begins with, where the default is that of earlier releases: a key, its value, and the same in words.</summary>
-    public (string Key, string Value, string Said)? AtSetup { get; init; }
-}
+public sealed record SettingGroup(string Id, string Title, params string[] Keys);
 
 /// <summary>Where the values of a group come from.</summary>
 /// <param name="Version">To be sent back with a change; nought while nothing is stored.</param>

@@ -71,15 +71,6 @@ public sealed class SettingsDesk
         return TypedResults.NoContent();
     }
 
-    /// <summary>Stores what a new installation begins with. A group that is decided already stays as it is.</summary>
-    public async Task SetUp(IEnumerable<SettingGroup> groups, CancellationToken stop)
-    {
-        ArgumentNullException.ThrowIfNull(groups);
-        foreach (var group in groups)
-            if (group.AtSetup is var (key, value, said))
-                await Save(group, new SettingChange(0, said) { Values = { [key] = value } }, stop);
-    }
-
     /// <summary>Puts what is stored in force in this program.</summary>
     internal static async Task Recall(HouseStore house, StoredSettings stored, SecretBox box, CancellationToken stop)
     {

@@ -65,10 +65,9 @@ public sealed class UndoTraces
         }
     }
 
-    /// <summary>Says what would become of the rows of one trace. The context keeps the pending changes, so that earlier traces see them.</summary>
-    public async Task Preview(ChangeTrace trace, UndoReport report, CancellationToken stop)
+    // The context keeps the pending changes, so that earlier traces see them.
+    private async Task Preview(ChangeTrace trace, UndoReport report, CancellationToken stop)
     {
-        ArgumentNullException.ThrowIfNull(trace);
         db.ChangeTracker.AutoDetectChangesEnabled = false;
         try
         {

@@ -32,6 +32,7 @@ internal static class EvidenceLogModule
             all.GetRequiredService<Sequencer>()
         ));
         services.AddHealthChecks().AddCheck<LogCheck>("evidence");
+        services.AddKeyedScoped<IDataMigration, EarlierRows>(DataMigration.RowEvidence);
         services.AddRecurring<AuditBatches>(TimeSpan.FromMinutes(1));
         if (Background.Wanted)
             services

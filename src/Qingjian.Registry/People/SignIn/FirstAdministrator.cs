@@ -1,5 +1,4 @@
 using Qingjian.Platform.Guide;
-using Qingjian.Platform.Settings;
 
 namespace Qingjian.Registry.People.SignIn;
 
@@ -30,8 +29,6 @@ internal static class FirstAdministrator
         Policies policies,
         CallerContext caller,
         TimeProvider clock,
-        SettingsDesk settings,
-        IEnumerable<SettingGroup> groups,
         CancellationToken stop
     )
     {
@@ -65,7 +62,6 @@ internal static class FirstAdministrator
         var policy = db.Policies.Add(new() { Rules = PolicyLines.AtLevelThree(SignInPolicy.Initial) }).Entity.Rules;
         if (PasswordRules.Faults(policy, account, posts, request.Password) is { } weak)
             return Refusal.OfField("weak-password", "password", weak).ToProblem();
-        await settings.SetUp(groups, stop);
         account.PasswordSince = clock.GetUtcNow();
         db.Add(new OpeningMark { BegunAt = clock.GetUtcNow() });
         await db.Commit(

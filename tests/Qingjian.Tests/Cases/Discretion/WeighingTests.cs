@@ -14,6 +14,7 @@ using Qingjian.Platform.Access;
 using Qingjian.Platform.Lives;
 using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Ordinary;
+using Qingjian.Tests.Cases.Past;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Matters;
 using Qingjian.Tests.Registry.Imports;
@@ -471,8 +472,8 @@ internal static class OwnData
         weighed["outlier"].Word().ShouldContain("明显高于最相近的5件类案");
         weighed["outlierReason"].Word().ShouldBe("投资额大");
 
-        var old = (await lead.Get("/api/old-decisions?q=丹江"))["items"]![0]!["id"].Word();
-        await MattersScene.Post(lead, $"/api/old-decisions/{old}/remove", new { reason = "已被复议撤销" });
+        var old = (await lead.FindImportedDecisions("丹江"))[^1];
+        await MattersScene.Post(lead, $"/api/past/{old}/remove", new { reason = "已被复议撤销" });
         (await story.Ask("weighing"))["known"].With("fact", "repeats")["value"].Amount().ShouldBe(2);
 
         // A file of 双公示, by its column codes.
@@ -485,6 +486,6 @@ internal static class OwnData
             """
         );
         (await lead.TakeIn(coded)).GetProperty("taken").GetInt32().ShouldBe(1);
-        (await lead.Get("/api/old-decisions?q=庚厂"))["items"]![0]!["fine"].Amount().ShouldBe(15_000m);
+        (await lead.ReadImportedFines("庚厂")).ShouldBe([15_000m]);
     }
 }

@@ -78,7 +78,7 @@ internal static class HeadingStory
     ) =>
         new
         {
-            kind = "organisation",
+            form = "legalPerson",
             name,
             creditCode = code ?? (string?)(await story.Read(story.Leader))["case"]!["party"]!["creditCode"],
             legalRepresentative = "赵雨",
@@ -142,7 +142,7 @@ public abstract class PaperHeadingTests(HostFixture host)
 
         await story.Act(story.Officer, "notice", new { });
         var notice = await story.Text("DOC18");
-        notice.ShouldContain("地址：商州区工业园8号");
+        notice.ShouldContain("住所：商州区工业园8号");
         notice.ShouldContain("联系电话：0914-0000009");
         await story.Serve(story.Officer, await story.Paper("DOC18"), new(2026, 10, 12));
         story.Day(10, 23);
@@ -206,7 +206,7 @@ public abstract class PaperHeadingTests(HostFixture host)
         file["case"]!["notice"].ShouldBeNull();
         file["papers"]!.AsArray().Single(each => $"{each!["code"]}" == "DOC18")!["cancelledReason"]!.GetValue<string>().ShouldBe("当事人信息已补正");
         await story.Act(story.Officer, "notice", new { });
-        (await story.Text("DOC18")).ShouldContain("法定代表人（负责人）：赵雨");
+        (await story.Text("DOC18")).ShouldContain("法定代表人：赵雨");
     }
 
     [Fact]

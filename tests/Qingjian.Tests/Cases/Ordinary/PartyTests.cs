@@ -54,7 +54,6 @@ public abstract class PartyTests(HostFixture host)
 
         var farmer = new
         {
-            kind = "person",
             form = "naturalPerson",
             name = "丁大山",
             idNumber = Identity,

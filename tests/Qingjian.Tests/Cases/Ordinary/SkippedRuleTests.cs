@@ -115,7 +115,7 @@ public sealed class SkippedRuleTests(SqliteHost host) : IClassFixture<SqliteHost
         await story.ToInvestigation();
         var person = new
         {
-            kind = "person",
+            form = "naturalPerson",
             name = "赵雨",
             address = "商州区",
             reason = "是个人",

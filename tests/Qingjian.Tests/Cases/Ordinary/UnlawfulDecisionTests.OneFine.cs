@@ -150,22 +150,23 @@ public abstract partial class UnlawfulDecisionTests
     [Fact]
     public async Task A_fine_on_the_spot_and_a_case_know_of_each_other()
     {
-        var person = new
+        var party = new
         {
+            form = "naturalPerson",
             name = "吴一",
-            idNumber = "610102199001011237",
+            idNumber = "610102198503152216",
             address = "商州区东新路88号",
         };
-        await SummaryTests.Decide(await CaseStory.Begin(host), new { person, fine = 100 }).Done();
+        await SummaryTests.Decide(await CaseStory.Begin(host), new { party, fine = 100 }).Done();
         var again = await CaseStory.Begin(host);
-        (await SummaryTests.Decide(again, new { person, fine = 100 }).Code()).ShouldBe("act-twice");
+        (await SummaryTests.Decide(again, new { party, fine = 100 }).Code()).ShouldBe("act-twice");
         (await File(again, Filing("V019", "吴一", "2026-09-09")).Code()).ShouldBe("act-twice");
         await SummaryTests
             .Decide(
                 again,
                 new
                 {
-                    person,
+                    party,
                     fine = 100,
                     anotherAct = "他的另一个作坊",
                 }

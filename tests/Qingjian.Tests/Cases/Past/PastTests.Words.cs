@@ -40,11 +40,11 @@ public abstract partial class PastTests
         batch = await past.Lead.PostAsJsonAsync($"/api/imports/batches/{batch.Id()}/settle", new { answers = new[] { answer } }).Done();
         Lists.Faults(batch).ShouldHaveSingleItem().ShouldContain("这里是40000元，处罚内容写的却是30000元");
         await past.Lead.TakeIn(batch);
-        (await Fines(past, past.Firm)).ShouldBe([600_000, 5000, 800_000, 25_000, 20_000]);
+        (await past.Lead.ReadImportedFines(past.Firm)).ShouldBe([600_000, 5000, 800_000, 25_000, 20_000]);
 
         // The answer is kept with the row.
         await past.Correct((await past.Rows($"演{past.Tag}环罚〔2023〕3号")).Single()!["id"].Word(), "违法事实", "氨氮超标").Done();
-        (await Fines(past, past.Firm))[2].ShouldBe(800_000);
+        (await past.Lead.ReadImportedFines(past.Firm))[2].ShouldBe(800_000);
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public abstract partial class PastTests
         );
         Lists.Faults(batch).ShouldHaveSingleItem().ShouldStartWith("行3");
         await past.Lead.TakeIn(batch);
-        (await Fines(past, past.Firm)).ShouldBe([600_000, 200, null]);
+        (await past.Lead.ReadImportedFines(past.Firm)).ShouldBe([600_000, 200, null]);
     }
 
     [Fact]
@@ -85,13 +85,13 @@ public abstract partial class PastTests
         var listed = await Doubtful(past.Lead);
         listed.Count.ShouldBe(2);
         listed[0].Text("why").ShouldContain("600000元");
-        (await Fines(past, past.Firm)).ShouldBe([60, null, 10_000]);
+        (await past.Lead.ReadImportedFines(past.Firm)).ShouldBe([60, null, 10_000]);
         using var elsewhere = await host.As(Role.EnforcementLead, "610100");
         (await Doubtful(elsewhere)).ShouldBeEmpty();
 
         foreach (var row in listed)
             await past.Correct(row.Id(), "违法事实", "超标排放").Done();
-        (await Fines(past, past.Firm)).ShouldBe([600_000, 600_000, 10_000]);
+        (await past.Lead.ReadImportedFines(past.Firm)).ShouldBe([600_000, 600_000, 10_000]);
         (await Doubtful(past.Lead)).ShouldBeEmpty();
 
         async Task<List<JsonElement>> Doubtful(HttpClient who) =>
@@ -190,7 +190,7 @@ public abstract partial class PastTests
             }
         )
             await past.Import(kind, await Shared($"{kind}-{file}"));
-        (await Fines(past, boiler)).ShouldBe([600_000, 100_000]);
+        (await past.Lead.ReadImportedFines(boiler)).ShouldBe([600_000, 100_000]);
         (await Found(plant)).ShouldBe([false, true, true, false]);
         (await Problems(boiler)).Select(each => $"{each.State} {each.MendBy:O}").ShouldBe(["Closed ", "Closed 2023-06-30"], ignoreOrder: true);
         var open = Lists.Faults(await past.Check("past-complaints", await Shared("past-complaints-not-all-closed")));
@@ -207,9 +207,6 @@ public abstract partial class PastTests
             rows.Select((row, at) => $"演{past.Tag}环罚〔2023〕{at + 1}号,{past.Firm},超标排放,2023-06-0{at + 1},{row}")
                 .Prepend($"文号,当事人,违法事实,决定日期,处罚内容,{heading}")
         );
-
-    private static async Task<List<decimal?>> Fines(PastStory past, string party) =>
-        [.. (await past.Lead.Get($"/api/old-decisions?sort=decidedOn&q={party}"))["items"]!.AsArray().Select(row => row!["fine"]?.Amount())];
 
     private Task<List<bool?>> Found(string target) =>
         host.InScope(all =>

@@ -1,6 +1,5 @@
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases;
 using Qingjian.Cases.Collection.Ledger;
 using Qingjian.Cases.Past;
 using Qingjian.Matters;
@@ -80,8 +79,7 @@ public abstract partial class PastTests(HostFixture host)
                 演{past.Tag}环罚〔2025〕1号,{past.Firm},超标排放水污染物,2025-03-01,{fine}
                 演{past.Tag}环罚〔2025〕2号,{past.Firm},超标排放水污染物,2025-04-01,50000
                 """;
-        async Task<decimal[]> Fines() =>
-            [.. (await past.Lead.Get($"/api/old-decisions?q={past.Firm}&sort=number"))["items"]!.AsArray().Select(each => each!["fine"].Amount())];
+        Task<List<decimal?>> Fines() => past.Lead.ReadImportedFines(past.Firm);
         var first = await past.Import("old-decisions", Table(10_000));
         await past.Import("old-decisions", Table(10_000));
         (await Fines()).ShouldBe([10_000, 50_000]);
@@ -109,7 +107,7 @@ public abstract partial class PastTests(HostFixture host)
         await past.Lead.PostAsJsonAsync($"/api/past/{id}/remove", new { reason = "不对" }).Done();
         (await past.Lead.GetAsync($"/api/cases/{id}").Code()).ShouldBe("not-found");
         await past.Import("old-decisions", Table(10_000));
-        (await Fines()).Length.ShouldBe(2);
+        (await Fines()).Count.ShouldBe(2);
     }
 
     [Fact]
@@ -232,11 +230,12 @@ public abstract partial class PastTests(HostFixture host)
                     """
                 )
         );
-        await host.Services.AdoptOldDecisions(default);
-        await host.Services.AdoptOldDecisions(default);
+        await host.Migrate(DataMigration.OldDecisions);
+        await host.Migrate(DataMigration.OldDecisions);
 
-        var row = (await past.Lead.Get($"/api/old-decisions?q={past.Firm}"))["items"]!.AsArray().Single()!;
-        (row["id"].Word(), row["fine"].Amount(), row["importedByName"].Word()).ShouldBe((id, 132_583.5m, "原导入人"));
+        var row = (await past.Rows()).Single()!;
+        (row["id"].Word(), row["byName"].Word()).ShouldBe((id, "原导入人"));
+        (await past.Lead.ReadImportedFines(past.Firm)).ShouldBe([132_583.5m]);
         (await past.Lead.Get($"/api/cases/{id}"))["case"]!["enterpriseId"].Word().ShouldBe(past.Case.EnterpriseId);
         (await host.InScope(all => all.GetRequiredService<MattersDb>().Set<OldDecision>().CountAsync())).ShouldBe(0);
     }
@@ -258,9 +257,9 @@ public abstract partial class PastTests(HostFixture host)
                         """
                     )
             );
-        await host.Services.AdoptOldDecisions(default);
+        await host.Migrate(DataMigration.OldDecisions);
 
-        (await past.Lead.Get($"/api/old-decisions?q={past.Firm}"))["total"].Amount().ShouldBe(2);
+        (await past.Rows()).Count.ShouldBe(2);
         var left = (await past.Lead.Get("/api/old-decisions/left")).AsArray().ToDictionary(each => each!["number"].Word(), each => each!);
         left.Count.ShouldBe(2);
         left[numbers[1]]["why"].Word().ShouldContain("重复");
@@ -279,10 +278,9 @@ public abstract partial class PastTests(HostFixture host)
             "old-decisions",
             $"文号,当事人,违法事实,决定日期,处罚依据\n演{past.Tag}环罚〔2025〕5号,{past.Firm},废气未密闭收集,2025-10-08,{basis}"
         );
-        var row = (await past.Lead.Get($"/api/old-decisions?q={past.Firm}"))["items"]![0]!;
-        row["basis"].Word().ShouldBe(basis);
-        row["causeName"].Word().ShouldNotContain("扬尘");
-        (await past.Lead.Get($"/api/past/{row["id"].Word()}"))["cells"].With("title", "处罚依据")["text"].Word().ShouldBe(basis);
+        var id = (await past.Rows()).Single()!["id"].Word();
+        (await past.Lead.Get($"/api/cases/{id}"))["case"]!["causeName"].Word().ShouldNotContain("扬尘");
+        (await past.Lead.Get($"/api/past/{id}"))["cells"].With("title", "处罚依据")["text"].Word().ShouldBe(basis);
     }
 
     private Task<int> Run<TJob>()

@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using Qingjian.Cases.Summary;
 using Qingjian.Matters;
 using Qingjian.Matters.Deadlines;
+using Qingjian.Platform.Storage;
 using Qingjian.Tests.Cases.Collection;
 using Qingjian.Tests.Cases.Ordinary;
 using Qingjian.Tests.Cases.Redress;
@@ -187,7 +187,7 @@ public sealed partial class SummaryTests
         await host.InScope(async all =>
         {
             await all.GetRequiredService<MattersDb>().Set<DeadlineInstance>().Where(c => c.OwnerId == id && lacked.Contains(c.Key)).ExecuteDeleteAsync();
-            await all.GetRequiredService<CatchUpSpotPenalties>().Run(default);
+            await host.Migrate(DataMigration.SpotPenaltyClocks);
             return 0;
         });
         (await Running(story, spot)).ShouldContain("court_enforcement 2027-06-10", "the 9th is a holiday");

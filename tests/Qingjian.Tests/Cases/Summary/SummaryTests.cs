@@ -69,15 +69,16 @@ public sealed partial class SummaryTests(SqliteHost host) : IClassFixture<Sqlite
     {
         var story = await CaseStory.Begin(host);
         var task = await story.Visited();
-        var person = new
+        var party = new
         {
+            form = "naturalPerson",
             name = "王五",
-            idNumber = "610102199001011237",
+            idNumber = "610102198503152216",
             address = "商州区东新路88号",
         };
         var cash = new { ground = "small", receiptNo = "财0001" };
         await Decide(story, new { fine = 3000.01m }).Barred("spot-limit", "第五十一条");
-        await Decide(story, new { person, fine = 201 }).Barred("spot-limit", "第五十一条");
+        await Decide(story, new { party, fine = 201 }).Barred("spot-limit", "第五十一条");
         await Decide(story, new { secondOfficerId = story.OfficerId }).Barred("two-officers", "第四十二条");
         MoneyStory
             .Said(JsonNode.Parse(await (await Decide(story, new { secondOfficerId = story.LeaderId })).Content.ReadAsStringAsync())!)
@@ -96,7 +97,7 @@ public sealed partial class SummaryTests(SqliteHost host) : IClassFixture<Sqlite
                     story,
                     new
                     {
-                        person,
+                        party,
                         fine = 100,
                         cash,
                     }

@@ -17,10 +17,11 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
         await story.CompleteAgency();
         var ask = new
         {
-            person = new
+            party = new
             {
+                form = "naturalPerson",
                 name = "王五",
-                idNumber = "610102199001011237",
+                idNumber = "610102198503152216",
                 address = "商州区东新路88号",
             },
             fine = 100,
@@ -38,7 +39,7 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
                 story,
                 new
                 {
-                    ask.person,
+                    ask.party,
                     ask.fine,
                     facts = "废水超标3倍",
                 }
@@ -49,7 +50,7 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
                 story,
                 new
                 {
-                    ask.person,
+                    ask.party,
                     ask.fine,
                     facts = "2026年7月30日没有填报",
                 }
@@ -69,7 +70,7 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
                 story,
                 new
                 {
-                    ask.person,
+                    ask.party,
                     ask.fine,
                     ask.basisKey,
                     ask.violated,

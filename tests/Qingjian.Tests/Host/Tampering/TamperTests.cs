@@ -82,7 +82,7 @@ public abstract class TamperTests(HostFixture host)
         await using var rename = Flips.Command(connection, "UPDATE matters_inspection_amendment SET id = 'x' || id");
         await using var undo = Flips.Command(connection, "UPDATE matters_inspection_amendment SET id = substr(id, 2)");
         await rename.ExecuteNonQueryAsync();
-        await host.Services.CatchUpLives(default);
+        await host.Migrate(DataMigration.RowEvidence);
         var faults = await EveryColumn.Faults(host);
         await undo.ExecuteNonQueryAsync();
         faults.Select(fault => fault.What).ShouldBe(["这一行没有存证条目", "存证过的这一行已被删除"]);

@@ -6,6 +6,7 @@ using Qingjian.Insight.Analysis;
 using Qingjian.Matters;
 using Qingjian.Platform.Access;
 using Qingjian.Platform.Edge;
+using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Registry.Imports;
 using Shouldly;
@@ -187,11 +188,7 @@ public abstract class KnownDaysTests(HostFixture host)
             all.GetRequiredService<MattersDb>().Set<CaseTally>().ExecuteUpdateAsync(set => set.SetProperty(tally => tally.FilingDays, 0))
         );
         (await FilingIsUnknown()).ShouldBeFalse();
-        await host.InScope(async all =>
-        {
-            await all.GetRequiredService<KeepTallies>().Run(default);
-            return 0;
-        });
+        await host.Migrate(DataMigration.FilingDays);
         (await FilingIsUnknown()).ShouldBeTrue();
 
         async Task<bool> FilingIsUnknown() => IsNull((await lead.GetAsync($"/api/case-quality?{summer}").Done()).GetProperty("steps")[0], "median");

@@ -215,6 +215,7 @@ public sealed partial class PublicityOnSqlite
             return 0;
         });
 
+        await Host.Migrate(DataMigration.PublicationTerms);
         await story.Sweep(2027, 10, 23, 23);
         (await story.Public($"decisions/{publication.Last()}")).Text("shownUntil").ShouldBe("2027-10-23");
         var asked = story.Party.PostAsJsonAsync($"/api/my/penalties/{publication.Last()}/repair", new { statement = "已改正", promised = true });

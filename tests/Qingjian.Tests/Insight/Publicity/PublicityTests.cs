@@ -189,6 +189,7 @@ public abstract class PublicityTests(HostFixture host)
                 receiver = "当事人",
                 place = "本局网站",
                 receivedOn = "2026-10-12",
+                proofFileId = await Matters.MattersScene.Upload(story.Officer, "公告.png", 2),
             }
         );
         await story.Sweep(2026, 11, 12);

@@ -143,7 +143,8 @@ public abstract class InformantTests(HostFixture host)
         async Task StartWith(string sealedName)
         {
             await store.Execute("UPDATE matters_informant SET sealed_name = @p0 WHERE id = @p1", default, sealedName, id);
-            await host.Services.HideEarlierInformants(default);
+            await host.Migrate(DataMigration.StoredInformants);
+            await host.Services.RecallStoredQuotes(default);
         }
 
         Task<List<string>> Unscreened() => store.Rows("SELECT id FROM matters_complaint WHERE NOT screened", row => row.GetString(0), default);

@@ -148,7 +148,7 @@ public sealed class DrawQuarterTests(SqliteHost host) : IClassFixture<SqliteHost
             await db.Commit(new Act("test.scene", "scene", "earlier", "布置场景"), default);
             return true;
         });
-        await county.Run<EscalateTasks>();
+        await host.Migrate(DataMigration.TaskDeadlines);
         var mended = await county.LastVisit();
         (mended.StepDue, mended.Escalated).ShouldBe((due, 0));
 

@@ -20,7 +20,6 @@ using Qingjian.Registry.Stations;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Monitoring.Line.Gateway;
 using Qingjian.Tests.Monitoring.Supervision.Orders;
-using Qingjian.Tests.Platform.Lives;
 using Shouldly;
 using Xunit;
 
@@ -59,7 +58,6 @@ public sealed class ManyProgramsTests : IAsyncLifetime
     public async Task A_start_takes_in_what_the_other_programs_have_stored_meanwhile()
     {
         var member = await Start("one", "gateway,web");
-        (await CatchUpTests.IsCaughtUpByStart(member)).ShouldBeTrue("older programs go on storing rows after the first of this build has caught up");
 
         // The two steps of a second program's start, which waits for its name between them and opens its port right after them.
         using var stations = ActivatorUtilities.CreateInstance<StationSnapshot>(member.Services);

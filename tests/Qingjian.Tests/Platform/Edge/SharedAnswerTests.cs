@@ -88,8 +88,11 @@ public abstract class SharedAnswerTests(HostFixture host)
         (await Total(guest, "/api/tasks") - await Total(neighbour, "/api/tasks")).ShouldBe(1);
         await Plainly($"UPDATE platform_turn SET matter = '只在待办里的话' WHERE object_id = '{task}' AND ordinal = 0");
         await Plainly($"UPDATE platform_search SET words = words || '只在待办里的话', area = '' WHERE thing_id = '{task}'");
-        (await guest.Read("/api/search/matters?q=只在待办里")).Each("hits", "id").ShouldBe([task]);
-        (await neighbour.Read("/api/search/matters?q=只在待办里")).Each("hits", "id").ShouldBeEmpty();
+        (await Hits(guest)).ShouldBe([task]);
+        (await Hits(neighbour)).ShouldBeEmpty();
+
+        async Task<IEnumerable<string>> Hits(HttpClient who) =>
+            (await AsPage(who, "/api/search/matters?q=只在待办里"))["hits"]!.AsArray().Select(hit => (string)hit!["id"]!);
 
         // Who knows more asks first, so that the next one would be given his answer.
         async Task Compare()
@@ -98,7 +101,7 @@ public abstract class SharedAnswerTests(HostFixture host)
             foreach (var path in Asked)
             foreach (var who in new[] { lead, story.Leader, stranger, wang, colleague, guest, neighbour })
             {
-                var (shared, own) = (await AsPage(who, path), JsonNode.Parse(await who.ReadUnshared(path)));
+                var (shared, own) = (await AsPage(who, path), JsonNode.Parse(await who.GetStringAsync(path)));
                 JsonNode.DeepEquals(shared, own).ShouldBeTrue($"{path}\n{shared}\n{own}");
             }
         }
@@ -185,9 +188,9 @@ public abstract class SharedAnswerTests(HostFixture host)
         }
     }
 
-    private static async Task<JsonNode> AsPage(HttpClient who, string path) => JsonNode.Parse((await who.GetAsync(path).Done()).GetRawText())!;
+    private async Task<JsonNode> AsPage(HttpClient who, string path) => JsonNode.Parse(await host.ReadAsPage(who, path))!;
 
-    private static async Task<int> Total(HttpClient who, string path) => (int)(await AsPage(who, path))["total"]!;
+    private async Task<int> Total(HttpClient who, string path) => (int)(await AsPage(who, path))["total"]!;
 
     private async Task<string> Register(HttpClient lead, MattersScene scene)
     {

@@ -79,11 +79,7 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
         await host.InScope(services => services.GetRequiredService<PlatformDb>().Database.ExecuteSqlRawAsync("UPDATE platform_turn SET matter = NULL"));
         var before = await Row(wang, "/api/inbox");
         before.GetProperty("matter").ValueKind.ShouldBe(JsonValueKind.Null);
-        await host.InScope(async services =>
-        {
-            await services.CatchUpLives(default);
-            return true;
-        });
+        await host.Migrate(DataMigration.InboxItems);
         var after = await Row(wang, "/api/inbox");
         after.Text("matter").ShouldContain("二氧化硫");
         after.Text("arrivedAt").ShouldBe(before.Text("arrivedAt"));

@@ -110,9 +110,9 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
         var task = await scene.TaskFor(lead, first);
         await scene.Accepted(lead, wang, task);
         await Change(second, (db, _) => db.Add(Seal(second, scene.Wang)));
-        (await AsPage(officer, "/api/workbench/team")).ShouldNotContain(task);
+        (await host.ReadAsPage(officer, "/api/workbench/team")).ShouldNotContain(task);
         using (var chief = await host.As(Role.EnforcementLead, name: "只看工作台"))
-            (await AsPage(chief, "/api/workbench/team")).ShouldContain(task);
+            (await host.ReadAsPage(chief, "/api/workbench/team")).ShouldContain(task);
         var looks = await host.InScope(services => Qingjian.Platform.Audit.VisitLooks.LooksOf(services.GetRequiredService<PlatformDb>(), task, default));
         looks.ShouldContain(look => look.Name == "只看工作台");
         await Compare();
@@ -129,10 +129,8 @@ public sealed class AudienceTests(AudienceTests.Crowded host) : IClassFixture<Au
             const string paths = "inbox inbox?box=urged inbox?box=overdue inbox?box=waiting inbox?kind=任务 inbox/open inbox/counts?whole=true workbench/team";
             foreach (var who in new[] { lead, wang, officer, neighbour })
             foreach (var path in paths.Split(' '))
-                (await AsPage(who, $"/api/{path}")).ShouldBe(await who.ReadUnshared($"/api/{path}"), path);
+                (await host.ReadAsPage(who, $"/api/{path}")).ShouldBe(await who.GetStringAsync($"/api/{path}"), path);
         }
-
-        static async Task<string> AsPage(HttpClient who, string path) => (await who.GetAsync(path).Done()).GetRawText();
     }
 
     private static CaseSeal Seal(string thing, string reader) =>

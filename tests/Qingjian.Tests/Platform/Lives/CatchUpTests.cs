@@ -20,8 +20,8 @@ public abstract class CatchUpTests(HostFixture host)
         var (task, step) = (NewId.Make(), NewId.Make());
         await Store(host, step, task, "task.initiate");
 
-        await host.Services.CatchUpLives(default);
-        await host.Services.CatchUpLives(default);
+        await host.Migrate(DataMigration.StepEvidence);
+        await host.Migrate(DataMigration.StepEvidence);
 
         var entry = (await Entries(task)).ShouldHaveSingleItem();
         entry.Type.ShouldBe("case.step");
@@ -45,35 +45,36 @@ public abstract class CatchUpTests(HostFixture host)
             return 0;
         });
 
-        await host.Services.CatchUpLives(default);
+        await host.Migrate(DataMigration.StepEvidence);
 
         (await EntryOf(host, step)).ShouldBe((await Entries(order)).ShouldHaveSingleItem().Id);
     }
 
     [Fact]
-    public async Task A_start_catches_up_once_and_again_after_a_restore_another_law_or_an_interruption()
-    {
-        (await IsCaughtUpByStart(host)).ShouldBeFalse();
-
-        await Noted().Forget(default);
-        (await IsCaughtUpByStart(host)).ShouldBeTrue();
-
-        await Noted().Once("another law", () => Task.CompletedTask, default);
-        (await IsCaughtUpByStart(host)).ShouldBeTrue();
-
-        await Should.ThrowAsync<IOException>(() => Noted().Once("another law", () => throw new IOException("cut off"), default));
-        (await IsCaughtUpByStart(host)).ShouldBeTrue();
-
-        CaughtUp Noted() => host.Services.GetRequiredService<CaughtUp>();
-    }
-
-    /// <summary>Stores a step as older builds did, starts the program again, and says whether the step has its entry then.</summary>
-    internal static async Task<bool> IsCaughtUpByStart(HostFixture host)
+    public async Task A_start_runs_a_migration_only_while_it_is_not_recorded()
     {
         var step = NewId.Make();
         await Store(host, step, NewId.Make(), "task.initiate");
         await host.Restart();
-        return await EntryOf(host, step) is not null;
+        (await EntryOf(host, step)).ShouldBeNull();
+
+        await host.Services.GetRequiredService<HouseStore>().Execute("DELETE FROM platform_data_migration WHERE number = 2", default);
+        await host.Restart();
+        (await EntryOf(host, step)).ShouldNotBeNull();
+    }
+
+    [Fact]
+    public async Task Deadlines_are_counted_once_and_again_after_another_law_or_an_interruption()
+    {
+        var (caughtUp, runs) = (host.Services.GetRequiredService<CaughtUp>(), 0);
+        foreach (var law in new[] { "one law", "one law", "another law" })
+            await caughtUp.Once(law, () => Task.FromResult(++runs), default);
+        runs.ShouldBe(2);
+
+        await Should.ThrowAsync<IOException>(() => caughtUp.Once("a third law", () => throw new IOException("cut off"), default));
+        await caughtUp.Once("another law", () => Task.FromResult(++runs), default);
+        runs.ShouldBe(3);
+        await host.Restart();
     }
 
     [Fact]

@@ -134,8 +134,8 @@ public abstract class SearchTests(HostFixture host)
         var (house, written) = (host.Services.GetRequiredService<HouseStore>(), await Rows());
         await house.Execute("DELETE FROM platform_search", default);
         (await Find(lead, "鸭棚")).Each("hits", "id").ShouldBeEmpty();
-        await host.Services.CatchUpSearch(default);
-        await host.Services.CatchUpSearch(default);
+        await host.Migrate(DataMigration.SearchIndex);
+        await host.Migrate(DataMigration.SearchIndex);
         (await Rows()).ShouldBe(written, ignoreOrder: true);
         (await Find(lead, "鸭棚")).Each("hits", "id").ShouldContain(id);
 

@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Registry.Imports;
+using Qingjian.Tests.Cases.Past;
 using Qingjian.Tests.Exchange.Upward;
 using Qingjian.Tests.Fixtures;
 using Shouldly;
@@ -19,7 +20,7 @@ public sealed class TablesAsTheyAreTests(SqliteHost host) : IClassFixture<Sqlite
     // These have no list with an export. That of fines tells of debts, not of payments.
     private static readonly string[] WithoutExport =
     [
-        .. "outlets limits zones rivers receipts payments accredited-items assignments".Split(' '),
+        .. "outlets limits zones rivers receipts payments accredited-items assignments old-decisions".Split(' '),
         .. "emission-standard card-rule enforcement-matters reward-rule plan-targets".Split(' '),
     ];
 
@@ -151,7 +152,7 @@ public sealed class TablesAsTheyAreTests(SqliteHost host) : IClassFixture<Sqlite
         (await Listed(samples.Engineer, plant)).ShouldBe(["水环境", "地下水", "大气环境", "噪声", "土壤污染监管", "环境风险管控"], ignoreOrder: true);
 
         Cell(await Take(samples.Lead, "old-decisions", "old-decisions-credit-platform.csv"), "统一社会信用代码").ShouldBe("916110228490KE277K");
-        (await samples.Lead.Read("/api/old-decisions?q=〔2024〕31号")).GetProperty("items")[0].GetProperty("fine").GetDecimal().ShouldBe(20_000);
+        (await samples.Lead.ReadImportedFines("〔2024〕31号")).ShouldBe([20_000]);
 
         var before = host.Clock.GetUtcNow();
         host.Clock.SetBeijing(2026, 12, 3);
@@ -183,7 +184,7 @@ public sealed class TablesAsTheyAreTests(SqliteHost host) : IClassFixture<Sqlite
         var drill = (await samples.Lead.Read("/api/drills")).GetProperty("items")[0].Id();
         return
         [
-            .. "listings people ledgers complaints problems old-decisions exam-questions equipment staff-files sites offsite-findings emission-cuts"
+            .. "listings people ledgers complaints problems exam-questions equipment staff-files sites offsite-findings emission-cuts"
                 .Split(' ')
                 .Select(kind => (kind, $"{kind}/export")),
             ("enterprises", "sources/export"),

@@ -362,6 +362,7 @@ public abstract class UndoImportTests(HostFixture host)
             await db.Commit(new Act("test.seed", "test", "registry", "测试数据"), default);
             return true;
         });
+        await host.Migrate(DataMigration.ImportTraces);
 
         foreach (var report in new[] { await engineer.Read($"{import}/undo"), await Undo(engineer, import) })
             (Count(report, "removedRows"), Count(report, "restoredRows"), Named(report, "keptRows").Single().Text("name")).ShouldBe((1, 1, "J3"));

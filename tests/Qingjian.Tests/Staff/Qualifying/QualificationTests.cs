@@ -121,11 +121,11 @@ public abstract class QualificationTests(HostFixture host)
         await Enter(lead, scene.Wang, "postTraining", "2021-11-17").Done();
         await LongCertified(scene.Wang);
         await Enter(lead, scene.Expired, "postTraining", "2021-11-17").Done();
-        var page = await lead.GetAsync($"{person}?training=true").Done();
+        var page = await lead.GetAsync(person).Done();
         page.Text("state").ShouldBe("lapsed");
         page.Each("certificates", "state").ShouldBe(["lapsed"]);
-        (await Listed("people?training=true&state=lapsed")).ShouldBe([scene.Wang]);
-        (await Listed("people?training=true&state=lapsed&on=2026-11-17")).ShouldBeEmpty();
+        (await Listed("people?state=lapsed")).ShouldBe([scene.Wang]);
+        (await Listed("people?state=lapsed&on=2026-11-17")).ShouldBeEmpty();
         (await Listed("staff-files?state=uncertified")).ShouldContain(scene.Wang);
         (await Listed("staff-files?state=certified")).ShouldNotContain(scene.Wang);
         (await OnRoll(), (await Card()).GetProperty("lapsed").GetBoolean(), await DaysOnPost()).ShouldBe((false, true, days - 1));
@@ -137,12 +137,9 @@ public abstract class QualificationTests(HostFixture host)
             until = "2027-05-01",
         };
         (await lead.PostAsJsonAsync("/api/mentorings", pair).Code()).ShouldBe("mentor-unfit");
-        // A program that does not ask is answered as before.
-        (await lead.GetAsync(person).Done()).Text("state").ShouldBe("valid");
-        (await Listed("people?state=lapsed")).ShouldBeEmpty();
 
         await Enter(lead, scene.Wang, "postTraining", "2026-11-18").Done();
-        (await lead.GetAsync($"{person}?training=true").Done()).Text("state").ShouldBe("valid");
+        (await lead.GetAsync(person).Done()).Text("state").ShouldBe("valid");
         (await Listed("staff-files?state=certified")).ShouldContain(scene.Wang);
         (await OnRoll(), (await Card()).GetProperty("lapsed").GetBoolean(), await DaysOnPost()).ShouldBe((true, false, days));
 

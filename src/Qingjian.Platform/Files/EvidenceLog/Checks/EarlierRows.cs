@@ -5,7 +5,7 @@ namespace Qingjian.Platform.EvidenceLog;
 
 /// <summary>Enters the rows that earlier builds stored in vouched tables, as they stand. The log then says that the table is caught up, so this happens
 /// once: a row that is slipped in later stays a fault, however often the house starts.</summary>
-internal static class EarlierRows
+internal sealed class EarlierRows(PlatformDb db, HouseStore store, IServiceProvider scope) : IDataMigration
 {
     private const int AtOnce = 500;
     private const string Log = "log",
@@ -21,20 +21,21 @@ internal static class EarlierRows
         return [.. texts.SelectMany(text => text?.Split('"') ?? [])];
     }
 
-    public static async Task Enter(PlatformDb db, HouseStore store, IReadOnlyList<VouchedTable> all, CancellationToken stop)
+    public async Task<bool> Run(CancellationToken stop)
     {
         var caughtUp = await CaughtUp(db, stop);
-        var tables = all.Where(table => !caughtUp.Contains(table.Name)).ToList();
+        var tables = VouchedTable.All(scope).Where(table => !caughtUp.Contains(table.Name)).ToList();
         if (tables.Count == 0)
-            return;
+            return true;
         foreach (var table in tables)
         await foreach (var rows in table.Rows(store, stop).Chunk(AtOnce).WithCancellation(stop))
-            await Enter(db, table, rows, stop);
+            await Enter(table, rows, stop);
         var done = new Done(tables.ConvertAll(table => table.Name));
         await db.Commit(new Act("evidence.catch-up", Log, Rows, "证据的数据行自此逐列存证").Enter(EntryTypes.Config, done), stop);
+        return true;
     }
 
-    private static async Task Enter(PlatformDb db, VouchedTable table, (string Owner, RowRecord Record)[] rows, CancellationToken stop)
+    private async Task Enter(VouchedTable table, (string Owner, RowRecord Record)[] rows, CancellationToken stop)
     {
         var owners = rows.Select(row => row.Owner).Distinct().ToList();
         var beside = await db

@@ -145,7 +145,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
             var right = await dues.ToListAsync();
             DateTimeOffset? early = right[0]!.Value.AddDays(-1);
             await turns.ExecuteUpdateAsync(set => set.SetProperty(row => row.DueAt, early));
-            await scope.ServiceProvider.GetRequiredService<RecountDues>().Run(default);
+            await host.Migrate(DataMigration.CaseDeadlines);
             (await dues.ToListAsync()).ShouldBe(right);
         }
 

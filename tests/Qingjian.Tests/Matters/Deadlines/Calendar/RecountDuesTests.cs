@@ -131,7 +131,7 @@ public abstract class RecountDuesTests(HostFixture host)
         var refused = await leader.PostAsJsonAsync($"/api/complaints/{late.Id}/extend", new { version = 1, reason = "情况复杂" }).Refused();
         refused.Problem.Text("code").ShouldBe("extension-late");
 
-        await RunJob();
+        await host.Migrate(DataMigration.LateExtensions);
         await RunJob();
         (await DaysInInbox(erased)).ShouldBe(["2026年11月3日"]);
     }

@@ -13,6 +13,7 @@ using Qingjian.Monitoring.Line.Gateway.Raw;
 using Qingjian.Monitoring.Line.Readings;
 using Qingjian.Monitoring.Supervision.Rereading;
 using Qingjian.Platform.Access;
+using Qingjian.Platform.Storage;
 using Qingjian.Tests.Fixtures;
 using Qingjian.Tests.Host.Faults;
 using Qingjian.Tests.Monitoring.Line.Gateway;
@@ -316,7 +317,7 @@ public abstract class FlagTests(HostFixture host)
                 await all.GetRequiredService<MonitoringDb>().MoveTo(key, Day.DayNumber, default);
             return true;
         });
-        await scene.Run<RereadFlags>();
+        await host.Migrate(DataMigration.DataFlags);
         await scene.Judge();
     }
 

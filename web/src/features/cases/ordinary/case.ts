@@ -6,7 +6,7 @@ import { moneyText, today } from '@/ui/words'
 export const caseStates = words.CaseState
 
 export type CaseFileView = Schemas['ReadCaseCaseFile']
-export type Choices = Schemas['ReadCaseChoices']
+export type Choices = Schemas['ReadCaseChoicesView']
 export type Evidence = Schemas['ReadCaseEvidenceView']
 export type PaperRow = Schemas['ReadCasePaperView']
 /** Nobody is late when one of these ends; the server has them as `DeadlineInstance.Windows`. */

@@ -51,8 +51,7 @@ function service(owner: string, paper: PaperRow, papers: readonly PaperRow[], pa
   return {
     path: `${owner}/papers/${paper.id}/serve`, next: '记下送达，期限开始计算。送达后的文书不得更改。',
     given: { method: 'direct', receivedOn: today(), receiver: last?.receiver, receiverRelation: last?.receiverRelation, place: last?.place },
-    // A request without `through` is taken for that of a program which does not know the field.
-    fit: { method: { kind: 'choice', choices: methods }, through: { empty: '' } },
+    fit: { method: { kind: 'choice', choices: methods } },
     adds: [ownField('along', '一并送达', 'several', { required: false, choices, when: () => waiting.length > 0 })],
     order: ['along', 'method', 'receivedOn', 'receiver', 'receiverRelation', 'place', 'through'],
     // One after the other, each with a receipt of its own. A refusal leaves those served that were.

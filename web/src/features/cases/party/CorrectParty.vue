@@ -27,7 +27,7 @@ const next = computed(() => (props.file.case.state === 'filing' ? '' : '更改�
 function save() {
   const { party: { representative, ...party }, position, reason } = model.value
   return call('POST', `/api/cases/${props.file.case.id}/correct-party`, {
-    ...party, kind: party.form === 'naturalPerson' ? 'person' : 'organisation', legalRepresentative: representative, position: post.value ? position : null,
+    ...party, legalRepresentative: representative, position: post.value ? position : null,
     reason, version: props.file.case.version,
   })
 }

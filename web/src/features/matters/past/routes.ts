@@ -4,7 +4,4 @@ export default [
   { path: '/past', component: () => import('./PastList.vue'), meta: { title: '历史数据', duty: 'publish' } },
   { path: '/past/import', component: () => import('@/features/registry/imports/ImportPage.vue'), props: { only: '历史数据' },
     meta: { title: '导入历史数据', duty: 'publish' } },
-  // Released addresses.
-  { path: '/old-decisions', redirect: '/past', meta: { title: '历史数据' } },
-  { path: '/old-decisions/import', redirect: '/past/import', meta: { title: '导入历史数据' } },
 ] satisfies FeatureRoutes

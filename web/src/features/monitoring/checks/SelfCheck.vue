@@ -63,7 +63,7 @@ async function run() {
             <th scope="col">时段</th>
             <th scope="col">发现</th>
             <th scope="col">处理办法</th>
-            <th v-if="!answer.lines[0]?.figuresWithheld" scope="col" class="right">得分</th>
+            <th v-if="answer.lines[0]?.score !== null" scope="col" class="right">得分</th>
           </tr>
         </thead>
         <tbody>
@@ -74,7 +74,7 @@ async function run() {
             <td class="when">{{ shortText(line.from) }}<br>至 {{ shortText(line.to) }}</td>
             <td>{{ plainText(line.say) }}</td>
             <td>{{ line.cure }}</td>
-            <td v-if="!line.figuresWithheld" class="right">{{ short(line.score) }}</td>
+            <td v-if="line.score !== null" class="right">{{ short(line.score) }}</td>
           </tr>
         </tbody>
       </table>

@@ -28,7 +28,7 @@ function created(id: string) {
       certificate: { text: row => row.certificate },
       daysLeft: { text: row => (Number(row.daysLeft) < 0 ? '已过期' : row.daysLeft) },
     }"
-    :initial="{ training: 'true' }" :row-path="row => `/people/${row.id}`"
+    :row-path="row => `/people/${row.id}`"
     :empty="{ title: '暂无人员', detail: '由安全管理员导入人员名单，或者逐个登记；证件有效的人员才能承办。' }">
     <template #filters="{ filter }">
       <el-date-picker v-model="filter.on" value-format="YYYY-MM-DD" placeholder="某一天的名录" aria-label="某一天的名录" class="on"

@@ -25,7 +25,7 @@ import { certificateStates, type Certificate } from './person'
 const props = defineProps<{ person?: string }>()
 const session = useSession()
 const id = props.person ?? String(useRoute().params.id)
-const load = useLoad(() => get(`/api/people/${id}`, { training: true }))
+const load = useLoad(() => get(`/api/people/${id}`))
 usePage(() => (props.person ? undefined : load.data.value?.name))
 useLive('people', () => void load.reload())
 

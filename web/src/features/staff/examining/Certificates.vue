@@ -12,8 +12,8 @@ import { plainText } from '@/ui/words'
 const load = useLoad(async () => {
   const { personId } = await get('/api/staff-files/mine')
   const [own, wanting] = await Promise.all([
-    personId ? get(`/api/people/${personId}`, { training: true }) : undefined,
-    Promise.all(['lapsed', 'expired', 'expiring'].map(state => get('/api/people', { state, training: true, sort: 'validTo', size: 5 }))),
+    personId ? get(`/api/people/${personId}`) : undefined,
+    Promise.all(['lapsed', 'expired', 'expiring'].map(state => get('/api/people', { state, sort: 'validTo', size: 5 }))),
   ])
   return { own, others: wanting.flatMap(page => page.items).filter(one => one.onPost && one.id !== personId), valid: wanting[0]?.counts?.valid ?? 0 }
 })

@@ -3,11 +3,11 @@ using Qingjian.Cases.Ordinary.Proving;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-// A part of ReadCase, because the released interface names these answers after it.
-internal static partial class ReadCase
+/// <summary>Reads what the forms of a case choose from.</summary>
+internal static class ReadCaseChoices
 {
-    /// <summary>What the forms of a case choose from; bases and tables are those of one violation, the first unless its number is given.</summary>
-    internal sealed record Choices(
+    /// <summary>Bases and tables are those of one violation, the first unless its number is given.</summary>
+    internal sealed record View(
         IReadOnlyList<LawCandidate> Candidates,
         string? OldOrLighter,
         IReadOnlyList<CauseChoice> Causes,
@@ -49,7 +49,7 @@ internal static partial class ReadCase
         public string? Element { get; init; }
     }
 
-    private static async Task<Results<Ok<Choices>, ProblemHttpResult>> Choose(
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
         string id,
         int? violation,
         MattersDb db,
@@ -68,7 +68,7 @@ internal static partial class ReadCase
         var candidates = law.Candidates(file, one, today);
         var fitting = candidates.ToLookup(c => c.Fits(file.Party));
         return TypedResults.Ok(
-            new Choices(
+            new View(
                 [.. fitting[true]],
                 OldOrLighter.Note(candidates, one.ActTo, today) ?? OldOrLighter.Lasting(candidates, one.ActFrom),
                 [

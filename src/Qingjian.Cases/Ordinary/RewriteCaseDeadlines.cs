@@ -1,0 +1,21 @@
+using Qingjian.Matters.Deadlines;
+
+namespace Qingjian.Cases.Ordinary;
+
+/// <summary>Earlier builds kept the party's last day as that of the case, and gave open cases other inbox items.</summary>
+internal sealed class RewriteCaseDeadlines(MattersDb db, Desk<Case> desk) : IDataMigration
+{
+    public async Task<bool> Run(CancellationToken stop)
+    {
+        var finished = await desk.RecountDue(
+            "待办的期限",
+            file => file.HeardUntil != null && file.Decision == null,
+            file => file.DueOn is { } day ? BeijingTime.EndOf(day) : null,
+            file => file.Watch([.. db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == file.Id && clock.DoneOn == null)]),
+            caveat: null,
+            stop
+        );
+        await OutdatedTurns.Rewrite<Case>(db, file => file.State != CaseState.Closed, stop);
+        return finished;
+    }
+}

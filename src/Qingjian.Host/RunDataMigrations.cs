@@ -1,0 +1,10 @@
+namespace Qingjian.Host;
+
+/// <summary>Runs the data migrations that the pages need not wait for.</summary>
+[Job("升级后整理已有的数据")]
+internal sealed class RunDataMigrations(DataMigrations migrations) : IRecurring
+{
+    public static readonly TimeSpan Every = TimeSpan.FromSeconds(20);
+
+    public Task Run(CancellationToken stop) => migrations.RunUnfinished(atStart: false, stop);
+}

@@ -1,0 +1,32 @@
+using Qingjian.Platform.Access;
+
+namespace Qingjian.Platform.Storage;
+
+/// <summary>Runs each <see cref="DataMigration"/> that has not finished, and records those that finish.</summary>
+public sealed class DataMigrations(HouseStore house, IServiceScopeFactory scopes, TimeProvider clock, ILogger<DataMigrations> log)
+{
+    /// <summary>Runs those that belong to the start, or else those that belong to the job.</summary>
+    public async Task RunUnfinished(bool atStart, CancellationToken stop)
+    {
+        var finished = await house.Rows("SELECT number FROM platform_data_migration", row => (DataMigration)row.GetInt32(0), stop);
+        foreach (var migration in Enum.GetValues<DataMigration>().Except(finished).Where(each => RunsAtStart(each) == atStart))
+            await Run(migration, stop);
+    }
+
+    /// <summary>Runs one migration, also if it has finished before.</summary>
+    public async Task Run(DataMigration migration, CancellationToken stop)
+    {
+        await using var scope = scopes.AsHouse();
+        if (!await scope.ServiceProvider.GetRequiredKeyedService<IDataMigration>(migration).Run(stop))
+            return;
+        await house.Execute(
+            "INSERT INTO platform_data_migration (number, finished_at) VALUES (@p0, @p1) ON CONFLICT (number) DO NOTHING",
+            stop,
+            (int)migration,
+            clock.GetUtcNow().ToUnixTimeMilliseconds()
+        );
+        log.LogInformation("Finished the data migration {Migration}.", migration);
+    }
+
+    private static bool RunsAtStart(DataMigration migration) => typeof(DataMigration).GetField($"{migration}")!.IsDefined(typeof(AtStartAttribute), false);
+}

@@ -1,0 +1,86 @@
+using Microsoft.Extensions.DependencyInjection;
+using Qingjian.Cases.Collection.Ledger;
+using Qingjian.Host;
+using Qingjian.Platform.Access;
+using Qingjian.Platform.EvidenceLog;
+using Qingjian.Platform.Schedule;
+using Qingjian.Platform.Storage;
+using Qingjian.Tests.Fixtures;
+using Shouldly;
+using Xunit;
+
+namespace Qingjian.Tests.Released;
+
+/// <summary>Format 2, with the old rows that its data happen to lack: a void draw with open tasks, orders with outdated figures, and publications
+/// without a term.</summary>
+public abstract class OldRowsHost(StorageKind kind) : ReleasedHost(kind, format: 2)
+{
+    protected override string OwnRows =>
+        """
+            UPDATE matters_draw SET state = 'Voided';
+            UPDATE matters_field_task SET state = 'Triaged' WHERE draw_id IS NOT NULL;
+            UPDATE monitoring_supervision_order SET summary = '已撤回的判定' WHERE "trigger" = 'hour_exceeded' AND state = 'Issued';
+            UPDATE insight_publication SET shown_until = NULL;
+            """;
+}
+
+public sealed class OldRowsSqliteHost() : OldRowsHost(StorageKind.Embedded);
+
+public sealed class OldRowsPostgresHost() : OldRowsHost(StorageKind.Postgres);
+
+public abstract class DataMigrationTests(OldRowsHost host)
+{
+    private static readonly string[] OldRows =
+    [
+        "registry_import_trace",
+        "matters_field_task WHERE draw_id IS NOT NULL AND state = 'Triaged'",
+        "monitoring_supervision_order WHERE summary = '已撤回的判定'",
+        "insight_publication WHERE shown_until IS NULL",
+        "matters_fine_stretch WHERE posted_version = 0 AND NOT on_the_spot",
+    ];
+
+    [Fact]
+    public async Task Every_migration_finishes_on_released_data_and_leaves_no_old_row()
+    {
+        var house = host.Services.GetRequiredService<HouseStore>();
+        (await Finished()).ShouldBe(Enum.GetValues<DataMigration>().Where(each => each <= DataMigration.FinesNotYetDue));
+        (await house.Any("SELECT 1 FROM matters_fine_stretch WHERE not_yet_due IS NULL", default)).ShouldBeFalse();
+        (await FindOldRows()).ShouldBe(OldRows);
+
+        for (var round = 0; round < 2; round++)
+            await RunJob<RunDataMigrations>();
+        await RunJob<CatchUpLedger>();
+
+        (await Finished()).ShouldBe(Enum.GetValues<DataMigration>());
+        (await FindOldRows()).ShouldBeEmpty();
+        (await house.Any("SELECT 1 FROM platform_change_trace", default)).ShouldBeTrue();
+        (await host.Services.GetRequiredService<CheckHouse>().Run(default)).Faults.ShouldBeEmpty();
+
+        Task<List<DataMigration>> Finished() =>
+            house.Rows("SELECT number FROM platform_data_migration ORDER BY number", row => (DataMigration)row.GetInt32(0), default);
+
+        ValueTask<List<string>> FindOldRows() =>
+            OldRows.ToAsyncEnumerable().Where(async (rows, stop) => await house.Any($"SELECT 1 FROM {rows}", stop)).ToListAsync();
+    }
+
+    [Fact]
+    public async Task An_upgraded_installation_keeps_its_rule_on_discussion_as_a_stored_setting()
+    {
+        using var administrator = await host.As(Role.SystemAdministrator);
+        var setting = await administrator.Read("/api/settings/discussion");
+        (setting.Text("from"), setting.GetProperty("state").GetProperty("version").GetInt32()).ShouldBe(("hearing", 1));
+    }
+
+    private async Task RunJob<TJob>()
+        where TJob : IRecurring
+    {
+        await using var scope = host.Services.AsHouse();
+        await scope.ServiceProvider.GetRequiredService<TJob>().Run(default);
+    }
+}
+
+[Trait("run", "full")]
+public sealed class DataMigrationsOnSqlite(OldRowsSqliteHost host) : DataMigrationTests(host), IClassFixture<OldRowsSqliteHost>;
+
+[Trait("run", "full")]
+public sealed class DataMigrationsOnPostgres(OldRowsPostgresHost host) : DataMigrationTests(host), IClassFixture<OldRowsPostgresHost>;
