@@ -4,6 +4,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.Extensions.DependencyInjection;
 using Qingjian.Platform.Facts;
+using Qingjian.Platform.Schedule;
 using Qingjian.Platform.Storage;
 
 namespace Qingjian.Tests.Platform.Facts;
@@ -23,6 +24,8 @@ internal static class StoredNames
             .Select(fact => $"fact {StoredNameAttribute.Of(fact)}: {Shape(fact)}")
             .Concat(listeners.Select(listener => $"listener {StoredNameAttribute.Of(listener)}"))
             .Concat(Tables(services).SelectMany(Columns))
+            .Concat(Tables(services).Where(table => table.GetTableName() is not null).Select(Table))
+            .Concat(services.GetServices<JobKind>().Select(job => $"job {job.Key}"))
             .Distinct()
             .Order(StringComparer.Ordinal);
     }
@@ -35,6 +38,9 @@ internal static class StoredNames
 
     private static IEnumerable<Type> Types(IServiceProvider services) =>
         services.GetServices<MigrationSource>().Select(m => m.Assembly).Distinct().SelectMany(a => a.GetTypes());
+
+    // The name of the class stands in the search index and in the digests of the audit log, and undoing an import finds references by it.
+    private static string Table(IEntityType table) => $"table {table.GetTableName()}: {table.ClrType.Name}";
 
     // Enums lie in columns by the name of the member, lists and records as JSON. Other columns hold no name of the program.
     private static IEnumerable<string> Columns(IEntityType table) =>
