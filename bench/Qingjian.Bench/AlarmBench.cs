@@ -37,8 +37,8 @@ internal static class AlarmBench
         var now = BeijingTime.ClockOf(DateTimeOffset.UtcNow);
         var hour = now.Date.AddHours(now.Hour - 1);
         var lines = new ConcurrentBag<(int Place, Link Link, Uploads Uploads)>();
-        await Parallel.ForEachAsync(Enumerable.Range(0, loggers), new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (place, stop) =>
-            lines.Add((place, await Link.Open("127.0.0.1", house.Gateway.Port, null, stop), new Uploads(house.Plants[place], place)))
+        await Parallel.ForEachAsync(Enumerable.Range(0, loggers), new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (place, ct) =>
+            lines.Add((place, await Link.Open("127.0.0.1", house.Gateway.Port, null, ct), new Uploads(house.Plants[place], place)))
         );
         await Judging(house, lines, hour.AddHours(-1));
         await Alarms(house, lines, hour, alarms);
@@ -62,7 +62,7 @@ internal static class AlarmBench
                 await house.Services.GetRequiredService<JudgingTurn>().Take(scope.ServiceProvider.GetRequiredService<Monitoring.MonitoringDb>(), default)
             )
             {
-                await Parallel.ForEachAsync(lines, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (line, stop) =>
+                await Parallel.ForEachAsync(lines, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (line, ct) =>
                 {
                     for (var minute = 0; minute < 60; minute += 60 / MinutesAnHour)
                         await CrowdHouse.Send(line.Link, line.Uploads, 2051, hour.AddMinutes(minute));
@@ -163,32 +163,32 @@ internal static class AlarmBench
         }
     }
 
-    private static async Task Live(Link link, Uploads uploads, CancellationToken stop)
+    private static async Task Live(Link link, Uploads uploads, CancellationToken ct)
     {
         try
         {
-            await Task.Delay(LiveEvery * Random.Shared.NextDouble(), stop);
+            await Task.Delay(LiveEvery * Random.Shared.NextDouble(), ct);
             while (true)
             {
                 await CrowdHouse.Send(link, uploads, 2011, BeijingTime.ClockOf(DateTimeOffset.UtcNow));
-                await Task.Delay(LiveEvery, stop);
+                await Task.Delay(LiveEvery, ct);
             }
         }
         catch (OperationCanceledException) { }
     }
 
     // As the page does: it hears that the board changed and asks for it.
-    private static async Task Look(HttpClient page, ConcurrentDictionary<string, long> sent, ConcurrentDictionary<string, double> seen, CancellationToken stop)
+    private static async Task Look(HttpClient page, ConcurrentDictionary<string, long> sent, ConcurrentDictionary<string, double> seen, CancellationToken ct)
     {
         try
         {
-            await using var stream = await page.GetStreamAsync("/api/live", stop);
+            await using var stream = await page.GetStreamAsync("/api/live", ct);
             using var events = new StreamReader(stream);
-            while (await events.ReadLineAsync(stop) is { } line)
+            while (await events.ReadLineAsync(ct) is { } line)
             {
                 if (!line.Contains("\"duty\"", StringComparison.Ordinal))
                     continue;
-                var board = await Board(page, 20, stop);
+                var board = await Board(page, 20, ct);
                 var at = Stopwatch.GetTimestamp();
                 foreach (var mn in board)
                     if (sent.TryGetValue(mn, out var since))
@@ -198,9 +198,9 @@ internal static class AlarmBench
         catch (OperationCanceledException) { }
     }
 
-    private static async Task<List<string>> Board(HttpClient page, int size, CancellationToken stop = default)
+    private static async Task<List<string>> Board(HttpClient page, int size, CancellationToken ct = default)
     {
-        using var board = JsonDocument.Parse(await page.GetStringAsync($"/api/duty/alarms?size={size}", stop));
+        using var board = JsonDocument.Parse(await page.GetStringAsync($"/api/duty/alarms?size={size}", ct));
         return
         [
             .. board

@@ -27,10 +27,10 @@ internal static class BackfillBench
         var end = now.Date.AddHours(now.Hour - 1);
         var port = house.Gateway.Port;
         var lines = new ConcurrentBag<(Link Link, Uploads Uploads)>();
-        await Parallel.ForEachAsync(plants.Select((plant, place) => (plant, place)), new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (each, stop) =>
+        await Parallel.ForEachAsync(plants.Select((plant, place) => (plant, place)), new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (each, ct) =>
         {
             var uploads = new Uploads(each.plant, each.place);
-            var link = await Link.Open("127.0.0.1", port, new Obey(each.plant, new Uploads(each.plant, each.place), Clock).Hear, stop);
+            var link = await Link.Open("127.0.0.1", port, new Obey(each.plant, new Uploads(each.plant, each.place), Clock).Hear, ct);
             // What came before the gap: one value of each kind.
             await CrowdHouse.Send(link, uploads, 2031, end.Date.AddDays(-3));
             await CrowdHouse.Send(link, uploads, 2061, end.AddHours(-Hours - 1));

@@ -70,10 +70,10 @@ internal static class ExportsBench
 
     public static async Task Phase(string name, Func<Task> work)
     {
-        using var stop = new CancellationTokenSource();
-        var (most, watch, before) = (ImportBench.Peak(stop.Token), Stopwatch.StartNew(), Environment.CpuUsage.TotalTime);
+        using var cancellation = new CancellationTokenSource();
+        var (most, watch, before) = (ImportBench.Peak(cancellation.Token), Stopwatch.StartNew(), Environment.CpuUsage.TotalTime);
         await work();
-        await stop.CancelAsync();
+        await cancellation.CancelAsync();
         var megabytes = await most >> 20;
         Console.WriteLine(
             string.Create(

@@ -23,8 +23,8 @@ internal static class ImportBench
         page.Timeout = TimeSpan.FromMinutes(10);
         GC.Collect();
         var before = Environment.WorkingSet;
-        using var stop = new CancellationTokenSource();
-        var most = Peak(stop.Token);
+        using var cancellation = new CancellationTokenSource();
+        var most = Peak(cancellation.Token);
         var watch = Stopwatch.StartNew();
         var part = new ByteArrayContent(Encoding.UTF8.GetBytes(Table(rows)));
         part.Headers.ContentType = new MediaTypeHeaderValue("text/csv");
@@ -38,7 +38,7 @@ internal static class ImportBench
             batch = await page.GetFromJsonAsync<JsonElement>($"/api/imports/batches/{id}");
         }
         watch.Stop();
-        await stop.CancelAsync();
+        await cancellation.CancelAsync();
         var grown = (await most - before) / 1_048_576.0;
         Console.WriteLine(
             string.Create(
@@ -50,10 +50,10 @@ internal static class ImportBench
         return 0;
     }
 
-    public static async Task<long> Peak(CancellationToken stop)
+    public static async Task<long> Peak(CancellationToken ct)
     {
         var most = 0L;
-        while (!stop.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
         {
             most = Math.Max(most, Environment.WorkingSet);
             await Task.Delay(100, CancellationToken.None);

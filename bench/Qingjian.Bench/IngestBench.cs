@@ -244,7 +244,7 @@ internal sealed class BenchStations : IStations
 
     public long Generation => 1;
 
-    public Task Reload(CancellationToken stop) => Task.CompletedTask;
+    public Task Reload(CancellationToken ct) => Task.CompletedTask;
 }
 
 internal sealed class NobodyHears : IHearStations

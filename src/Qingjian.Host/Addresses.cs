@@ -27,18 +27,18 @@ internal static class Addresses
         // Another folder was inherited from some other service that started this program.
         if (app.Configuration["RUNTIME_DIRECTORY"] is not { } folder || Path.GetFileName(folder) != "qingjian")
             return;
-        var (file, stop) = (Path.Combine(folder, "addresses.txt"), app.Lifetime.ApplicationStopping);
+        var (file, ct) = (Path.Combine(folder, "addresses.txt"), app.Lifetime.ApplicationStopping);
         try
         {
             while (true)
             {
                 var damaged = app.Services.GetRequiredService<HouseStore>().Damage.IsFound;
                 var code = damaged ? null : await app.Services.FirstAdministratorCode();
-                await File.WriteAllLinesAsync(file + ".new", damaged ? [DatabaseDamage.Refusal.Message] : Lines(app, code), stop);
+                await File.WriteAllLinesAsync(file + ".new", damaged ? [DatabaseDamage.Refusal.Message] : Lines(app, code), ct);
                 File.Move(file + ".new", file, overwrite: true);
                 if (code is null)
                     return;
-                await Task.Delay(LookEvery, stop);
+                await Task.Delay(LookEvery, ct);
             }
         }
         catch (OperationCanceledException) { }

@@ -22,9 +22,9 @@ internal static class Health
         app.MapFallback("/health/{**path}", () => Problems.NotFound()).Open();
     }
 
-    private static async Task<IResult> Ready(HealthCheckService health, CancellationToken stop)
+    private static async Task<IResult> Ready(HealthCheckService health, CancellationToken ct)
     {
-        var report = await health.CheckHealthAsync(stop);
+        var report = await health.CheckHealthAsync(ct);
         return TypedResults.Json(
             new View(Word(report.Status), report.Entries.ToDictionary(entry => entry.Key, entry => Word(entry.Value.Status))),
             statusCode: report.Status == HealthStatus.Unhealthy ? 503 : 200

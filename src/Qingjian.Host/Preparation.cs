@@ -12,23 +12,23 @@ internal sealed class Preparation(IServiceProvider services) : IStartsEarly
     private Task? run;
 
     /// <summary>Does it now, unless it was done.</summary>
-    public Task StartingAsync(CancellationToken cancellationToken) => run ??= Run(cancellationToken);
+    public Task StartingAsync(CancellationToken ct) => run ??= Run(ct);
 
-    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StartAsync(CancellationToken ct) => Task.CompletedTask;
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StopAsync(CancellationToken ct) => Task.CompletedTask;
 
-    private Task Run(CancellationToken stop) =>
-        Task.WhenAll(Task.Run(() => BuiltEndpoints.DemandAccessRules(services.GetRequiredService<EndpointDataSource>()), stop), PrepareData(stop));
+    private Task Run(CancellationToken ct) =>
+        Task.WhenAll(Task.Run(() => BuiltEndpoints.DemandAccessRules(services.GetRequiredService<EndpointDataSource>()), ct), PrepareData(ct));
 
-    private async Task PrepareData(CancellationToken stop)
+    private async Task PrepareData(CancellationToken ct)
     {
-        await services.RecallRules(stop);
-        await services.RecallCalendar(stop);
-        await services.RecallStatutes(stop);
-        await services.GetRequiredService<DataMigrations>().RunUnfinished(atStart: true, stop);
-        await services.RecallStoredQuotes(stop);
+        await services.RecallRules(ct);
+        await services.RecallCalendar(ct);
+        await services.RecallStatutes(ct);
+        await services.GetRequiredService<DataMigrations>().RunUnfinished(atStart: true, ct);
+        await services.RecallStoredQuotes(ct);
         var law = services.GetRequiredService<ILawInForce>().Book;
-        await services.GetRequiredService<CaughtUp>().Once($"{law.Digest} {law.Calendar.Years.Count()}", () => services.RecountWaitingDeadlines(stop), stop);
+        await services.GetRequiredService<CaughtUp>().Once($"{law.Digest} {law.Calendar.Years.Count()}", () => services.RecountWaitingDeadlines(ct), ct);
     }
 }

@@ -6,5 +6,5 @@ internal sealed class RunDataMigrations(DataMigrations migrations) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(20);
 
-    public Task Run(CancellationToken stop) => migrations.RunUnfinished(atStart: false, stop);
+    public Task Run(CancellationToken ct) => migrations.RunUnfinished(atStart: false, ct);
 }

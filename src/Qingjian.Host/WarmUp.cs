@@ -53,7 +53,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
     ];
 
     /// <summary>Asks each, after a wait; answers those that failed.</summary>
-    internal async Task<List<string>> AskAll(Func<Task> wait, CancellationToken stop)
+    internal async Task<List<string>> AskAll(Func<Task> wait, CancellationToken ct)
     {
         var routes = services
             .GetRequiredService<EndpointDataSource>()
@@ -69,10 +69,10 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
             await wait();
             try
             {
-                var answer = await Ask(routes[address.Split('?')[0]].Single(), address, ofOne ? id : null, stop);
+                var answer = await Ask(routes[address.Split('?')[0]].Single(), address, ofOne ? id : null, ct);
                 id = ofOne ? id : ((answer as JsonObject)?["items"] as JsonArray)?.FirstOrDefault()?["id"]?.ToString();
             }
-            catch (Exception fault) when (!stop.IsCancellationRequested)
+            catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 // It fails again when somebody asks, and is told then.
                 log.LogDebug(fault, "{Address} failed in the warm-up.", address);
@@ -94,19 +94,19 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
     }
 
     // Loggers, pages and jobs come first. A program that is never idle still gets there.
-    private static async Task UntilIdle(CancellationToken stop)
+    private static async Task UntilIdle(CancellationToken ct)
     {
         for (var pauses = 0; pauses < MostPauses; pauses++)
         {
             var before = Environment.CpuUsage.TotalTime;
-            await Task.Delay(Pause, stop);
+            await Task.Delay(Pause, ct);
             if (Environment.CpuUsage.TotalTime - before < Pause * Environment.ProcessorCount / 2)
                 return;
         }
     }
 
     // Past the middleware, which would count the call, record the look and keep the answer.
-    private async Task<JsonNode?> Ask(RouteEndpoint endpoint, string address, string? id, CancellationToken stop)
+    private async Task<JsonNode?> Ask(RouteEndpoint endpoint, string address, string? id, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();
         var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
@@ -116,7 +116,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
         var http = new DefaultHttpContext
         {
             RequestServices = scope.ServiceProvider,
-            RequestAborted = stop,
+            RequestAborted = ct,
             Request =
             {
                 Method = HttpMethods.Get,

@@ -7,7 +7,7 @@ namespace Qingjian.Matters;
 /// <summary>The later steps on the way from an order to a case: clue and inspection.</summary>
 internal sealed class MatterStages(MattersDb db) : IStageSource
 {
-    public async Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken stop)
+    public async Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken ct)
     {
         var (since, from) = (BeijingTime.StartOf(span.Before), BeijingTime.StartOf(span.From));
         var clues = await db
@@ -20,17 +20,17 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
                 c.FoundAt,
                 c.RegisteredAt,
             })
-            .Shared(stop);
+            .Shared(ct);
         var visits = await db
             .Inspections.AsNoTracking()
             .In(division)
             .Where(i => i.StartedAt >= since)
             .Select(i => new { i.ThreadId, i.StartedAt })
-            .Shared(stop);
+            .Shared(ct);
 
         var registered = clues.GroupBy(clue => clue.ThreadId).ToDictionary(group => group.Key, group => group.Min(clue => clue.RegisteredAt));
-        var waiting = await db.Clues.AsNoTracking().In(division).CountAsync(c => c.State == ClueState.Registered, stop);
-        var drafts = await db.Inspections.AsNoTracking().In(division).Where(i => i.State == InspectionState.Draft).SharedCount(stop);
+        var waiting = await db.Clues.AsNoTracking().In(division).CountAsync(c => c.State == ClueState.Registered, ct);
+        var drafts = await db.Inspections.AsNoTracking().In(division).Where(i => i.State == InspectionState.Draft).SharedCount(ct);
 
         return
         [

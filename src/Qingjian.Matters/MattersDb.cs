@@ -39,13 +39,13 @@ internal sealed class MattersDb(
 
     /// <summary>The recusals that stand in any area, for one enterprise or for all. One that was declared before its account was joined to a person binds
     /// that person.</summary>
-    public async Task<List<(string PersonId, Recusal Row)>> StandingRecusals(string? enterpriseId, CancellationToken stop)
+    public async Task<List<(string PersonId, Recusal Row)>> StandingRecusals(string? enterpriseId, CancellationToken ct)
     {
         var all = Recusals.IgnoreQueryFilters().AsNoTracking().Where(row => row.EndedAt == null);
-        var rows = await (enterpriseId is null ? all : all.Where(row => row.EnterpriseId == enterpriseId)).ToListAsync(stop);
+        var rows = await (enterpriseId is null ? all : all.Where(row => row.EnterpriseId == enterpriseId)).ToListAsync(ct);
         if (rows.Count == 0)
             return [];
-        var joined = await holders.Joined(stop);
+        var joined = await holders.Joined(ct);
         return rows.ConvertAll(row => (joined.TryGetValue(row.PersonId, out var now) ? now.PersonId : row.PersonId, row));
     }
 

@@ -29,7 +29,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
             ["linked-measure"] = Duty.ReadCases,
         };
 
-    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop)
+    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
     {
         string Now(string state) => until is null ? $"（{state}）" : "";
         var found = new List<SourceHappening>();
@@ -40,7 +40,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                 .Where(c => c.EnterpriseId == enterpriseId && (until == null || c.RegisteredAt <= until))
                 .OrderByDescending(c => c.RegisteredAt)
                 .Take(most)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             found.AddRange(
                 clues.Select(c => new SourceHappening(
                     c.Id,
@@ -58,7 +58,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                 .Where(t => t.EnterpriseId == enterpriseId && (until == null || t.InitiatedAt <= until))
                 .OrderByDescending(t => t.InitiatedAt)
                 .Take(most)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             found.AddRange(
                 tasks.Select(t => new SourceHappening(
                     t.Id,
@@ -83,7 +83,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                     i.SealedAt,
                     i.SealedBy,
                 })
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             found.AddRange(
                 records.Select(i => new SourceHappening(
                     i.Id,
@@ -115,14 +115,14 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                     "/campaigns/" + point.CampaignId,
                     null
                 );
-            found.AddRange(await ofPoints.Take(most).ToListAsync(stop));
+            found.AddRange(await ofPoints.Take(most).ToListAsync(ct));
             // Number and kind alone: what an informant wrote may tell who he is.
             var complaints = await db.Set<Complaint>()
                 .AsNoTracking()
                 .Where(c => c.EnterpriseId == enterpriseId && (until == null || (c.AcceptedAt ?? c.ReceivedAt) <= until))
                 .OrderByDescending(c => c.ReceivedAt)
                 .Take(most)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             found.AddRange(
                 complaints.Select(c => new SourceHappening(
                     c.Id,

@@ -104,37 +104,37 @@ public static class MattersModule
     }
 
     /// <summary>Gives the demo city permit reports; does nothing in an installation that has any.</summary>
-    public static async Task SeedDemoPermits(this IServiceProvider services, string file, CancellationToken stop)
+    public static async Task SeedDemoPermits(this IServiceProvider services, string file, CancellationToken ct)
     {
         await using var scope = services.AsHouse();
-        await ActivatorUtilities.CreateInstance<SeedPermitReports>(scope.ServiceProvider).Run(file, stop);
+        await ActivatorUtilities.CreateInstance<SeedPermitReports>(scope.ServiceProvider).Run(file, ct);
     }
 
     /// <summary>Gives a new demo city tables that do not agree.</summary>
-    public static async Task SeedDemoCrossTables(this IServiceProvider services, string area, bool besideClues, CancellationToken stop)
+    public static async Task SeedDemoCrossTables(this IServiceProvider services, string area, bool besideClues, CancellationToken ct)
     {
         await using var scope = services.AsHouse();
-        await ActivatorUtilities.CreateInstance<SeedCrossTables>(scope.ServiceProvider).Run(area, besideClues, stop);
+        await ActivatorUtilities.CreateInstance<SeedCrossTables>(scope.ServiceProvider).Run(area, besideClues, ct);
     }
 
     /// <summary>Takes the calendar years that administrators loaded; once, after the migrations and before anything counts days.</summary>
-    public static Task RecallCalendar(this IServiceProvider services, CancellationToken stop) => services.GetRequiredService<LoadedYears>().Take(stop);
+    public static Task RecallCalendar(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<LoadedYears>().Take(ct);
 
     /// <summary>Takes the statutes that the legal desk loaded; their articles are not parsed before somebody reads one.</summary>
-    public static Task RecallStatutes(this IServiceProvider services, CancellationToken stop) => services.GetRequiredService<LoadedStatutes>().Take(stop);
+    public static Task RecallStatutes(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<LoadedStatutes>().Take(ct);
 
     /// <summary>Loads the words that are hidden in stored texts; at each start, after the data migrations and before a page is answered.</summary>
-    public static async Task RecallStoredQuotes(this IServiceProvider services, CancellationToken stop) =>
+    public static async Task RecallStoredQuotes(this IServiceProvider services, CancellationToken ct) =>
         StoredQuotes.Add(
             await services
                 .GetRequiredService<HouseStore>()
                 .Rows(
                     "SELECT words_before, hidden, words_after FROM matters_stored_quote",
                     row => new Quote(row.GetString(0), row.GetString(1), row.GetString(2)),
-                    stop
+                    ct
                 )
         );
 
     /// <summary>Works out again the deadlines that waited for a year of the calendar; at a start with another build or law.</summary>
-    public static Task RecountWaitingDeadlines(this IServiceProvider services, CancellationToken stop) => RecountWaiting.Run(services, stop);
+    public static Task RecountWaitingDeadlines(this IServiceProvider services, CancellationToken ct) => RecountWaiting.Run(services, ct);
 }

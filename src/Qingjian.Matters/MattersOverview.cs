@@ -9,7 +9,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
 {
     public int Order => 30;
 
-    public async Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken stop)
+    public async Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken ct)
     {
         var clues = db.Clues.AsNoTracking().Where(c => c.Division.StartsWith(area));
         var tasks = db.Tasks.AsNoTracking().Where(t => t.Division.StartsWith(area));
@@ -22,7 +22,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "clues-registered",
                     "待初核线索",
                     "已登记、还没有初核的线索",
-                    await clues.CountAsync(c => c.State == ClueState.Registered, stop),
+                    await clues.CountAsync(c => c.State == ClueState.Registered, ct),
                     "/clues?state=registered"
                 )
                 .NearAboveZero(),
@@ -30,7 +30,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "clues-overdue",
                     "立案期限已过",
                     "立案期限已过、既没有立案也没有了结的线索",
-                    await clues.CountAsync(c => c.FilingDone == null && c.FilingDue != null && c.FilingDue < today && ClueLife.Open.Contains(c.State), stop),
+                    await clues.CountAsync(c => c.FilingDone == null && c.FilingDue != null && c.FilingDue < today && ClueLife.Open.Contains(c.State), ct),
                     "/clues?overdue=true"
                 )
                 .BadAboveZero(),
@@ -38,7 +38,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "tasks-initiated",
                     "待研判任务",
                     "已发起、还没有研判的任务",
-                    await tasks.CountAsync(t => t.State == TaskState.Initiated, stop),
+                    await tasks.CountAsync(t => t.State == TaskState.Initiated, ct),
                     "/tasks?state=initiated"
                 )
                 .NearAboveZero(),
@@ -46,7 +46,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "tasks-dispatched",
                     "已派发待接受",
                     "已派发、执法人员还没有接受的任务",
-                    await tasks.CountAsync(t => t.State == TaskState.Dispatched, stop),
+                    await tasks.CountAsync(t => t.State == TaskState.Dispatched, ct),
                     "/tasks?state=dispatched"
                 )
                 .NearAboveZero(),
@@ -54,7 +54,7 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
                     "tasks-late",
                     "本环节超期任务",
                     "现在所处环节的期限已过的任务",
-                    await tasks.CountAsync(t => t.StepDue != null && t.StepDue < now, stop),
+                    await tasks.CountAsync(t => t.StepDue != null && t.StepDue < now, ct),
                     "/tasks?late=true"
                 )
                 .BadAboveZero(),

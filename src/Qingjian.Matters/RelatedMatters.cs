@@ -7,32 +7,32 @@ namespace Qingjian.Matters;
 /// <summary>From any link of the chain complaint or order, clue, task, record, problem and case, finds the others.</summary>
 internal sealed class RelatedMatters(MattersDb db) : IRelatedMatters
 {
-    public async Task<IReadOnlyList<string>> Of(string id, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> Of(string id, CancellationToken ct)
     {
         var (complaints, problems) = (db.Set<Complaint>(), db.Set<Problem>());
         List<string?> known =
         [
             id,
-            .. await complaints.Where(each => each.Id == id).Select(each => each.ClueId).ToListAsync(stop),
-            .. await db.Inspections.Where(each => each.Id == id).Select(each => each.TaskId).ToListAsync(stop),
-            .. await problems.Where(each => each.Id == id).Select(each => each.TaskId).ToListAsync(stop),
+            .. await complaints.Where(each => each.Id == id).Select(each => each.ClueId).ToListAsync(ct),
+            .. await db.Inspections.Where(each => each.Id == id).Select(each => each.TaskId).ToListAsync(ct),
+            .. await problems.Where(each => each.Id == id).Select(each => each.TaskId).ToListAsync(ct),
         ];
-        known.AddRange(await db.Tasks.Where(each => known.Contains(each.Id)).Select(each => each.ClueId).ToListAsync(stop));
+        known.AddRange(await db.Tasks.Where(each => known.Contains(each.Id)).Select(each => each.ClueId).ToListAsync(ct));
         var clues = await db
             .Clues.Where(each => known.Contains(each.Id) || each.OrderId == id || each.CaseId == id || each.SpotPenaltyId == id)
             .Select(each => new[] { each.Id, each.OrderId, each.CaseId, each.SpotPenaltyId })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         List<string> ids = [.. known.Concat(clues.SelectMany(each => each)).OfType<string>()];
         var tasks = await db
             .Tasks.Where(each => ids.Contains(each.Id) || ids.Contains(each.ClueId!) || each.ProblemId == id)
             .Select(each => new[] { each.Id, each.InspectionId, each.CaseId, each.ProblemId })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         ids.AddRange(tasks.SelectMany(each => each).OfType<string>());
         return
         [
             .. ids,
-            .. await complaints.Where(each => ids.Contains(each.ClueId!)).Select(each => each.Id).ToListAsync(stop),
-            .. await problems.Where(each => ids.Contains(each.TaskId!)).Select(each => each.Id).ToListAsync(stop),
+            .. await complaints.Where(each => ids.Contains(each.ClueId!)).Select(each => each.Id).ToListAsync(ct),
+            .. await problems.Where(each => ids.Contains(each.TaskId!)).Select(each => each.Id).ToListAsync(ct),
         ];
     }
 }

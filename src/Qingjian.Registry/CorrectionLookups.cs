@@ -6,21 +6,21 @@ namespace Qingjian.Registry;
 /// <summary>Names enterprises, counties and approvers for corrections.</summary>
 internal sealed class CorrectionLookups(ISources sources, IDivisions divisions, IPostHolders holders, SignInDb db) : ICorrectionLookups
 {
-    public async Task<CorrectedFirm?> Firm(string id, CancellationToken stop) =>
-        await sources.Enterprise(id, stop) is { } firm
+    public async Task<CorrectedFirm?> Firm(string id, CancellationToken ct) =>
+        await sources.Enterprise(id, ct) is { } firm
             ? new(firm.Id, firm.Name, firm.Division, [("地址", Filled(firm.Address)), ("区县", firm.DivisionName), ("行业", Filled(firm.IndustryName))])
             : null;
 
     public string? County(string code) => divisions.Find(code)?.Name;
 
-    public async Task<IReadOnlyList<string>> Others(Duty duty, string division, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> Others(Duty duty, string division, CancellationToken ct)
     {
-        var people = (await holders.HoldingIn(duty, division, stop)).Where(person => !db.Caller.Is(person)).ToList();
-        var areas = await holders.Holding(duty, stop);
+        var people = (await holders.HoldingIn(duty, division, ct)).Where(person => !db.Caller.Is(person)).ToList();
+        var areas = await holders.Holding(duty, ct);
         var accounts = await db
             .Accounts.Where(each => people.Contains(each.PersonId))
             .Select(each => new { each.PersonId, each.DisplayName })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. accounts

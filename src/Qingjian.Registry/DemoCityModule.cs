@@ -8,8 +8,8 @@ public static class DemoCityModule
     /// <summary>Seeds sources and people from a city file into an empty house; does nothing in any other.</summary>
     /// <param name="services">Of the house.</param>
     /// <param name="file">The city.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <param name="present">The real time, where the city begins earlier to play its last weeks.</param>
-    public static Task SeedDemoCity(this IServiceProvider services, string file, CancellationToken stop, DateTimeOffset? present = null) =>
-        SeedCity.Run(services, file, present, stop);
+    public static Task SeedDemoCity(this IServiceProvider services, string file, CancellationToken ct, DateTimeOffset? present = null) =>
+        SeedCity.Run(services, file, present, ct);
 }

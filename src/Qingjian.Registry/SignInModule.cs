@@ -98,10 +98,10 @@ public static class SignInModule
 
     /// <summary>Removes the second factor of a security administrator, who sets up a new one after signing in with his password.</summary>
     /// <returns>Why it was not done; null when it was.</returns>
-    public static async Task<Refusal?> ResetSecondFactor(this IServiceProvider services, string userName, CancellationToken stop)
+    public static async Task<Refusal?> ResetSecondFactor(this IServiceProvider services, string userName, CancellationToken ct)
     {
         await using var scope = services.AsHouse();
-        return await RestoreAccess.ResetFactorOnServer(userName, scope.ServiceProvider, stop);
+        return await RestoreAccess.ResetFactorOnServer(userName, scope.ServiceProvider, ct);
     }
 
     /// <summary>Session, token and account endpoints.</summary>

@@ -41,16 +41,16 @@ public sealed class AnswerAfterSyncTests(ITestOutputHelper output)
         await using (var host = HostProcess.Start(folder.Path, port, below: ["strace", .. Calls, "-o", file]))
         {
             await host.Ready();
-            using var stop = new CancellationTokenSource();
+            using var cancellation = new CancellationTokenSource();
             var loggers = Checkout.Plants.Take(Loggers).Select((plant, place) => new ResendingLogger(plant, port, place, Loggers, window: 1)).ToList();
-            var running = loggers.ConvertAll(logger => Task.Run(() => logger.Run(stop.Token)));
+            var running = loggers.ConvertAll(logger => Task.Run(() => logger.Run(cancellation.Token)));
             try
             {
                 await Patience.Until(() => loggers.Sum(logger => logger.Answered) >= Answers, $"{Answers} answers", () => host.Said);
             }
             finally
             {
-                await stop.CancelAsync();
+                await cancellation.CancelAsync();
                 await Task.WhenAll(running);
             }
             await host.Stop();

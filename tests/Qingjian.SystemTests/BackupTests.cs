@@ -56,12 +56,12 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
             await host.Ready();
             using var inspector = await Desk.Of("zhifa1", host);
             using var admin = await Desk.Of("xitong", host);
-            using var stop = new CancellationTokenSource();
+            using var cancellation = new CancellationTokenSource();
             var loggers = Checkout
                 .Plants.Take(Loggers)
                 .Select((plant, place) => new ResendingLogger(plant, host.GatewayPort, place, Loggers, window: 4, pause: TimeSpan.FromMilliseconds(100)))
                 .ToList();
-            var running = loggers.ConvertAll(logger => Task.Run(() => logger.Run(stop.Token)));
+            var running = loggers.ConvertAll(logger => Task.Run(() => logger.Run(cancellation.Token)));
             while (digests.Count < files)
             {
                 var table = Encoding.ASCII.GetBytes("a,b\n1," + Convert.ToBase64String(RandomNumberGenerator.GetBytes(FileBytes * 3 / 4)));
@@ -76,7 +76,7 @@ public sealed class BackupTests(ITestOutputHelper output) : IDisposable
             beforePoint.Count.ShouldBeGreaterThan(beforeCopy.Count, "packets were answered while the copy was made");
             var next = await ScheduledPoint(admin);
             output.WriteLine($"{beforeCopy.Count} and {beforePoint.Count} packets answered before the marks\n{full.ToJsonString()}\n{next.ToJsonString()}");
-            await stop.CancelAsync();
+            await cancellation.CancelAsync();
             await Task.WhenAll(running);
 
             HashSet<string> Answered() => [.. loggers.SelectMany(logger => logger.AnsweredFrames).Select(Encoding.ASCII.GetString)];

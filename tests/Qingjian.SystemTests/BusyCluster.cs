@@ -95,9 +95,9 @@ internal sealed class BusyCluster(PatroniServers three, int perSecond) : IAsyncD
         return Patience.Until(() => uploaded.Count > files && loggers.Zip(packets).All(each => each.First.Answered > each.Second), $"work {when}", () => Said);
     }
 
-    private async Task Work(Desk desk, CancellationToken stop)
+    private async Task Work(Desk desk, CancellationToken ct)
     {
-        for (var n = 0; !stop.IsCancellationRequested; n++)
+        for (var n = 0; !ct.IsCancellationRequested; n++)
         {
             try
             {

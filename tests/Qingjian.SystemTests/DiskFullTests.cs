@@ -34,9 +34,9 @@ public sealed class DiskFullTests(ITestOutputHelper output)
         else
             output.WriteLine("Mounting is forbidden here: no full disk, only one that refuses writes.");
 
-        using var stop = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         var loggers = Checkout.Plants.Take(8).Select(plant => new ResendingLogger(plant, host.GatewayPort, 0, 1, window: 4) { PerSecond = 10 }).ToList();
-        var running = loggers.ConvertAll(logger => Task.Run(() => logger.Run(stop.Token)));
+        var running = loggers.ConvertAll(logger => Task.Run(() => logger.Run(cancellation.Token)));
         try
         {
             await AllGoOn(host, loggers);
@@ -48,7 +48,7 @@ public sealed class DiskFullTests(ITestOutputHelper output)
         }
         finally
         {
-            await stop.CancelAsync();
+            await cancellation.CancelAsync();
             await Task.WhenAll(running);
         }
         using (var engineer = await Desk.Of("jiankong", host))

@@ -26,9 +26,9 @@ public sealed class HostileClientsTests(ITestOutputHelper output)
         using var folder = await DemoFolder.Make();
         await using var host = HostProcess.Start(folder.Path, Ports.Free(), Sooner);
         await host.Ready();
-        using var stop = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         var normal = new WatchedLogger(Checkout.Plants[0], host.GatewayPort);
-        var running = normal.Run(stop.Token);
+        var running = normal.Run(cancellation.Token);
         await Patience.Until(() => normal.Waits.Count >= 20, "the normal logger is answered", () => host.Said);
         var (sockets, memory, most) = (host.Sockets(), host.ResidentBytes(), 0);
 
@@ -37,7 +37,7 @@ public sealed class HostileClientsTests(ITestOutputHelper output)
             .Range(0, Connections)
             .Select(n => (Kind: kinds[n % kinds.Length], Client: new HostileClient(kinds[n % kinds.Length], Checkout.Plants[1 + n % 30], n)))
             .ToList();
-        var attacks = hostile.ConvertAll(each => Task.Run(() => each.Client.Run(host.GatewayPort, stop.Token)));
+        var attacks = hostile.ConvertAll(each => Task.Run(() => each.Client.Run(host.GatewayPort, cancellation.Token)));
         var peak = memory;
         try
         {
@@ -69,7 +69,7 @@ public sealed class HostileClientsTests(ITestOutputHelper output)
         }
         finally
         {
-            await stop.CancelAsync();
+            await cancellation.CancelAsync();
             hostile.ForEach(each => each.Client.Dispose());
             await Task.WhenAll(attacks);
             await running;

@@ -38,10 +38,10 @@ public sealed class KillDuringIngestTests(ITestOutputHelper output)
     {
         using var folder = await DemoFolder.Make();
         var port = Ports.Free();
-        using var stop = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         var (hits, starts) = (0, new List<double>());
         var loggers = Checkout.Plants.Take(Loggers).Select((plant, place) => new ResendingLogger(plant, port, place, Loggers, window: 4)).ToList();
-        var running = loggers.ConvertAll(logger => Task.Run(() => logger.Run(stop.Token)));
+        var running = loggers.ConvertAll(logger => Task.Run(() => logger.Run(cancellation.Token)));
         try
         {
             var random = new Random(seed);
@@ -71,7 +71,7 @@ public sealed class KillDuringIngestTests(ITestOutputHelper output)
         }
         finally
         {
-            await stop.CancelAsync();
+            await cancellation.CancelAsync();
             await Task.WhenAll(running);
         }
         loggers.Sum(logger => logger.Strange).ShouldBe(0, "answers to packets never sent");

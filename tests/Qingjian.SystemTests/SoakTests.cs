@@ -47,7 +47,7 @@ public sealed class SoakTests(ITestOutputHelper output)
         foreach (var line in silent)
             await line.ConnectAsync(IPAddress.Loopback, host.GatewayPort);
 
-        using var stop = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         var waits = new ConcurrentQueue<TimeSpan>();
         var loggers = Checkout
             .Plants.Select(plant => new ResendingLogger(plant, host.GatewayPort, 0, 1, window: 1)
@@ -56,8 +56,8 @@ public sealed class SoakTests(ITestOutputHelper output)
                 Waited = waits.Enqueue,
             })
             .ToList();
-        var sending = loggers.ConvertAll(logger => Task.Run(() => logger.Run(stop.Token)));
-        var reading = Enumerable.Range(0, People).Select(seed => Read(host, new Random(seed), stop.Token)).ToList();
+        var sending = loggers.ConvertAll(logger => Task.Run(() => logger.Run(cancellation.Token)));
+        var reading = Enumerable.Range(0, People).Select(seed => Read(host, new Random(seed), cancellation.Token)).ToList();
         List<Sample> samples;
         try
         {
@@ -68,7 +68,7 @@ public sealed class SoakTests(ITestOutputHelper output)
         }
         finally
         {
-            await stop.CancelAsync();
+            await cancellation.CancelAsync();
             await Task.WhenAll(sending);
             silent.ForEach(line => line.Dispose());
         }
@@ -123,7 +123,7 @@ public sealed class SoakTests(ITestOutputHelper output)
     }
 
     // Somebody turns to another page every ten seconds or so, and signs in anew each hour.
-    private static async Task<int> Read(HostProcess host, Random chance, CancellationToken stop)
+    private static async Task<int> Read(HostProcess host, Random chance, CancellationToken ct)
     {
         var pages = 0;
         while (await Paused())
@@ -136,8 +136,8 @@ public sealed class SoakTests(ITestOutputHelper output)
 
         async Task<bool> Paused()
         {
-            await Task.Delay(chance.Next(20_000), stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return !stop.IsCancellationRequested;
+            await Task.Delay(chance.Next(20_000), ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return !ct.IsCancellationRequested;
         }
     }
 }

@@ -105,23 +105,23 @@ switch (options.Command)
         return 2;
 }
 
-using var stop = new CancellationTokenSource();
+using var cancellation = new CancellationTokenSource();
 if (options.Number("for", 0) is > 0 and var seconds)
-    stop.CancelAfter(TimeSpan.FromSeconds(seconds));
+    cancellation.CancelAfter(TimeSpan.FromSeconds(seconds));
 using var term = PosixSignalRegistration.Create(PosixSignal.SIGTERM, signal =>
 {
     signal.Cancel = true;
-    stop.Cancel();
+    cancellation.Cancel();
 });
 Console.CancelKeyPress += (_, press) =>
 {
     press.Cancel = true;
-    stop.Cancel();
+    cancellation.Cancel();
 };
 
 if (options.Command == "logger" && options.TextOrNull("enrol") is { } number)
 {
-    if (await Enrol.Run(plants[0], number, host, port, clock, stop.Token) is not { } enrolled)
+    if (await Enrol.Run(plants[0], number, host, port, clock, cancellation.Token) is not { } enrolled)
         return 0;
     Console.WriteLine($"enrolled as {enrolled.Mn}");
     plants = [enrolled];
@@ -136,23 +136,23 @@ var people = options.TextOrNull("pages") is { } pages
     }
     : null;
 if (people is not null && options.Has("with-demo"))
-    await people.PlayPast(new DemoLink(), stop.Token);
+    await people.PlayPast(new DemoLink(), cancellation.Token);
 
 // Judging weeks of data would take the processor from the offices.
 var firstRound = people?.FirstRound ?? Task.CompletedTask;
 var loggers = plants.Select((plant, place) => new Logger(plant, place, host, port, clock, tally) { HoldsOlderUntil = firstRound }).ToList();
-var running = loggers.Select(logger => logger.Run(options.Command == "city" ? options.Number("history-days", 0) : 0, stop.Token)).ToList();
+var running = loggers.Select(logger => logger.Run(options.Command == "city" ? options.Number("history-days", 0) : 0, cancellation.Token)).ToList();
 if (people is not null)
 {
     var registered = loggers.Take(own).ToList();
-    running.Add(phones.Run(stop.Token));
-    running.Add(people.Run(Task.WhenAll(registered.Select(each => each.LastDays)), Task.WhenAll(registered.Select(each => each.History)), stop.Token));
+    running.Add(phones.Run(cancellation.Token));
+    running.Add(people.Run(Task.WhenAll(registered.Select(each => each.LastDays)), Task.WhenAll(registered.Select(each => each.History)), cancellation.Token));
 }
-while (!stop.IsCancellationRequested)
+while (!cancellation.IsCancellationRequested)
 {
     try
     {
-        await Task.Delay(TimeSpan.FromSeconds(10), stop.Token);
+        await Task.Delay(TimeSpan.FromSeconds(10), cancellation.Token);
     }
     catch (OperationCanceledException)
     {

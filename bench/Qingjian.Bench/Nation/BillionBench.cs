@@ -110,7 +110,7 @@ internal static class BillionBench
         );
         await Beside("nothing", _ => { });
         await Beside($"letting {minutes * outfalls} rows go", _ => readings.Drop(PeriodKind.Minute, PackPacket.SecondsOf(first.AddMonths(2)), 0));
-        await Beside("archiving", stop => readings.Archive(archiveBefore, stop));
+        await Beside("archiving", ct => readings.Archive(archiveBefore, ct));
 
         async Task Beside(string what, Action<CancellationToken> work)
         {
@@ -130,15 +130,15 @@ internal static class BillionBench
         }
 
         // Answers never wait for the store of readings; how far it falls behind them shows whether it was held up.
-        async Task<double> LongestLag(CancellationToken stop)
+        async Task<double> LongestLag(CancellationToken ct)
         {
             await Task.Delay(TimeSpan.FromSeconds(IngestLoad.WarmSeconds + 2), CancellationToken.None);
             var longest = 0.0;
-            while (!stop.IsCancellationRequested)
+            while (!ct.IsCancellationRequested)
             {
                 var (answered, since) = (raw.LastChunk, Stopwatch.StartNew());
                 do await Task.Delay(5, CancellationToken.None);
-                while (readings.Cursor < answered && !stop.IsCancellationRequested);
+                while (readings.Cursor < answered && !ct.IsCancellationRequested);
                 longest = Math.Max(longest, since.Elapsed.TotalMilliseconds);
             }
             return longest;

@@ -61,12 +61,12 @@ internal sealed class Crowd
             people.Add(new(client, heads, area));
         }
         await crowd.WarmUp(people);
-        using var stop = new CancellationTokenSource(Arrival + length);
+        using var cancellation = new CancellationTokenSource(Arrival + length);
         var (tally, end) = (new Tally(), crowd.Now + (Arrival + length).TotalMilliseconds);
         var working = Task.WhenAll([
-            .. Place.Plants.Select(each => new Logger(each.Plant, each.Place, "127.0.0.1", house.Gateway.Port, house.Clock, tally).Run(0, stop.Token)),
-            .. people.Select((person, number) => Until(crowd.Sit(person, new Random(number), stop.Token))),
-            Until(crowd.Act(people, stop.Token)),
+            .. Place.Plants.Select(each => new Logger(each.Plant, each.Place, "127.0.0.1", house.Gateway.Port, house.Clock, tally).Run(0, cancellation.Token)),
+            .. people.Select((person, number) => Until(crowd.Sit(person, new Random(number), cancellation.Token))),
+            Until(crowd.Act(people, cancellation.Token)),
         ]);
         await Task.Delay(Arrival);
         crowd.ReportArrival();
@@ -117,12 +117,12 @@ internal sealed class Crowd
             ? new(person, page, some[random.Next(some.Length)], Now)
             : new(person, Of(person.Heads)[0], "", Now);
 
-    private async Task Sit(Person person, Random random, CancellationToken stop)
+    private async Task Sit(Person person, Random random, CancellationToken ct)
     {
         var (pages, waiting, tab) = (Of(person.Heads), new ConcurrentDictionary<Part, bool>(), new SemaphoreSlim(1));
-        await Task.Delay(random.Next(60_000), stop);
+        await Task.Delay(random.Next(60_000), ct);
         var open = Next();
-        await Task.WhenAll(Hear(), Ask(open, Frame, false, stop), Ask(open, Bell, false, stop), Turn());
+        await Task.WhenAll(Hear(), Ask(open, Frame, false, ct), Ask(open, Bell, false, ct), Turn());
 
         Visit Next() => Open(person, pages[random.Next(pages.Length)], random);
 
@@ -132,8 +132,8 @@ internal sealed class Crowd
             {
                 if (open.Page == Clues)
                     clueLists.Add(open);
-                await Time($"page {open.Page.Name}", () => Task.WhenAll(open.Page.Parts.Select(part => Ask(open, part, false, stop))));
-                await Task.Delay(random.Next(30_000, 90_000), stop);
+                await Time($"page {open.Page.Name}", () => Task.WhenAll(open.Page.Parts.Select(part => Ask(open, part, false, ct))));
+                await Task.Delay(random.Next(30_000, 90_000), ct);
                 open.Until = Now;
                 open = Next();
             }
@@ -141,8 +141,8 @@ internal sealed class Crowd
 
         async Task Hear()
         {
-            await using var line = await OpenSignals(person, stop);
-            await foreach (var signal in SseParser.Create(line).EnumerateAsync(stop))
+            await using var line = await OpenSignals(person, ct);
+            await foreach (var signal in SseParser.Create(line).EnumerateAsync(ct))
             {
                 Interlocked.Increment(ref signals);
                 var (said, visit) = (JsonNode.Parse(signal.Data)!, open);
@@ -159,50 +159,50 @@ internal sealed class Crowd
         // As the pages do it: one look at a time.
         async Task Again(Part part)
         {
-            await Task.Delay(part.Within, stop);
-            await tab.WaitAsync(stop);
+            await Task.Delay(part.Within, ct);
+            await tab.WaitAsync(ct);
             waiting.TryRemove(part, out _);
             if (open is var visit && (part == Bell || visit.Page.Parts.Contains(part)))
-                await Time("a page looks again", () => Ask(visit, part, true, stop));
+                await Time("a page looks again", () => Ask(visit, part, true, ct));
             tab.Release();
         }
     }
 
     // An overloaded program refuses the stream, and the page asks again.
-    private async Task<Stream> OpenSignals(Person person, CancellationToken stop)
+    private async Task<Stream> OpenSignals(Person person, CancellationToken ct)
     {
         while (true)
         {
             var began = Now;
             try
             {
-                return await person.Client.GetStreamAsync("/api/live", stop);
+                return await person.Client.GetStreamAsync("/api/live", ct);
             }
             catch (HttpRequestException refused)
             {
                 requests.Add(("/api/live", Now - began, $"{(int?)refused.StatusCode}"));
-                await Task.Delay(TimeSpan.FromSeconds(5), stop);
+                await Task.Delay(TimeSpan.FromSeconds(5), ct);
             }
         }
     }
 
-    private async Task Act(List<Person> people, CancellationToken stop)
+    private async Task Act(List<Person> people, CancellationToken ct)
     {
         var random = new Random(0);
         var officers = people.Where(each => !each.Heads && each.Area != City && things[(each.Area, Sources)].Length > 0).ToList();
         using var second = new PeriodicTimer(TimeSpan.FromSeconds(1));
-        for (var number = 0; await second.WaitForNextTickAsync(stop); number++)
+        for (var number = 0; await second.WaitForNextTickAsync(ct); number++)
         {
             var officer = officers[number % officers.Count];
             await Time("an act", async () =>
             {
-                if (await Register(officer, random, stop) is { } answer)
+                if (await Register(officer, random, ct) is { } answer)
                     acts.Add(($"{JsonNode.Parse(answer)!["id"]}", officer.Area, Now));
             });
         }
     }
 
-    private Task<string?> Register(Person person, Random random, CancellationToken stop)
+    private Task<string?> Register(Person person, Random random, CancellationToken ct)
     {
         var firms = things[(person.Area, Sources)];
         var clue = new
@@ -214,17 +214,17 @@ internal sealed class Crowd
             content = "料场未覆盖。",
             fileIds = Array.Empty<string>(),
         };
-        return Send(person, "POST /api/clues", new(HttpMethod.Post, "/api/clues") { Content = JsonContent.Create(clue) }, stop);
+        return Send(person, "POST /api/clues", new(HttpMethod.Post, "/api/clues") { Content = JsonContent.Create(clue) }, ct);
     }
 
-    private Task Ask(Visit visit, Part part, bool unasked, CancellationToken stop) =>
+    private Task Ask(Visit visit, Part part, bool unasked, CancellationToken ct) =>
         Task.WhenAll(
             part.Paths.Select(async path =>
             {
                 var request = new HttpRequestMessage(HttpMethod.Get, path.Replace("{id}", visit.Thing, StringComparison.Ordinal));
                 if (unasked)
                     request.Headers.Add(Unasked.Header, "1");
-                if (await Send(visit.Who, path, request, stop) is not { } answer || path != visit.Page.Parts[0].Paths[0])
+                if (await Send(visit.Who, path, request, ct) is not { } answer || path != visit.Page.Parts[0].Paths[0])
                     return;
                 visit.Shown = answer;
                 if (visit.Page == Clues)
@@ -233,14 +233,14 @@ internal sealed class Crowd
             })
         );
 
-    private async Task<string?> Send(Person person, string route, HttpRequestMessage request, CancellationToken stop)
+    private async Task<string?> Send(Person person, string route, HttpRequestMessage request, CancellationToken ct)
     {
         var (began, fault) = (Now, (string?)null);
         try
         {
-            using var answer = await person.Client.SendAsync(request, stop);
+            using var answer = await person.Client.SendAsync(request, ct);
             fault = answer.IsSuccessStatusCode ? null : $"{(int)answer.StatusCode}";
-            return fault is null ? await answer.Content.ReadAsStringAsync(stop) : null;
+            return fault is null ? await answer.Content.ReadAsStringAsync(ct) : null;
         }
         catch (HttpRequestException broken)
         {

@@ -43,9 +43,9 @@ internal static class Day
                 (2061, past),
                 .. now.Hour == 0 ? [(2031, past.Date)] : Array.Empty<(int, DateTime)>(),
             ];
-            await Parallel.ForEachAsync(loggers, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (logger, stop) =>
+            await Parallel.ForEachAsync(loggers, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (logger, ct) =>
             {
-                await using var link = await Link.Open("127.0.0.1", house.Gateway.Port, null, stop);
+                await using var link = await Link.Open("127.0.0.1", house.Gateway.Port, null, ct);
                 foreach (var (command, start) in packets)
                     if (!await CrowdHouse.Send(link, logger.Uploads, command, start))
                         Interlocked.Increment(ref unanswered);

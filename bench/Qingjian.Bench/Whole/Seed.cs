@@ -53,22 +53,22 @@ internal sealed record Seed(DateOnly Today, string ClosedCase, string OpenCase, 
 
     private static async Task City(CrowdHouse house)
     {
-        using var stop = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         var tally = new Tally();
         var loggers = Place
             .DemoPlants.Where(plant => plant.Habit is null)
             .Select((plant, place) => new Logger(plant, place, "127.0.0.1", house.Gateway.Port, house.Clock, tally))
             .ToList();
-        var running = loggers.ConvertAll(logger => logger.Run(8, stop.Token));
+        var running = loggers.ConvertAll(logger => logger.Run(8, cancellation.Token));
         await Task.WhenAll(loggers.Select(logger => logger.History));
         await Day.Judged(house);
         await Day.RunJobs(house, []);
         var phones = new Phones(house.Gateway.Port + 1, tally);
-        running.Add(phones.Run(stop.Token));
+        running.Add(phones.Run(cancellation.Token));
         var people = new Townspeople(house.Pages, "Qingjian-Demo-2026", phones, new("127.0.0.1", house.Gateway.Port), house.Clock);
-        running.Add(people.Run(Task.CompletedTask, stop.Token));
+        running.Add(people.Run(Task.CompletedTask, cancellation.Token));
         await Task.WhenAny(people.FirstRound, running[^1]);
-        await stop.CancelAsync();
+        await cancellation.CancelAsync();
         await Task.WhenAll(running);
     }
 

@@ -4,10 +4,10 @@ namespace Qingjian.Ambient.Contract;
 public interface ISiteChanges
 {
     /// <summary>Position of the newest change of the house; no lower one comes after it.</summary>
-    Task<long> Last(CancellationToken stop);
+    Task<long> Last(CancellationToken ct);
 
     /// <summary>The changes behind one position and up to another, each with what its period holds now.</summary>
-    Task<IReadOnlyList<SiteValuesChanged>> Between(long after, long last, CancellationToken stop);
+    Task<IReadOnlyList<SiteValuesChanged>> Between(long after, long last, CancellationToken ct);
 }
 
 /// <summary>A period of a site that came or was changed.</summary>

@@ -11,6 +11,6 @@ public interface ISiteTimes
         DateTimeOffset until,
         int most,
         bool newestFirst,
-        CancellationToken stop
+        CancellationToken ct
     );
 }

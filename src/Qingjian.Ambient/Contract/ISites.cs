@@ -4,23 +4,23 @@ namespace Qingjian.Ambient.Contract;
 public interface ISites
 {
     /// <summary>Every site that the caller may see, by code; closed ones too.</summary>
-    Task<IReadOnlyList<AmbientSite>> All(CancellationToken stop);
+    Task<IReadOnlyList<AmbientSite>> All(CancellationToken ct);
 
     /// <summary>One site, or null.</summary>
-    Task<AmbientSite?> Find(string id, CancellationToken stop);
+    Task<AmbientSite?> Find(string id, CancellationToken ct);
 
     /// <summary>Valid values of some sites, by site and time. A period without a value is missing, never nought.</summary>
     /// <param name="siteIds">Unknown and foreign ones are left out.</param>
     /// <param name="period">Which values.</param>
     /// <param name="from">First start of a period, inclusive.</param>
     /// <param name="until">Exclusive.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     Task<IReadOnlyList<SiteReading>> Readings(
         IReadOnlyCollection<string> siteIds,
         SitePeriod period,
         DateTimeOffset from,
         DateTimeOffset until,
-        CancellationToken stop
+        CancellationToken ct
     );
 
     /// <summary>What sites of a kind measure, with the unit in which the house keeps it.</summary>

@@ -29,7 +29,7 @@ internal static class ShowElement
         AssessNoise noise,
         AssessSamples samples,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var kind = asked.Kind?.Value ?? SiteKind.Noise;
@@ -43,7 +43,7 @@ internal static class ShowElement
 
         var area = DivisionScope.Prefix(asked.Division ?? "");
         var found = new List<SiteAssessment>();
-        foreach (var site in await sites.All(stop))
+        foreach (var site in await sites.All(ct))
         {
             if (site.Kind != kind || site.Department != Site.OwnDepartment || !site.Division.StartsWith(area, StringComparison.Ordinal))
                 continue;
@@ -73,7 +73,7 @@ internal static class ShowElement
                 period,
                 sampled && period is SitePeriod.Hour && days.Until.AddDays(-UsualDays) is var lately && lately > days.Since ? lately : days.Since,
                 kind is SiteKind.Noise ? days.Until.AddHours(law.Noise(days.To).Body.DayBegins) : days.Until,
-                stop
+                ct
             );
     }
 

@@ -53,14 +53,14 @@ internal sealed class CompareEmissions(
         IReadOnlyList<RankRelation> ByDay
     );
 
-    public async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(Asked asked, CancellationToken stop) =>
-        (await Of(asked, stop)).Try(out var found, out var why) ? TypedResults.Ok(found) : why.ToProblem();
+    public async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(Asked asked, CancellationToken ct) =>
+        (await Of(asked, ct)).Try(out var found, out var why) ? TypedResults.Ok(found) : why.ToProblem();
 
-    public async Task<Outcome<Answer>> Of(Asked asked, CancellationToken stop)
+    public async Task<Outcome<Answer>> Of(Asked asked, CancellationToken ct)
     {
         if (
             !QualityPeriod.ReadYear(asked.Year, clock.GetUtcNow()).Try(out var year, out var why)
-            || !(await areas.Of(asked.Division, stop)).Try(out var area, out why)
+            || !(await areas.Of(asked.Division, ct)).Try(out var area, out why)
         )
             return why;
         if (Array.Find(EmissionPairing.All, each => string.IsNullOrEmpty(asked.Pairing) || each.Key == asked.Pairing) is not { } pairing)
@@ -68,20 +68,20 @@ internal sealed class CompareEmissions(
         var periods = year.Months.Where(month => month.Elapsed > 0).ToList();
         var sums = new List<(int Month, EmittedSum Sum)>();
         foreach (var (at, month) in periods.Index())
-            sums.AddRange((await amounts.ByEnterprise(new(pairing.Emitted, area.Code, month.From, month.To), stop)).Select(sum => (at, sum)));
-        var firms = await sources.Enterprises([.. sums.Select(each => each.Sum.EnterpriseId).Distinct()], stop);
+            sums.AddRange((await amounts.ByEnterprise(new(pairing.Emitted, area.Code, month.From, month.To), ct)).Select(sum => (at, sum)));
+        var firms = await sources.Enterprises([.. sums.Select(each => each.Sum.EnterpriseId).Distinct()], ct);
         var narrowed = !string.IsNullOrEmpty(asked.Industry);
         var industries = Lines(IndustryOf, code => code.Length == 0 ? "未填行业" : divisions.IndustryName(code));
         sums.RemoveAll(each => narrowed && IndustryOf(each.Sum) != asked.Industry);
         var emitted = await amounts.ByDay(
             new(pairing.Emitted, area.Code, year.From, year.To),
             narrowed ? [.. sums.Select(each => each.Sum.EnterpriseId).Distinct()] : null,
-            stop
+            ct
         );
 
         var (measuring, conditions) = (area.Evaluated(pairing.Kind), pairing.Kind is SiteKind.Air ? OfAir : OfWater);
         var factors = sites.FactorsOf(pairing.Kind).ToDictionary(factor => factor.Code);
-        var known = await days.Of(measuring, year.From, year.To, stop);
+        var known = await days.Of(measuring, year.From, year.To, ct);
         var measured =
             pairing.Kind is SiteKind.Air ? air.Days(area, known) : [.. AirEvaluation.Together(measuring.SelectMany(site => area.DaysOf(site, known)))];
         var months = periods.ConvertAll(MonthOf);

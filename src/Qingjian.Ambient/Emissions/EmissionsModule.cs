@@ -8,7 +8,7 @@ internal static class EmissionsModule
     public static void MapEmissions(this IEndpointRouteBuilder app)
     {
         var all = app.MapGroup("/api").WithTags("ambient-quality");
-        all.MapGet("/emissions", ([AsParameters] CompareEmissions.Asked asked, CompareEmissions compare, CancellationToken stop) => compare.Read(asked, stop))
+        all.MapGet("/emissions", ([AsParameters] CompareEmissions.Asked asked, CompareEmissions compare, CancellationToken ct) => compare.Read(asked, ct))
             .Requires(Duty.ReadReports)
             .WithSummary("逐月对比排放量与环境质量");
         all.MapGet("/emissions/export", ExportEmissions.Handle).Requires(Duty.ReadReports);

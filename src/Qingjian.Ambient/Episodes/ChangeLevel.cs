@@ -14,7 +14,7 @@ internal abstract class ChangeLevel(Staging staging, int direction, string word)
             return Refusal.OfField("episode-direction", "level", $"现在是{thing.Level.InChinese()}预警，不能{word}为这个级别，请重新选择。");
         var (at, until) = (thing.Within(work.Now), thing.UntilAt);
         thing.HoldUntil(at);
-        var bound = await staging.Begin(thing, ask.Level, at, until, work.Stop);
+        var bound = await staging.Begin(thing, ask.Level, at, until, work.Cancellation);
         work.Say($"{word}为{ask.Level.InChinese()}预警，{bound}").Tell(thing.Changed(work));
         thing.TellBound(work);
         return null;

@@ -9,8 +9,8 @@ internal sealed class ExtendEpisode(Staging staging) : ActOn<Episode, ExtendEpis
     {
         if (ask.UntilAt <= thing.UntilAt)
             return Refusal.OfField("episode-shorter", "untilAt", "延长后的时间应晚于原定的解除时间；要提前结束，请用“解除”。");
-        await staging.Queue(work.Stop);
-        if (await staging.Unfit(thing, ask.UntilAt, work.Stop) is { } unfit)
+        await staging.Queue(work.Cancellation);
+        if (await staging.Unfit(thing, ask.UntilAt, work.Cancellation) is { } unfit)
             return unfit;
         thing.HoldUntil(ask.UntilAt);
         if (await staging.TakeOver(thing, work) is { } why)

@@ -26,7 +26,7 @@ internal static class ProposeEpisode
         OfficialOutlook outlook,
         Grading grading,
         Desk<Episode> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if ((AskedFields.Fault(request) ?? Untimely(request, db.Now)) is { } fault)
@@ -37,7 +37,7 @@ internal static class ProposeEpisode
         )
             return Refusal.OfField("episode-area", "division", "请选择本辖区内的地区。").ToProblem();
         var day = BeijingTime.DayOf(request.FromAt < db.Now ? request.FromAt : db.Now);
-        var official = (await outlook.From(day, db.Now, stop))[area.Code].ToList();
+        var official = (await outlook.From(day, db.Now, ct))[area.Code].ToList();
         // Pollution that is forecast for the days after the proposed end is no ground.
         var meant = official.FindAll(each => BeijingTime.StartOf(each.Day) < request.UntilAt);
         var suggested = grading.Level(meant, day);
@@ -48,7 +48,7 @@ internal static class ProposeEpisode
         var episode = new Episode
         {
             Id = NewId.Make(),
-            Number = $"重污染〔{year}〕{await db.NextNumber("episode", "", year, stop)}号",
+            Number = $"重污染〔{year}〕{await db.NextNumber("episode", "", year, ct)}号",
             Division = area.Code,
             Guests = NameList.Of(divisions.AreasBelow(area.Code)),
             AreaName = area.Name,
@@ -62,12 +62,12 @@ internal static class ProposeEpisode
             ProposedBy = db.Caller.Name,
             ProposedAt = db.Now,
         };
-        if (await staging.Unfit(episode, episode.UntilAt, stop) is { } unfit)
+        if (await staging.Unfit(episode, episode.UntilAt, ct) is { } unfit)
         {
             await db.Forget();
             return unfit.ToProblem();
         }
-        await desk.Commit(episode, desk.Begin(episode, "propose", $"{(episode.Recorded ? "补录" : "提请启动")}{level.InChinese()}预警", stop));
+        await desk.Commit(episode, desk.Begin(episode, "propose", $"{(episode.Recorded ? "补录" : "提请启动")}{level.InChinese()}预警", ct));
         return TypedResults.Ok(new Proposed(episode.Id));
     }
 

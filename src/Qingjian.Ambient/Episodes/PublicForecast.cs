@@ -10,7 +10,7 @@ internal static class PublicForecast
 
     internal sealed record Outlook(IReadOnlyList<Warning> Warnings, IReadOnlyList<OfficialOutlook.Area> Official);
 
-    public static async Task<Ok<Outlook>> Handle(IServiceScopeFactory scopes, LawTable<WarningLevels> law, CancellationToken stop)
+    public static async Task<Ok<Outlook>> Handle(IServiceScopeFactory scopes, LawTable<WarningLevels> law, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<AmbientDb>();
@@ -19,8 +19,8 @@ internal static class PublicForecast
             .Episodes.Where(each => each.State == EpisodeState.Running && each.UntilAt > now)
             .OrderBy(each => each.Division)
             .Select(each => new Warning(each.AreaName, each.Level, each.FromAt, each.UntilAt, ""))
-            .ToListAsync(stop);
-        var official = await scope.ServiceProvider.GetRequiredService<OfficialOutlook>().Now(stop);
+            .ToListAsync(ct);
+        var official = await scope.ServiceProvider.GetRequiredService<OfficialOutlook>().Now(ct);
         var steps = law.On(db.Today).Body.Levels;
         return TypedResults.Ok(
             new Outlook(

@@ -38,10 +38,10 @@ internal static class ShowEffect
         AmbientDb db,
         IControlResults results,
         IEmissionChanges emissions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Episodes.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } episode)
+        if (await db.Episodes.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } episode)
             return Problems.NotFound();
         var (now, first) = (db.Now, BeijingTime.DayOf(episode.FromAt));
         var stages = episode
@@ -59,7 +59,7 @@ internal static class ShowEffect
             first.AddDays(-BaselineDays),
             episode.FromAt,
             episode.UntilAt < now ? episode.UntilAt : now,
-            stop
+            ct
         );
         var plants = changes
             .OrderByDescending(change => change.Usual)
@@ -76,7 +76,7 @@ internal static class ShowEffect
                     stage.Cuts.Count(cut => cut.Order.Percent == EmissionCut.Stop),
                     stage.Cuts.Count(cut => cut.Order.Percent != EmissionCut.Stop)
                 )),
-                await results.Of(stages.ConvertAll(stage => stage.Id), stop),
+                await results.Of(stages.ConvertAll(stage => stage.Id), ct),
                 BaselineDays,
                 [.. Pollutants.Select(each => new Pollutant(each.Name, each.Of(planned), [.. plants[each.Code]]))],
                 episode.ForecastId

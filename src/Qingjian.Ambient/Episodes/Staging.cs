@@ -5,10 +5,10 @@ internal sealed class Staging(AmbientDb db, ISources sources)
 {
     /// <summary>Adds a level that holds to the end of the episode, with what the plan asks of the enterprises of its area.</summary>
     /// <returns>Whom it binds, in words.</returns>
-    public async Task<string> Begin(Episode episode, ControlLevel level, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    public async Task<string> Begin(Episode episode, ControlLevel level, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        var plan = (await db.EmissionCuts.AsNoTracking().In(episode.Division).ToListAsync(stop)).FindAll(cut => cut.At(level) > 0);
-        var enterprises = await sources.Enterprises(plan.ConvertAll(cut => cut.Id), stop);
+        var plan = (await db.EmissionCuts.AsNoTracking().In(episode.Division).ToListAsync(ct)).FindAll(cut => cut.At(level) > 0);
+        var enterprises = await sources.Enterprises(plan.ConvertAll(cut => cut.Id), ct);
         var cuts = (
             from cut in plan
             let enterprise = enterprises.GetValueOrDefault(cut.Id)
@@ -22,21 +22,21 @@ internal sealed class Staging(AmbientDb db, ISources sources)
     }
 
     /// <summary>Waits for whoever starts or extends an episode at this moment, and lets the next wait for this commit.</summary>
-    public Task Queue(CancellationToken stop) => db.NextNumber("episode-decision", "", 0, stop);
+    public Task Queue(CancellationToken ct) => db.NextNumber("episode-decision", "", 0, ct);
 
     /// <summary>Why an episode cannot last until then.</summary>
-    public async Task<Refusal?> Unfit(Episode episode, DateTimeOffset until, CancellationToken stop)
+    public async Task<Refusal?> Unfit(Episode episode, DateTimeOffset until, CancellationToken ct)
     {
         if (until <= episode.FromAt || until - episode.FromAt > TimeSpan.FromDays(Episode.LongestDays))
             return Refusal.OfField("episode-time", "untilAt", $"预计解除时间应晚于启动时间，且相距不超过{Episode.LongestDays}天，请改正。");
-        await db.ClaimUnique(["episode", episode.Division], stop);
-        return await Rival(episode, episode.FromAt, until, stop) is { } number
+        await db.ClaimUnique(["episode", episode.Division], ct);
+        return await Rival(episode, episode.FromAt, until, ct) is { } number
             ? Refusal.OfField("episode-overlap", "untilAt", $"这段时间已有{number}，请在它的页面办理，或者改正时间。")
             : null;
     }
 
     /// <summary>The number of another episode in that time: of the same area, or started above it, which binds the same plants.</summary>
-    public Task<string?> Rival(Episode episode, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    public Task<string?> Rival(Episode episode, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var below = NameList.Of([episode.Division]);
         return db
@@ -44,7 +44,7 @@ internal sealed class Staging(AmbientDb db, ISources sources)
             .Where(other => other.Division == episode.Division || (other.State != EpisodeState.Proposed && other.Guests.Contains(below)))
             .Where(other => other.FromAt < until && other.UntilAt > from && other.UntilAt > other.FromAt)
             .Select(other => (string?)other.Number)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
     }
 
     /// <summary>The episodes that run below it give way, from its beginning or from now. A higher level is not lowered unseen.</summary>
@@ -54,7 +54,7 @@ internal sealed class Staging(AmbientDb db, ISources sources)
         var below = await db
             .Episodes.In(episode.Division)
             .Where(other => other.Division != episode.Division && other.State == EpisodeState.Running && other.FromAt < until && other.UntilAt > from)
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         foreach (var other in below)
         {
             if (other.Level > episode.Level)

@@ -6,17 +6,17 @@ internal sealed class StartEpisode(Staging staging) : ActOn<Episode, Plain>
     public override async Task<Refusal?> Not(Episode thing, Work work) =>
         work.Caller.Is(thing.ProposedById) ? Refusal.Of("episode-own", "自己提请的预警不能自己批准，请由其他负责人办理。")
         : !thing.Recorded && thing.UntilAt <= work.Now ? Refusal.Of("episode-late", "预计解除时间已过，请选择不予启动；仍需预警的，请重新提请。")
-        : await staging.Rival(thing, Beginning(thing, work), thing.UntilAt, work.Stop) is { } number
+        : await staging.Rival(thing, Beginning(thing, work), thing.UntilAt, work.Cancellation) is { } number
             ? Refusal.Of("episode-overlap", $"提请之后，这段时间已经启动了{number}，请选择不予启动。")
         : null;
 
     public override async Task<Refusal?> Do(Episode thing, Plain ask, Work work)
     {
-        await staging.Queue(work.Stop);
+        await staging.Queue(work.Cancellation);
         if (await Not(thing, work) is { } meanwhile)
             return meanwhile;
         thing.FromAt = Beginning(thing, work);
-        var bound = await staging.Begin(thing, thing.Level, thing.FromAt, thing.UntilAt, work.Stop);
+        var bound = await staging.Begin(thing, thing.Level, thing.FromAt, thing.UntilAt, work.Cancellation);
         var over = thing.UntilAt <= work.Now;
         if (over)
             thing.State = EpisodeState.Ended;

@@ -5,10 +5,10 @@ internal sealed class WatchEpisodes(AmbientDb db, Desk<Episode> desk) : IRecurri
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
-        var over = await db.Episodes.Where(each => each.State == EpisodeState.Running && each.UntilAt <= now).Select(each => each.Id).ToListAsync(stop);
-        await desk.Each<EndEpisode, Reasoned>(over, episode => episode.UntilAt <= now ? new(episode.Version, "已到预计解除时间，没有延长。") : null, stop);
+        var over = await db.Episodes.Where(each => each.State == EpisodeState.Running && each.UntilAt <= now).Select(each => each.Id).ToListAsync(ct);
+        await desk.Each<EndEpisode, Reasoned>(over, episode => episode.UntilAt <= now ? new(episode.Version, "已到预计解除时间，没有延长。") : null, ct);
     }
 }

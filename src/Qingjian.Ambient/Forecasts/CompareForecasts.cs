@@ -41,23 +41,23 @@ internal sealed class CompareForecasts(
         DateOnly? from,
         DateOnly? to,
         CompareForecasts compare,
-        CancellationToken stop
-    ) => compare.Of(division, from, to, stop);
+        CancellationToken ct
+    ) => compare.Of(division, from, to, ct);
 
-    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Of(string? division, DateOnly? from, DateOnly? to, CancellationToken stop)
+    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Of(string? division, DateOnly? from, DateOnly? to, CancellationToken ct)
     {
         var last = to < db.Today ? to.Value : db.Today.AddDays(-1);
         if (last.Year < EarliestYear || from > to || from > db.Today || last.DayNumber - from?.DayNumber >= MostDays)
             return Refusal.OfField("forecast-days", "from", $"请选择已经过去的一段日期，一次最多{MostDays}天。").ToProblem();
-        if (!(await areas.Of(division, stop)).Try(out var area, out var why))
+        if (!(await areas.Of(division, ct)).Try(out var area, out var why))
             return why.ToProblem();
         var first = from ?? last.AddMonths(-1);
         var entered = await db
             .OfficialForecasts.AsNoTracking()
             .Where(each => each.Division == area.Code && each.Day >= first && each.Day <= last)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var official = entered.ToLookup(each => each.Day);
-        var measured = air.OfDays(together.Days(area, await siteDays.Of(area.Evaluated(SiteKind.Air), first, last, stop)));
+        var measured = air.OfDays(together.Days(area, await siteDays.Of(area.Evaluated(SiteKind.Air), first, last, ct)));
         var days = measured
             .Where(day => day.Air.Index is not null)
             .Select(day => new OfDay(day.Day, day.Air, grading.IsHeavy(day.Air.Index, day.Day), [.. All(day)]))

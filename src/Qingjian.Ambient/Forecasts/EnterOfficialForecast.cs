@@ -12,7 +12,7 @@ internal static class EnterOfficialForecast
         AmbientDb db,
         ForecastReader reader,
         Desk<OfficialForecast> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (
@@ -34,12 +34,12 @@ internal static class EnterOfficialForecast
                 && each.State == OfficialForecastState.Published
             )
             .Select(each => each.Day)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (forecasts.Find(each => known.Contains(each.Day)) is { } twice)
             return Refusal
                 .OfField("forecast-known", "days", $"{BeijingTime.InChinese(twice.Day)}的这份预报已经录入。有误的请打开它订正；是新一期的，请改发布时间。")
                 .ToProblem();
-        var work = desk.Begin(first, "enter", $"发布：{first.Wordings[0].InWords()}", stop).Keep(first.Wordings[0]);
+        var work = desk.Begin(first, "enter", $"发布：{first.Wordings[0].InWords()}", ct).Keep(first.Wordings[0]);
         foreach (var other in forecasts.Skip(1))
             work.Begins(other, "enter", $"发布：{other.Wordings[0].InWords()}", other.Wordings[0]);
         try

@@ -31,6 +31,6 @@ internal sealed class ForecastSet(AmbientDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
-        ListForecasts.Found(db, slice, new()).Select(ListForecasts.View).ToCounted(each => new Row(each), stop);
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
+        ListForecasts.Found(db, slice, new()).Select(ListForecasts.View).ToCounted(each => new Row(each), ct);
 }

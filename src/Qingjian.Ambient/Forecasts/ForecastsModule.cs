@@ -53,5 +53,5 @@ internal static class ForecastsModule
         app.MapGet("/api/screen/forecast", Outlook).Requires(Duty.ReadDuty).WithTags("screen").WithSummary("驾驶舱：空气质量预报");
     }
 
-    private static Task<List<OfficialOutlook.Area>> Outlook(OfficialOutlook outlook, CancellationToken stop) => outlook.Now(stop);
+    private static Task<List<OfficialOutlook.Area>> Outlook(OfficialOutlook outlook, CancellationToken ct) => outlook.Now(ct);
 }

@@ -42,7 +42,7 @@ internal sealed partial class ImportOfficialForecasts(
     public int Order => 89;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Area, "市或者区县的名称。", Required: true) { Also = ["城市", "城市名称", "地市", "区县", "县区", "区域", "预报区域"] },
             new(Day, "报的是哪一天。", Required: true, Example: "2026-12-01") { Also = ["日期"] },
@@ -59,7 +59,7 @@ internal sealed partial class ImportOfficialForecasts(
             new(High, "范围分成两列的才填。") { Also = ["AQI最大值", "AQI高值"] },
         ]);
 
-    public Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         var (stored, seen, now) = (
             new Dictionary<DateOnly, List<OfficialForecast>>(),
@@ -72,7 +72,7 @@ internal sealed partial class ImportOfficialForecasts(
             if (Read(cells, now) is not { } forecast)
                 return cells.Close(Titles, () => Task.FromResult<Act?>(null));
             if (!stored.TryGetValue(forecast.Day, out var ofDay))
-                stored[forecast.Day] = ofDay = await db.OfficialForecasts.AsNoTracking().Where(each => each.Day == forecast.Day).ToListAsync(stop);
+                stored[forecast.Day] = ofDay = await db.OfficialForecasts.AsNoTracking().Where(each => each.Day == forecast.Day).ToListAsync(ct);
             var (said, key) = (forecast.Wordings[0], (forecast.Division, forecast.Day, forecast.Issuer, forecast.IssuedAt));
             var (others, dated) = (ofDay.FindAll(each => each.Division == forecast.Division), cells.Optional(Issued) is not null);
             var known = Known(forecast, others, dated);
@@ -94,7 +94,7 @@ internal sealed partial class ImportOfficialForecasts(
         });
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(OfficialForecast.Topic);
         return Task.CompletedTask;

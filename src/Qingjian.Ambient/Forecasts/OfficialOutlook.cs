@@ -16,8 +16,8 @@ internal sealed class OfficialOutlook(AmbientDb db, Grading grading)
         );
 
     /// <summary>By area, one for each day in their order.</summary>
-    public async Task<ILookup<string, OfficialForecast>> From(DateOnly first, DateTimeOffset at, CancellationToken stop) =>
-        (await db.OfficialForecasts.AsNoTracking().Where(each => each.Day >= first).ToListAsync(stop))
+    public async Task<ILookup<string, OfficialForecast>> From(DateOnly first, DateTimeOffset at, CancellationToken ct) =>
+        (await db.OfficialForecasts.AsNoTracking().Where(each => each.Day >= first).ToListAsync(ct))
             .GroupBy(each => (each.Division, each.Day))
             .OrderBy(same => same.Key)
             .Select(same => OfficialForecast.InForce(same, at))
@@ -25,12 +25,12 @@ internal sealed class OfficialOutlook(AmbientDb db, Grading grading)
             .ToLookup(each => each.Division);
 
     /// <summary>From today on, the widest area first.</summary>
-    public async Task<List<Area>> Now(CancellationToken stop)
+    public async Task<List<Area>> Now(CancellationToken ct)
     {
         var today = db.Today;
         return
         [
-            .. (await From(today, db.Now, stop)).Select(days => new Area(days.Key, days.First().AreaName, grading.Level(days, today), [.. days.Select(Shown)])),
+            .. (await From(today, db.Now, ct)).Select(days => new Area(days.Key, days.First().AreaName, grading.Level(days, today), [.. days.Select(Shown)])),
         ];
 
         static OfDay Shown(OfficialForecast one) => new(one.Id, one.Day, one.Issuer, one.IssuedAt, one.Wordings.Count > 1, one.Wordings[^1]);

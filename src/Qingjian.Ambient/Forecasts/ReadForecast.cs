@@ -12,9 +12,9 @@ internal static class ReadForecast
 
     private static readonly Func<Forecast, ListForecasts.Row> View = ListForecasts.View.Compile();
 
-    public static async Task<Results<Ok<File>, ProblemHttpResult>> Handle(string id, AmbientDb db, ISites sites, CancellationToken stop)
+    public static async Task<Results<Ok<File>, ProblemHttpResult>> Handle(string id, AmbientDb db, ISites sites, CancellationToken ct)
     {
-        if (await db.Forecasts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } forecast)
+        if (await db.Forecasts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } forecast)
             return Problems.NotFound();
         var factors =
             from curve in forecast.Curves

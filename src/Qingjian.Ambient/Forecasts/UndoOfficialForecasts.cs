@@ -8,7 +8,7 @@ internal sealed class UndoOfficialForecasts(AmbientDb db, LawTable<ForecastRules
 {
     public override string Table => "ambient_official_forecast";
 
-    public override Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var record in records)
         {

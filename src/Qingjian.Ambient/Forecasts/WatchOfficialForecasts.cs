@@ -8,19 +8,19 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var (now, today) = (db.Now, db.Today);
         var running = await db
             .ForecastWarnings.AsNoTracking()
             .Where(each => each.ForecastId == "" && each.UntilAt > now && each.State != ForecastWarningState.Lapsed)
-            .ToListAsync(stop);
-        var areas = await outlook.From(running.Select(each => BeijingTime.DayOf(each.RaisedAt)).Append(today).Min(), now, stop);
+            .ToListAsync(ct);
+        var areas = await outlook.From(running.Select(each => BeijingTime.DayOf(each.RaisedAt)).Append(today).Min(), now, ct);
         var outdated = running.FindAll(each => IsOutdated(each, areas[each.SubjectId]));
         await desk.Each<LapseWarning, Plain>(
             outdated.Where(each => each.State == ForecastWarningState.Open).Select(each => each.Id),
             each => new(each.Version),
-            stop
+            ct
         );
         // One that was weighed covers its own days at its level and below, even after the forecast has eased.
         var told = running.Where(each => each.State != ForecastWarningState.Open || !outdated.Contains(each)).ToLookup(each => each.SubjectId);
@@ -45,7 +45,7 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
                 RaisedAt = now,
                 UntilAt = BeijingTime.StartOf(last.Day.AddDays(1)),
             };
-            await desk.Commit(warning, desk.Begin(warning, "raise", "发出提醒", stop));
+            await desk.Commit(warning, desk.Begin(warning, "raise", "发出提醒", ct));
         }
     }
 

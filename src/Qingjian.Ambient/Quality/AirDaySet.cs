@@ -40,12 +40,12 @@ internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir toget
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        if (!(await areas.Of(slice.Division, stop)).Try(out var area, out _))
+        if (!(await areas.Of(slice.Division, ct)).Try(out var area, out _))
             return [];
         var last = QualityPeriod.Yesterday(clock.GetUtcNow());
-        var known = await days.Of(area.Evaluated(SiteKind.Air), slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, stop);
+        var known = await days.Of(area.Evaluated(SiteKind.Air), slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, ct);
         return
         [
             .. from county in area.Counties

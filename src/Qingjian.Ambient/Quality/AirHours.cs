@@ -21,15 +21,15 @@ internal sealed class AirHours(ISites sites, AirEvaluation evaluation, TimeProvi
 
     internal sealed record Present(AirPlace Area, IReadOnlyList<AirPlace> Counties, IReadOnlyList<Station> Stations);
 
-    public async Task<IReadOnlyList<AirOfHour>> Of(IEnumerable<AmbientSite> stations, DateTimeOffset from, DateTimeOffset until, CancellationToken stop) =>
-        Together(await sites.Readings([.. stations.Select(station => station.Id)], SitePeriod.Hour, from, until, stop));
+    public async Task<IReadOnlyList<AirOfHour>> Of(IEnumerable<AmbientSite> stations, DateTimeOffset from, DateTimeOffset until, CancellationToken ct) =>
+        Together(await sites.Readings([.. stations.Select(station => station.Id)], SitePeriod.Hour, from, until, ct));
 
-    public async Task<Present> Now(QualityArea area, CancellationToken stop)
+    public async Task<Present> Now(QualityArea area, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var end = now.AddTicks(-(now.UtcTicks % TimeSpan.TicksPerHour));
         var open = area.Sites.Where(site => site is { Kind: SiteKind.Air, Closed: false }).ToList();
-        var readings = (await sites.Readings(open.ConvertAll(site => site.Id), SitePeriod.Hour, end.AddHours(-TrendHours), end, stop)).ToLookup(reading =>
+        var readings = (await sites.Readings(open.ConvertAll(site => site.Id), SitePeriod.Hour, end.AddHours(-TrendHours), end, ct)).ToLookup(reading =>
             reading.SiteId
         );
         return new(

@@ -23,11 +23,11 @@ internal sealed class AirScreening(AmbientDb db, StationReviewLaw law, AmbientLa
 
     /// <summary>Ask before the rows are read: what the job stores in between is then only screened once more.</summary>
     /// <param name="among">The days whose changes are meant; all unless given.</param>
-    public async Task<Outdated> Changed(CancellationToken stop, IReadOnlyList<SiteDay>? among = null)
+    public async Task<Outdated> Changed(CancellationToken ct, IReadOnlyList<SiteDay>? among = null)
     {
         var (last, reach) = (SiteDay.NumberOf(QualityPeriod.Yesterday(db.Now)), law.On(db.Today).Reach());
-        var stations = await db.Sites.IgnoreQueryFilters().AsNoTracking().Where(site => site.Kind == SiteKind.Air).ToDictionaryAsync(site => site.Id, stop);
-        among ??= await db.Set<SiteDay>().AsNoTracking().Where(row => row.Changes != row.Counted && row.Number <= last).ToListAsync(stop);
+        var stations = await db.Sites.IgnoreQueryFilters().AsNoTracking().Where(site => site.Kind == SiteKind.Air).ToDictionaryAsync(site => site.Id, ct);
+        among ??= await db.Set<SiteDay>().AsNoTracking().Where(row => row.Changes != row.Counted && row.Number <= last).ToListAsync(ct);
         var changed = among.Where(row => stations.ContainsKey(row.SiteId)).ToList();
         return new(
             stations,
@@ -38,7 +38,7 @@ internal sealed class AirScreening(AmbientDb db, StationReviewLaw law, AmbientLa
     }
 
     /// <summary>Screens those of the rows that are outdated, and stores nothing.</summary>
-    public async Task Screen(IEnumerable<SiteDay> rows, Outdated outdated, CancellationToken stop)
+    public async Task Screen(IEnumerable<SiteDay> rows, Outdated outdated, CancellationToken ct)
     {
         foreach (var block in rows.Where(outdated.Has).GroupBy(row => (Block: row.Number / SiteDays.Block, Rules: law.On(SiteDay.DayOf(row.Number)))))
         {
@@ -49,20 +49,20 @@ internal sealed class AirScreening(AmbientDb db, StationReviewLaw law, AmbientLa
                 Start(block.Min(row => row.Number) - rules.Reach()),
                 Start(Math.Min(outdated.Last, block.Max(row => row.Number) + rules.Reach()) + 1)
             );
-            var read = await Hours(ids, from, until).OrderBy(row => row.At).Select(row => new SiteReading(row.SiteId, row.At, row.Measured)).ToListAsync(stop);
+            var read = await Hours(ids, from, until).OrderBy(row => row.At).Select(row => new SiteReading(row.SiteId, row.At, row.Measured)).ToListAsync(ct);
             var readings = read.ToLookup(reading => reading.SiteId);
             var hours = ids.ToDictionary(id => id, id => new StationHours([.. readings[id]], rules, standards));
             foreach (var row in block)
                 (row.Suspects, row.Held) = (hours[row.SiteId].Suspects(SiteDay.DayOf(row.Number), near[row].ConvertAll(id => hours[id])), 0);
             foreach (var station in block.Where(row => row.Suspects.Count > 0).GroupBy(row => row.SiteId))
-                await HoldUnconfirmed([.. station], hours[station.Key], stop);
+                await HoldUnconfirmed([.. station], hours[station.Key], ct);
         }
     }
 
-    private async Task HoldUnconfirmed(List<SiteDay> rows, StationHours hours, CancellationToken stop)
+    private async Task HoldUnconfirmed(List<SiteDay> rows, StationHours hours, CancellationToken ct)
     {
         var stored = await Hours([rows[0].SiteId], Start(rows.Min(row => row.Number)), Start(rows.Max(row => row.Number) + 1))
-            .ToDictionaryAsync(row => row.At, stop);
+            .ToDictionaryAsync(row => row.At, ct);
         foreach (var row in rows)
         {
             var waiting = row

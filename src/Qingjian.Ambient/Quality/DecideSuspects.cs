@@ -29,11 +29,11 @@ internal static class DecideSuspects
         SuspectMatters matters,
         AmbientDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var seenAt = request.SeenAt ?? db.Now;
-        if (await matters.Find(id, stop) is not { Site: var site } matter)
+        if (await matters.Find(id, ct) is not { Site: var site } matter)
             return Problems.NotFound();
         if ((site.NotKeptBy(db.Caller) ?? AskedFields.Fault(request)) is { } fault)
             return fault.ToProblem();
@@ -45,7 +45,7 @@ internal static class DecideSuspects
             from hour in suspect.Hours
             select (At: BeijingTime.StartOf(day.Day).AddHours(hour), suspect.Code)
         ).ToLookup(each => each.At, each => each.Code);
-        var rows = meant.Count == 0 ? [] : await Hours(db, site.Id, meant.Min(hour => hour.Key), meant.Max(hour => hour.Key).AddHours(1), stop);
+        var rows = meant.Count == 0 ? [] : await Hours(db, site.Id, meant.Min(hour => hour.Key), meant.Max(hour => hour.Key).AddHours(1), ct);
         var reviewed = (
             from row in rows
             let codes = meant[row.At].Where(code => row.Present(code) is { Flaw: null, Confirmed: false } && row.SourceOf(code)?.At <= seenAt).ToList()
@@ -72,7 +72,7 @@ internal static class DecideSuspects
         db.Add(decision);
         foreach (var (row, codes) in reviewed)
             row.Review(codes, decision.Valid, decision.ByName, decision.At, decision.Reason, decision.Id);
-        await db.Commit(new Act(decision.Valid ? "site.confirm" : "site.void", "site", site.Id, Said(site, decision)) { Reason = decision.Reason }, stop);
+        await db.Commit(new Act(decision.Valid ? "site.confirm" : "site.void", "site", site.Id, Said(site, decision)) { Reason = decision.Reason }, ct);
         live.Raise(Site.Topic);
         return TypedResults.Ok(new Decided(decision.Id, decision.Hours));
     }
@@ -84,10 +84,10 @@ internal static class DecideSuspects
         SuspectMatters matters,
         AmbientDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await matters.Find(id, stop) is not { Site: var site } matter)
+        if (await matters.Find(id, ct) is not { Site: var site } matter)
             return Problems.NotFound();
         if ((site.NotKeptBy(db.Caller) ?? AskedFields.Fault(request)) is { } fault)
             return fault.ToProblem();
@@ -96,19 +96,19 @@ internal static class DecideSuspects
         var (reason, days) = (Typed.Text(request.Reason), new DaySpan(decision.FirstDay, decision.LastDay));
         db.Attach(decision);
         decision.Undone = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤销：{reason}";
-        foreach (var row in await Hours(db, site.Id, days.Since, days.Until, stop))
+        foreach (var row in await Hours(db, site.Id, days.Since, days.Until, ct))
         {
             var since = row.Entries.SkipWhile(entry => entry.DecisionId != decision.Id).ToList();
             if (since is [var decided, .. var later])
                 row.Review([.. decided.Values.Keys.Except(later.SelectMany(entry => entry.Values.Keys))], null, db.Caller.Name, db.Now, $"撤销核实：{reason}");
         }
-        await db.Commit(new Act("site.undo-review", "site", site.Id, $"撤销：{Said(site, decision)}") { Reason = reason }, stop);
+        await db.Commit(new Act("site.undo-review", "site", site.Id, $"撤销：{Said(site, decision)}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }
 
-    private static Task<List<SiteValues>> Hours(AmbientDb db, string siteId, DateTimeOffset from, DateTimeOffset until, CancellationToken stop) =>
-        db.Values.Where(row => row.SiteId == siteId && row.Period == SitePeriod.Hour && row.At >= from && row.At < until).ToListAsync(stop);
+    private static Task<List<SiteValues>> Hours(AmbientDb db, string siteId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct) =>
+        db.Values.Where(row => row.SiteId == siteId && row.Period == SitePeriod.Hour && row.At >= from && row.At < until).ToListAsync(ct);
 
     private static string Said(Site site, SuspectDecision decision) =>
         $"{site.Name}{decision.Cause.InChinese()}的{decision.Hours}个小时{(decision.Valid ? "确认有效" : "判为无效")}";

@@ -24,7 +24,7 @@ internal static class DeductDust
         AmbientDb db,
         Desk<DustPeriod> desk,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
@@ -34,7 +34,7 @@ internal static class DeductDust
         var code = string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division;
         if (code.Length != 6 || divisions.Find(code) is not { } area || !code.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("dust-area", "division", "请选择本辖区或者其中的市、区县。").ToProblem();
-        var stations = await db.Sites.AsNoTracking().Where(site => site.Kind == SiteKind.Air).ToListAsync(stop);
+        var stations = await db.Sites.AsNoTracking().Where(site => site.Kind == SiteKind.Air).ToListAsync(ct);
         if (
             stations
                 .Where(site => site.History().Counts(days.From, days.To))
@@ -43,7 +43,7 @@ internal static class DeductDust
             { } above
         )
             return above.ToProblem();
-        var standing = await db.Set<DustPeriod>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == DustPeriodState.Deducted).ToListAsync(stop);
+        var standing = await db.Set<DustPeriod>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == DustPeriodState.Deducted).ToListAsync(ct);
         if (
             standing.Find(each =>
                 each.FirstDay <= days.To && each.LastDay >= days.From && code.StartsWith(DivisionScope.Prefix(each.Division), StringComparison.Ordinal)
@@ -61,7 +61,7 @@ internal static class DeductDust
             Basis = Typed.Line(request.Basis),
             EnteredAt = db.Now,
         };
-        await desk.Commit(period, desk.Begin(period, "deduct", "登记并扣除", stop));
+        await desk.Commit(period, desk.Begin(period, "deduct", "登记并扣除", ct));
         return TypedResults.Ok(new Entered(period.Id));
     }
 }

@@ -10,12 +10,12 @@ internal static class ExportWater
         QualityAreas areas,
         ShowWater water,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, stop)).Try(out var area, out why))
+        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
             return why.ToProblem();
-        var found = await water.Of(area, period, stop);
+        var found = await water.Of(area, period, ct);
         var columns = new SheetColumns<ShowWater.Line> { ["river"] = new("水体", row => row.River), ["name"] = new("断面", row => row.Name, 24) };
         foreach (var (at, month) in found.Months.Index())
             columns[month.Period] = new($"{at + 1}月{(month.Ended ? "" : "至今")}", row => row.Months[at]?.Grade.Name, 10);
@@ -32,7 +32,7 @@ internal static class ExportWater
             columns,
             found.Sections,
             new Act("water.export", "list", "water", $"导出{title}"),
-            stop
+            ct
         );
     }
 }

@@ -8,20 +8,20 @@ internal sealed class KeepSiteDays(AmbientDb db, ISites sites, SiteDays days, Ai
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var last = SiteDay.NumberOf(QualityPeriod.Yesterday(db.Now));
         var stale = db.Set<SiteDay>().Where(row => (row.Changes != row.Counted || row.ByHand == null) && row.Number <= last);
-        var blocks = await stale.Select(row => row.Number / SiteDays.Block).Distinct().ToListAsync(stop);
+        var blocks = await stale.Select(row => row.Number / SiteDays.Block).Distinct().ToListAsync(ct);
         foreach (var first in blocks.Select(block => block * SiteDays.Block))
         {
-            var rows = await stale.Where(row => row.Number >= first && row.Number < first + SiteDays.Block).ToListAsync(stop);
+            var rows = await stale.Where(row => row.Number >= first && row.Number < first + SiteDays.Block).ToListAsync(ct);
             if (rows.Count == 0)
                 continue;
-            var outdated = await screening.Changed(stop, rows);
+            var outdated = await screening.Changed(ct, rows);
             var near = outdated.Numbers;
-            await screening.Screen(await db.Set<SiteDay>().Where(row => near.Contains(row.Number)).ToListAsync(stop), outdated, stop);
-            await days.Count(rows, (await sites.All(stop)).ToDictionary(site => site.Id), stop);
+            await screening.Screen(await db.Set<SiteDay>().Where(row => near.Contains(row.Number)).ToListAsync(ct), outdated, ct);
+            await days.Count(rows, (await sites.All(ct)).ToDictionary(site => site.Id), ct);
             // Means and count are written together, whatever another process wrote meanwhile.
             foreach (var row in rows)
             {
@@ -30,7 +30,7 @@ internal sealed class KeepSiteDays(AmbientDb db, ISites sites, SiteDays days, Ai
                 db.Entry(row).Property(each => each.Suspects).IsModified = true;
                 db.Entry(row).Property(each => each.Held).IsModified = true;
             }
-            await db.Commit(new Act("site.days", "list", "site-days", $"统计点位日均值 {rows.Count} 条"), stop);
+            await db.Commit(new Act("site.days", "list", "site-days", $"统计点位日均值 {rows.Count} 条"), ct);
             db.ChangeTracker.Clear();
         }
     }

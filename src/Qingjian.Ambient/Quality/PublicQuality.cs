@@ -23,16 +23,16 @@ internal sealed class PublicQuality(IServiceScopeFactory scopes, TimeProvider cl
     internal sealed record Answer(DateTimeOffset At, Air Air, Water Water);
 
     public static void Map(RouteGroupBuilder quality) =>
-        quality.MapGet("/", (PublicQuality all, CancellationToken stop) => all.Read(stop)).Open().WithSummary("公开的空气和水环境质量");
+        quality.MapGet("/", (PublicQuality all, CancellationToken ct) => all.Read(ct)).Open().WithSummary("公开的空气和水环境质量");
 
-    private async Task<Ok<Answer>> Read(CancellationToken stop) => TypedResults.Ok(await kept.Of(() => Look(stop), stop));
+    private async Task<Ok<Answer>> Read(CancellationToken ct) => TypedResults.Ok(await kept.Of(() => Look(ct), ct));
 
-    private async Task<Answer> Look(CancellationToken stop)
+    private async Task<Answer> Look(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var (ask, rivers) = (scope.ServiceProvider, scope.ServiceProvider.GetRequiredService<RiverSections>());
-        var (area, today) = (await ask.GetRequiredService<QualityAreas>().Own(stop), rivers.Today);
-        var present = await ask.GetRequiredService<AirHours>().Now(area with { Sites = [.. area.Sites.Where(site => site.Purposes.Counts(today))] }, stop);
+        var (area, today) = (await ask.GetRequiredService<QualityAreas>().Own(ct), rivers.Today);
+        var present = await ask.GetRequiredService<AirHours>().Now(area with { Sites = [.. area.Sites.Where(site => site.Purposes.Counts(today))] }, ct);
         return new(
             clock.GetUtcNow(),
             new(
@@ -43,7 +43,7 @@ internal sealed class PublicQuality(IServiceScopeFactory scopes, TimeProvider cl
                 air.Grades(today),
                 law.Rules(today).Body.Advice
             ),
-            new(rivers.LastMonth.Name, [.. (await rivers.Now(area.Sections, stop)).Select(each => each.Now)], water.Grades(today))
+            new(rivers.LastMonth.Name, [.. (await rivers.Now(area.Sections, ct)).Select(each => each.Now)], water.Grades(today))
         );
     }
 }

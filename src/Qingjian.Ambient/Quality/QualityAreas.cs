@@ -42,40 +42,40 @@ internal sealed record QualityArea(
 internal sealed class QualityAreas(ISites sites, IDivisions divisions, CallerContext caller, AmbientDb db)
 {
     /// <summary>The caller's own. For the house itself, the smallest city or province that holds all sites.</summary>
-    public async Task<QualityArea> Own(CancellationToken stop)
+    public async Task<QualityArea> Own(CancellationToken ct)
     {
-        var all = await Known(stop);
+        var all = await Known(ct);
         var prefix = caller.Current.Division;
         if (prefix.Length == 0 && all.Count > 0)
             for (prefix = all[0].Division[..4]; !all.TrueForAll(site => site.Division.StartsWith(prefix, StringComparison.Ordinal)); )
                 prefix = prefix[..^2];
-        return Area(prefix.PadRight(6, '0'), all, await Dust(stop));
+        return Area(prefix.PadRight(6, '0'), all, await Dust(ct));
     }
 
     /// <summary>What is asked, as far as it is the caller's. An area beside his is refused: its hidden sites would read as no data.</summary>
-    public async Task<Outcome<QualityArea>> Of(string? asked, CancellationToken stop)
+    public async Task<Outcome<QualityArea>> Of(string? asked, CancellationToken ct)
     {
         var (prefix, own) = (DivisionScope.Prefix(asked ?? ""), caller.Current.Division);
         if (own.StartsWith(prefix, StringComparison.Ordinal))
-            return await Own(stop);
+            return await Own(ct);
         return prefix.StartsWith(own, StringComparison.Ordinal) && divisions.Find(asked!) is not null
-            ? Area(asked!, (await Known(stop)).FindAll(site => site.Division.StartsWith(prefix, StringComparison.Ordinal)), await Dust(stop))
+            ? Area(asked!, (await Known(ct)).FindAll(site => site.Division.StartsWith(prefix, StringComparison.Ordinal)), await Dust(ct))
             : Refusal.OfField("quality-area", "division", "所选地区不在本岗位的管辖范围内，请改选本辖区。");
     }
 
     public string NameOf(string code) => divisions.Find(code)?.Name ?? "全部地区";
 
-    private async Task<List<AmbientSite>> Known(CancellationToken stop) =>
-        [.. (await sites.All(stop)).Where(site => site.Kind is SiteKind.Air or SiteKind.Water)];
+    private async Task<List<AmbientSite>> Known(CancellationToken ct) =>
+        [.. (await sites.All(ct)).Where(site => site.Kind is SiteKind.Air or SiteKind.Water)];
 
     // What the city entered holds for its counties too, who do not see the city's rows.
-    private Task<List<DustPeriod>> Dust(CancellationToken stop) =>
+    private Task<List<DustPeriod>> Dust(CancellationToken ct) =>
         db.Set<DustPeriod>()
             .IgnoreQueryFilters()
             .AsNoTracking()
             .Where(each => each.State == DustPeriodState.Deducted)
             .OrderBy(each => each.FirstDay)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     private QualityArea Area(string code, List<AmbientSite> within, List<DustPeriod> dust) =>
         new(

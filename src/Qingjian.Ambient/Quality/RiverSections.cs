@@ -19,12 +19,12 @@ internal sealed class RiverSections(IRivers rivers, QualityAreas areas, SiteDays
     public QualityPeriod LastMonth => QualityPeriod.Month(Today.AddMonths(-1), Today);
 
     /// <summary>The river with most sections first.</summary>
-    public async Task<IReadOnlyList<(AmbientSite Site, string River)>> InOrder(IEnumerable<AmbientSite> sites, CancellationToken stop)
+    public async Task<IReadOnlyList<(AmbientSite Site, string River)>> InOrder(IEnumerable<AmbientSite> sites, CancellationToken ct)
     {
         var sections = sites.Where(site => site.Kind is SiteKind.Water).ToList();
         if (sections.Count == 0)
             return [];
-        var places = await rivers.Along(sections.ToDictionary(site => site.Id, site => new Coordinates(site.Longitude, site.Latitude)), stop);
+        var places = await rivers.Along(sections.ToDictionary(site => site.Id, site => new Coordinates(site.Longitude, site.Latitude)), ct);
         return
         [
             .. sections
@@ -36,10 +36,10 @@ internal sealed class RiverSections(IRivers rivers, QualityAreas areas, SiteDays
     }
 
     /// <summary>The open ones. A section that is sampled by hand once a month has a newest day too.</summary>
-    public async Task<IReadOnlyList<(AmbientSite Site, SectionNow Now)>> Now(IEnumerable<AmbientSite> sites, CancellationToken stop)
+    public async Task<IReadOnlyList<(AmbientSite Site, SectionNow Now)>> Now(IEnumerable<AmbientSite> sites, CancellationToken ct)
     {
-        var sections = await InOrder(sites, stop);
-        var known = await days.Of(sections.Select(each => each.Site), LastMonth.From, Today, stop);
+        var sections = await InOrder(sites, ct);
+        var known = await days.Of(sections.Select(each => each.Site), LastMonth.From, Today, ct);
         var states = sections
             .Where(each => each.Site.Purposes.Counts(LastMonth.From, LastMonth.End) && RiverEvaluation.Takes(each.Site, each.River))
             .GroupBy(each => each.River, each => evaluation.Of(each.Site, LastMonth, QualityArea.Counted([each.Site], known)[each.Site.Id]))

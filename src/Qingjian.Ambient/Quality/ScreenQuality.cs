@@ -9,12 +9,12 @@ internal static class ScreenQuality
     /// <param name="Air">The whole area, then its counties; none without a station.</param>
     internal sealed record Answer(IReadOnlyList<AirPlace> Air, IReadOnlyList<Section> Sections);
 
-    public static async Task<Ok<Answer>> Handle(QualityAreas areas, AirHours hours, RiverSections rivers, CancellationToken stop)
+    public static async Task<Ok<Answer>> Handle(QualityAreas areas, AirHours hours, RiverSections rivers, CancellationToken ct)
     {
-        var area = await areas.Own(stop);
-        var air = await hours.Now(area, stop);
+        var area = await areas.Own(ct);
+        var air = await hours.Now(area, ct);
         var sections =
-            from each in await rivers.Now(area.Sections, stop)
+            from each in await rivers.Now(area.Sections, ct)
             let latest = each.Now.Latest
             select new Section(
                 each.Site.Name,

@@ -32,40 +32,40 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
 
     public static void Map(RouteGroupBuilder air)
     {
-        air.MapGet("/now", async (string? division, ShowAir show, CancellationToken stop) => (await show.OfNow(division, stop)).ToAnswer())
+        air.MapGet("/now", async (string? division, ShowAir show, CancellationToken ct) => (await show.OfNow(division, ct)).ToAnswer())
             .Requires(Duty.ReadReports)
             .WithSummary("当前空气质量");
-        air.MapGet("/hours", ([AsParameters] Where where, DateOnly day, ShowAir show, CancellationToken stop) => show.OfDay(where, day, stop))
+        air.MapGet("/hours", ([AsParameters] Where where, DateOnly day, ShowAir show, CancellationToken ct) => show.OfDay(where, day, ct))
             .Requires(Duty.ReadReports)
             .WithSummary("各空气站点的小时空气质量");
-        air.MapGet("/year", async ([AsParameters] Where where, int? year, ShowAir show, CancellationToken stop) =>
-                (await show.OfYear(where, year, stop)).ToAnswer()
+        air.MapGet("/year", async ([AsParameters] Where where, int? year, ShowAir show, CancellationToken ct) =>
+                (await show.OfYear(where, year, ct)).ToAnswer()
             )
             .Requires(Duty.ReadReports)
             .WithSummary("一年的空气质量");
         air.MapGet("/year/export", Export).Requires(Duty.ReadReports);
     }
 
-    private async Task<Outcome<Now>> OfNow(string? division, CancellationToken stop)
+    private async Task<Outcome<Now>> OfNow(string? division, CancellationToken ct)
     {
-        if (!(await areas.Of(division, stop)).Try(out var area, out var why))
+        if (!(await areas.Of(division, ct)).Try(out var area, out var why))
             return why;
         var today = BeijingTime.DayOf(clock.GetUtcNow());
-        return new Now(await hours.Now(area, stop), evaluation.Factors(today), evaluation.Grades(today), law.Rules(today).Body.Advice);
+        return new Now(await hours.Now(area, ct), evaluation.Factors(today), evaluation.Grades(today), law.Rules(today).Body.Advice);
     }
 
-    private async Task<Results<Ok<IReadOnlyList<AirOfHour>>, ProblemHttpResult>> OfDay(Where where, DateOnly day, CancellationToken stop) =>
-        QualityPeriod.ReadYear(day.Year, clock.GetUtcNow()).Try(out _, out var why) && (await Choose(where, stop)).Try(out var chosen, out why)
+    private async Task<Results<Ok<IReadOnlyList<AirOfHour>>, ProblemHttpResult>> OfDay(Where where, DateOnly day, CancellationToken ct) =>
+        QualityPeriod.ReadYear(day.Year, clock.GetUtcNow()).Try(out _, out var why) && (await Choose(where, ct)).Try(out var chosen, out why)
             ? TypedResults.Ok(
-                await hours.Of(chosen.Area?.StationsOn(day) ?? chosen.Stations, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)), stop)
+                await hours.Of(chosen.Area?.StationsOn(day) ?? chosen.Stations, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)), ct)
             )
             : why.ToProblem();
 
-    private async Task<Outcome<Year>> OfYear(Where where, int? year, CancellationToken stop)
+    private async Task<Outcome<Year>> OfYear(Where where, int? year, CancellationToken ct)
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await Choose(where, stop)).Try(out var chosen, out why))
+        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await Choose(where, ct)).Try(out var chosen, out why))
             return why;
-        var known = await days.Of(chosen.Stations, period.From, period.To, stop);
+        var known = await days.Of(chosen.Stations, period.From, period.To, ct);
         var judged = evaluation.OfDays(chosen.Area is null ? known[chosen.Stations[0].Id] : together.Days(chosen.Area, known));
         var factors = evaluation.Factors(period.LawDay);
         var versions =
@@ -96,10 +96,10 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
         int? year,
         [AsParameters] SheetRequest sheet,
         ShowAir show,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await show.OfYear(where, year, stop)).Try(out var found, out var why))
+        if (!(await show.OfYear(where, year, ct)).Try(out var found, out var why))
             return why.ToProblem();
         SheetColumns<AirOfDay> columns = new()
         {
@@ -112,13 +112,13 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
             columns[factor.Code] = new($"{factor.Name}（{factor.Unit}）", row => row.Air.Values.TryGetValue(factor.Code, out var value) ? value : null, 18);
         columns["standard"] = new("依据", row => row.Air.Standard, 14);
         var title = $"{found.Name}{found.Whole.Name}空气质量日报";
-        return await sheet.Answer(title, "臭氧为日最大8小时平均", columns, found.Days, new Act("air.export", "list", "air", $"导出{title}"), stop);
+        return await sheet.Answer(title, "臭氧为日最大8小时平均", columns, found.Days, new Act("air.export", "list", "air", $"导出{title}"), ct);
     }
 
-    private async Task<Outcome<Chosen>> Choose(Where where, CancellationToken stop)
+    private async Task<Outcome<Chosen>> Choose(Where where, CancellationToken ct)
     {
         var one = !string.IsNullOrEmpty(where.SiteId);
-        if (!(await areas.Of(one ? null : where.Division, stop)).Try(out var area, out var why))
+        if (!(await areas.Of(one ? null : where.Division, ct)).Try(out var area, out var why))
             return why;
         if (!one)
             return new Chosen(area.Name, area.Evaluated(SiteKind.Air), where.KeepDust ? area.KeepingDust() : area);

@@ -86,11 +86,11 @@ internal static class ShowSuspects
         AirEvaluation air,
         StationReviewLaw law,
         AmbientDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var now = db.Now;
-        if (await matters.Find(id, stop) is not { } matter)
+        if (await matters.Find(id, ct) is not { } matter)
             return Problems.NotFound();
         var row = RowOf(matter, matters, areas);
         var factors = air.Factors(db.Today).IntersectBy(row.Factors.Split('、'), factor => factor.Name).ToList();
@@ -108,8 +108,8 @@ internal static class ShowSuspects
         );
     }
 
-    private static async Task<List<Row>> Rows(SuspectMatters matters, QualityAreas areas, Filter filter, CancellationToken stop) =>
-        (await matters.Of(filter.SiteId, stop)).ConvertAll(matter => RowOf(matter, matters, areas));
+    private static async Task<List<Row>> Rows(SuspectMatters matters, QualityAreas areas, Filter filter, CancellationToken ct) =>
+        (await matters.Of(filter.SiteId, ct)).ConvertAll(matter => RowOf(matter, matters, areas));
 
     private static Row RowOf(SuspectMatter matter, SuspectMatters matters, QualityAreas areas)
     {

@@ -48,41 +48,41 @@ internal sealed class ShowWater(
     public static void Map(RouteGroupBuilder water)
     {
         water
-            .MapGet("/now", (string? division, ShowWater show, CancellationToken stop) => show.OfNow(division, stop))
+            .MapGet("/now", (string? division, ShowWater show, CancellationToken ct) => show.OfNow(division, ct))
             .Requires(Duty.ReadReports)
             .WithSummary("当前地表水水质");
         water
-            .MapGet("/year", (string? division, int? year, ShowWater show, CancellationToken stop) => show.OfYear(division, year, stop))
+            .MapGet("/year", (string? division, int? year, ShowWater show, CancellationToken ct) => show.OfYear(division, year, ct))
             .Requires(Duty.ReadReports)
             .WithSummary("一年的地表水水质");
         water.MapGet("/year/export", ExportWater.Handle).Requires(Duty.ReadReports);
         water
-            .MapGet("/sections/{id}", (string id, string? period, ShowWater show, CancellationToken stop) => show.OfSection(id, period, stop))
+            .MapGet("/sections/{id}", (string id, string? period, ShowWater show, CancellationToken ct) => show.OfSection(id, period, ct))
             .Requires(Duty.ReadReports)
             .WithSummary("一个断面的月度水质");
     }
 
-    private async Task<Results<Ok<Now>, ProblemHttpResult>> OfNow(string? division, CancellationToken stop)
+    private async Task<Results<Ok<Now>, ProblemHttpResult>> OfNow(string? division, CancellationToken ct)
     {
-        if (!(await areas.Of(division, stop)).Try(out var area, out var why))
+        if (!(await areas.Of(division, ct)).Try(out var area, out var why))
             return why.ToProblem();
         var placed =
-            from each in await rivers.Now(area.Sites, stop)
+            from each in await rivers.Now(area.Sites, ct)
             select new Placed(each.Site.Id, each.Site.Longitude, each.Site.Latitude, Foreign(each.Site), each.Now);
         return TypedResults.Ok(new Now(area.Code, rivers.LastMonth.Name, [.. placed], evaluation.Grades(rivers.Today)));
     }
 
-    private async Task<Results<Ok<Year>, ProblemHttpResult>> OfYear(string? division, int? year, CancellationToken stop)
+    private async Task<Results<Ok<Year>, ProblemHttpResult>> OfYear(string? division, int? year, CancellationToken ct)
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, stop)).Try(out var area, out why))
+        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
             return why.ToProblem();
-        return TypedResults.Ok(await Of(area, period, stop));
+        return TypedResults.Ok(await Of(area, period, ct));
     }
 
-    public async Task<Year> Of(QualityArea area, QualityPeriod period, CancellationToken stop)
+    public async Task<Year> Of(QualityArea area, QualityPeriod period, CancellationToken ct)
     {
-        var sections = await rivers.InOrder(area.Sites, stop);
-        var known = await days.Of(sections.Select(each => each.Site), period.From, period.To, stop);
+        var sections = await rivers.InOrder(area.Sites, ct);
+        var known = await days.Of(sections.Select(each => each.Site), period.From, period.To, ct);
         var months = period.Months.Where(month => month.Elapsed > 0).ToList();
         var lines = sections
             .Where(each => !each.Site.Closed || known.Contains(each.Site.Id))
@@ -125,13 +125,13 @@ internal sealed class ShowWater(
         }
     }
 
-    private async Task<Results<Ok<Month>, ProblemHttpResult>> OfSection(string id, string? key, CancellationToken stop)
+    private async Task<Results<Ok<Month>, ProblemHttpResult>> OfSection(string id, string? key, CancellationToken ct)
     {
-        if (await sites.Find(id, stop) is not { Kind: SiteKind.Water } section)
+        if (await sites.Find(id, ct) is not { Kind: SiteKind.Water } section)
             return Problems.NotFound();
         if (!QualityPeriod.Read(key, clock.GetUtcNow()).Try(out var period, out var why))
             return why.ToProblem();
-        var known = (await days.Of([section], period.From, period.End, stop))[id];
+        var known = (await days.Of([section], period.From, period.End, ct))[id];
         var judged = rivers.Judged(section, known).ToList();
         var measured = evaluation
             .Factors(period.LawDay)

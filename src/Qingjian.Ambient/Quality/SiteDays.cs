@@ -16,21 +16,21 @@ internal sealed class SiteDays(AmbientDb db, ISites sites, AirScreening screenin
     private static readonly string[] Weather = [Warmth, Humidity, Wind];
 
     /// <summary>By id of the site, in their order; a day without a valid or a suspect value is missing.</summary>
-    public async Task<ILookup<string, DayMeans>> Of(IEnumerable<AmbientSite> wanted, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<ILookup<string, DayMeans>> Of(IEnumerable<AmbientSite> wanted, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var known = wanted.ToDictionary(site => site.Id);
         var (ids, first, last) = (known.Keys.ToList(), SiteDay.NumberOf(from), SiteDay.NumberOf(to));
-        var outdated = known.Values.Any(site => site.Kind is SiteKind.Air) ? await screening.Changed(stop) : null;
+        var outdated = known.Values.Any(site => site.Kind is SiteKind.Air) ? await screening.Changed(ct) : null;
         var rows = await db.Set<SiteDay>()
             .AsNoTracking()
             .Where(row => ids.Contains(row.SiteId) && row.Number >= first && row.Number <= last)
             .OrderBy(row => row.SiteId)
             .ThenBy(row => row.Number)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (outdated is not null)
-            await screening.Screen(rows, outdated, stop);
+            await screening.Screen(rows, outdated, ct);
         foreach (var block in rows.Where(row => row.Counted != row.Changes || row.ByHand is null).GroupBy(row => row.Number / Block))
-            await Count([.. block], known, stop);
+            await Count([.. block], known, ct);
         return rows.Where(row => row.Means.Count > 0 || row.Held > 0)
             .ToLookup(
                 row => row.SiteId,
@@ -39,12 +39,12 @@ internal sealed class SiteDays(AmbientDb db, ISites sites, AirScreening screenin
     }
 
     /// <summary>Works out some days near one another. The values are read after the rows, so a change in between leaves its day stale.</summary>
-    public async Task Count(IReadOnlyList<SiteDay> rows, IReadOnlyDictionary<string, AmbientSite> known, CancellationToken stop)
+    public async Task Count(IReadOnlyList<SiteDay> rows, IReadOnlyDictionary<string, AmbientSite> known, CancellationToken ct)
     {
         var (from, until) = (Start(rows.Min(row => row.Number)), Start(rows.Max(row => row.Number) + 1));
         var (stations, sections) = (Ids(SiteKind.Air), Ids(SiteKind.Water));
-        var readings = (await sites.Readings([.. stations, .. sections], SitePeriod.Hour, from, until, stop)).ToLookup(Key);
-        var samples = (await sites.Readings(sections, SitePeriod.Sample, from, until, stop)).ToLookup(Key);
+        var readings = (await sites.Readings([.. stations, .. sections], SitePeriod.Hour, from, until, ct)).ToLookup(Key);
+        var samples = (await sites.Readings(sections, SitePeriod.Sample, from, until, ct)).ToLookup(Key);
         foreach (var row in rows)
         {
             var own = readings[(row.SiteId, row.Number)].ToList();

@@ -36,19 +36,19 @@ internal sealed record SuspectMatter(
 /// <summary>Gathers the suspect hours of the caller's area. Matters are not stored, so one ends when its values are corrected.</summary>
 internal sealed class SuspectMatters(AmbientDb db, AirScreening screening, AirEvaluation evaluation)
 {
-    public async Task<SuspectMatter?> Find(string id, CancellationToken stop) => (await Of(id.Split('-')[0], stop)).Find(matter => matter.Id == id);
+    public async Task<SuspectMatter?> Find(string id, CancellationToken ct) => (await Of(id.Split('-')[0], ct)).Find(matter => matter.Id == id);
 
     /// <param name="siteId">Null for all sites.</param>
-    public async Task<List<SuspectMatter>> Of(string? siteId, CancellationToken stop)
+    public async Task<List<SuspectMatter>> Of(string? siteId, CancellationToken ct)
     {
-        var outdated = await screening.Changed(stop);
-        var ids = (await db.Sites.Select(site => site.Id).ToListAsync(stop)).FindAll(id => (siteId ?? id) == id && outdated.Stations.ContainsKey(id));
+        var outdated = await screening.Changed(ct);
+        var ids = (await db.Sites.Select(site => site.Id).ToListAsync(ct)).FindAll(id => (siteId ?? id) == id && outdated.Stations.ContainsKey(id));
         var changed = outdated.Numbers;
         var rows = await db.Set<SiteDay>()
             .AsNoTracking()
             .Where(row => ids.Contains(row.SiteId) && (row.Held > 0 || changed.Contains(row.Number)))
-            .ToListAsync(stop);
-        await screening.Screen(rows, outdated, stop);
+            .ToListAsync(ct);
+        await screening.Screen(rows, outdated, ct);
         var days = (
             from row in rows
             orderby row.Number
@@ -59,7 +59,7 @@ internal sealed class SuspectMatters(AmbientDb db, AirScreening screening, AirEv
             .AsNoTracking()
             .Where(each => ids.Contains(each.SiteId))
             .OrderByDescending(each => each.At)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var decisions = decided.ToLookup(each => (each.SiteId, each.Cause));
         return
         [

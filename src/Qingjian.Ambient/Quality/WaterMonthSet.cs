@@ -31,13 +31,13 @@ internal sealed class WaterMonthSet(QualityAreas areas, SiteDays days, WaterEval
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        if (!(await areas.Of(slice.Division, stop)).Try(out var area, out _))
+        if (!(await areas.Of(slice.Division, ct)).Try(out var area, out _))
             return [];
         var last = QualityPeriod.Yesterday(clock.GetUtcNow());
         var sections = area.Evaluated(SiteKind.Water);
-        var known = QualityArea.Counted(sections, await days.Of(sections, slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, stop));
+        var known = QualityArea.Counted(sections, await days.Of(sections, slice.From ?? DateOnly.MinValue, slice.To < last ? slice.To.Value : last, ct));
         return
         [
             .. from section in sections

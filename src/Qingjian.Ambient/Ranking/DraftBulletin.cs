@@ -15,7 +15,7 @@ internal static class DraftBulletin
         AmbientDb db,
         Desk<QualityBulletin> desk,
         RankCounties ranks,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!QualityPeriod.Read(request.Period, db.Now).Try(out var period, out var why))
@@ -24,11 +24,11 @@ internal static class DraftBulletin
             return Refusal.OfField("bulletin-early", "period", $"{period.Name}还没有结束，请在结束后起草通报。").ToProblem();
         var (division, key) = (db.Caller.DivisionCode, period.Key);
         var standing = db.Set<QualityBulletin>().Where(row => row.State != QualityBulletinState.Dropped && row.State != QualityBulletinState.Withdrawn);
-        if (await standing.AnyAsync(row => row.Division == division && row.Period == key, stop))
+        if (await standing.AnyAsync(row => row.Division == division && row.Period == key, ct))
             return Refusal
                 .OfField("bulletin-known", "period", $"{period.Name}已经有通报，请在“环境质量通报”中打开；要重新起草，先作废或者撤回它。")
                 .ToProblem();
-        if (!(await ranks.Of(division, key, stop)).Try(out var figures, out why))
+        if (!(await ranks.Of(division, key, ct)).Try(out var figures, out why))
             return why.ToProblem();
         if (!figures.HasAir() && figures.Sections.Count == 0)
             return Refusal.OfField("bulletin-empty", "period", $"{period.Name}没有可以评价的空气和地表水数据，请先补齐数据，或者核实可疑数据。").ToProblem();
@@ -45,7 +45,7 @@ internal static class DraftBulletin
             StandsSince = db.Now,
         };
         bulletin.WorkedOnBy(db.Caller);
-        await desk.Commit(bulletin, desk.Begin(bulletin, "draft", "起草通报", stop));
+        await desk.Commit(bulletin, desk.Begin(bulletin, "draft", "起草通报", ct));
         return TypedResults.Ok(new Drafted(bulletin.Id));
     }
 }

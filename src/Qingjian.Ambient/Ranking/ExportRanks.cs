@@ -53,10 +53,10 @@ internal static class ExportRanks
         bool? keepDust,
         [AsParameters] SheetRequest sheet,
         RankCounties ranks,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await ranks.Of(division, period, stop, keepDust is true)).Try(out var found, out var why))
+        if (!(await ranks.Of(division, period, ct, keepDust is true)).Try(out var found, out var why))
             return why.ToProblem();
         return await (
             table?.Value switch
@@ -76,7 +76,7 @@ internal static class ExportRanks
                 columns,
                 rows,
                 new Act("quality-ranks.export", "list", "quality-ranks", $"导出{title}"),
-                stop
+                ct
             );
         }
     }

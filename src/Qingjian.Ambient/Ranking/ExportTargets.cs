@@ -26,12 +26,12 @@ internal static class ExportTargets
         QualityAreas areas,
         TrackTargets targets,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, stop)).Try(out var area, out why))
+        if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
             return why.ToProblem();
-        var found = await targets.Of(area, period, await targets.TwoYears(area, period, stop), stop);
+        var found = await targets.Of(area, period, await targets.TwoYears(area, period, ct), ct);
         Row[] rows =
         [
             .. found.Air.Select(each => new Row(each.Name, null, "PM2.5年均浓度（μg/m³）", each.FineParticles, figure => figure)),
@@ -40,7 +40,7 @@ internal static class ExportTargets
         ];
         var title = $"{area.Name}{period.Name}目标跟踪";
         var scope = period.Elapsed > 0 ? $"数据至{found.Until:yyyy-MM-dd}" : null;
-        return await sheet.Answer(title, scope, Columns, rows, new Act("quality-targets.export", "list", "quality-targets", $"导出{title}"), stop);
+        return await sheet.Answer(title, scope, Columns, rows, new Act("quality-targets.export", "list", "quality-targets", $"导出{title}"), ct);
 
         object? ClassOf(decimal? level) => found.Grades.FirstOrDefault(grade => grade.Level == level)?.Name;
     }

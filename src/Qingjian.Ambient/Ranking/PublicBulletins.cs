@@ -26,31 +26,31 @@ internal static class PublicBulletins
         bulletins.MapGet("/{id}/docx", Docx).Open().WithSummary("下载环境质量通报（Word）");
     }
 
-    private static async Task<Ok<List<Row>>> List(AmbientDb db, CancellationToken stop) =>
+    private static async Task<Ok<List<Row>>> List(AmbientDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await Published(db)
                 .OrderByDescending(b => b.IssuedAt)
                 .Take(Listed)
                 .Select(b => new Row(b.Id, b.Title, b.Number!, b.State == QualityBulletinState.Withdrawn))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         );
 
-    private static async Task<Results<Ok<Whole>, ProblemHttpResult>> Read(string id, AmbientDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Whole>, ProblemHttpResult>> Read(string id, AmbientDb db, CancellationToken ct)
     {
-        if (await Published(db).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } b)
+        if (await Published(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } b)
             return Problems.NotFound();
         var whole = new Whole(b.Id, b.Title, b.Number!, b.Agency!, b.IssuedAt!.Value, b.WithdrawnReason, "", null);
         return TypedResults.Ok(b.State == QualityBulletinState.Issued ? whole with { Remarks = b.Remarks, Figures = b.Figures } : whole);
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, AmbientDb db, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, AmbientDb db, CancellationToken ct)
     {
         var found =
             from b in Published(db)
             where b.Id == id && b.State == QualityBulletinState.Issued
             join kept in db.Set<PaperFile>() on b.PaperId equals kept.PaperId
             select new { b.Title, kept.Docx };
-        return await found.FirstOrDefaultAsync(stop) is { } paper
+        return await found.FirstOrDefaultAsync(ct) is { } paper
             ? TypedResults.File(paper.Docx, ReadPaper.DocxType, $"{paper.Title}.docx")
             : Problems.NotFound();
     }

@@ -16,15 +16,15 @@ internal sealed class RankCounties(
     TimeProvider clock
 )
 {
-    public async Task<Results<Ok<RankSheet>, ProblemHttpResult>> Read(string? division, string? period, bool keepDust, CancellationToken stop) =>
-        (await Of(division, period, stop, keepDust)).ToAnswer();
+    public async Task<Results<Ok<RankSheet>, ProblemHttpResult>> Read(string? division, string? period, bool keepDust, CancellationToken ct) =>
+        (await Of(division, period, ct, keepDust)).ToAnswer();
 
-    public async Task<Outcome<RankSheet>> Of(string? division, string? key, CancellationToken stop, bool keepDust = false)
+    public async Task<Outcome<RankSheet>> Of(string? division, string? key, CancellationToken ct, bool keepDust = false)
     {
-        if (!QualityPeriod.Read(key, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, stop)).Try(out var area, out why))
+        if (!QualityPeriod.Read(key, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
             return why;
         area = keepDust ? area.KeepingDust() : area;
-        var known = await targets.TwoYears(area, period, stop);
+        var known = await targets.TwoYears(area, period, ct);
         var ofAir = area.Counties.Where(county => county.Evaluated(SiteKind.Air, period).Count > 0).Select(county => OfAir(county, period, known)).ToList();
         var (ofWater, factors) = OfWater(area, period, known);
         var sections =
@@ -35,7 +35,7 @@ internal sealed class RankCounties(
             let before = water.Valid(section, period.YearBefore, known[section.Id])
             let countyOnly = water.Valid(section, period, area.DaysOf(section, known)) is null
             select new RankSheet.Section(section.Name, areas.NameOf(section.Division[..6]), now.Grade, before?.Grade, now.Good, now.Polluting, countyOnly);
-        var tracked = await targets.Of(area, QualityPeriod.Year(period.From.Year, period.To), known, stop);
+        var tracked = await targets.Of(area, QualityPeriod.Year(period.From.Year, period.To), known, ct);
         var whole = OfAir(area, period, known);
         return new RankSheet(
             area.Name,

@@ -23,13 +23,13 @@ internal static class RankingModule
     public static void MapRanking(this IEndpointRouteBuilder app)
     {
         var all = app.MapGroup("/api").WithTags("ambient-quality");
-        all.MapGet("/quality-ranks", (string? division, string? period, bool? keepDust, RankCounties ranks, CancellationToken stop) =>
-                ranks.Read(division, period, keepDust is true, stop)
+        all.MapGet("/quality-ranks", (string? division, string? period, bool? keepDust, RankCounties ranks, CancellationToken ct) =>
+                ranks.Read(division, period, keepDust is true, ct)
             )
             .Requires(Duty.ReadReports)
             .WithSummary("环境质量排名");
         all.MapGet("/quality-ranks/export", ExportRanks.Handle).Requires(Duty.ReadReports);
-        all.MapGet("/quality-targets", (string? division, int? year, TrackTargets targets, CancellationToken stop) => targets.Read(division, year, stop))
+        all.MapGet("/quality-targets", (string? division, int? year, TrackTargets targets, CancellationToken ct) => targets.Read(division, year, ct))
             .Requires(Duty.ReadReports)
             .WithSummary("环境质量目标的完成情况");
         all.MapGet("/quality-targets/export", ExportTargets.Handle).Requires(Duty.ReadReports);

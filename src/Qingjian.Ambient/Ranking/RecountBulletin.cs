@@ -5,7 +5,7 @@ internal sealed class RecountBulletin(RankCounties ranks) : ActOn<QualityBulleti
 {
     public override async Task<Refusal?> Do(QualityBulletin thing, Plain ask, Work work)
     {
-        if (!(await ranks.Of(thing.Division, thing.Period, work.Stop)).Try(out var figures, out var why))
+        if (!(await ranks.Of(thing.Division, thing.Period, work.Cancellation)).Try(out var figures, out var why))
             return why;
         (thing.Figures, thing.CountedAt) = (figures, work.Now);
         thing.WorkedOnBy(work.Caller);

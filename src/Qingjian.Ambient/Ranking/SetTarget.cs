@@ -20,11 +20,11 @@ internal static class SetTarget
     /// <param name="Level">1 for Ⅰ类.</param>
     internal sealed record OfWater(string SiteId, int Year, long Version, int? Level = null);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Air(OfAir ask, AmbientDb db, QualityAreas areas, LiveSignals live, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Air(OfAir ask, AmbientDb db, QualityAreas areas, LiveSignals live, CancellationToken ct)
     {
         if (!QualityPeriod.ReadYear(ask.Year, db.Now).Try(out var year, out var why))
             return why.ToProblem();
-        if (!(await areas.Of(ask.Area, stop)).Try(out var area, out _) || area.Code != ask.Area)
+        if (!(await areas.Of(ask.Area, ct)).Try(out var area, out _) || area.Code != ask.Area)
             return Problems.NotFound();
         if (ask.FineParticles is < 1 or > MostParticles)
             return Refusal.OfField("target-particles", "fineParticles", $"浓度应在1至{MostParticles}之间，请改正。").ToProblem();
@@ -37,7 +37,7 @@ internal static class SetTarget
             target => (target.FineParticles, target.GoodDays) = (ask.FineParticles, ask.GoodDays),
             db,
             live,
-            stop
+            ct
         );
     }
 
@@ -47,18 +47,18 @@ internal static class SetTarget
         ISites sites,
         WaterEvaluation water,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!QualityPeriod.ReadYear(ask.Year, db.Now).Try(out var year, out var why))
             return why.ToProblem();
-        if (await sites.Find(ask.SiteId, stop) is not { Kind: SiteKind.Water } section || !section.Purposes.EverCounts)
+        if (await sites.Find(ask.SiteId, ct) is not { Kind: SiteKind.Water } section || !section.Purposes.EverCounts)
             return Problems.NotFound();
         var grade = water.Grades(year.LawDay).SkipLast(1).FirstOrDefault(each => each.Level == ask.Level);
         if (ask.Level is not null && grade is null)
             return Refusal.OfField("target-class", "level", "请在Ⅰ类至Ⅴ类中选择。").ToProblem();
         var said = $"{section.Name}{year.Name}的水质目标：{grade?.Name ?? "不设"}";
-        return await Keep(new(section.Id, section.Division, ask.Year, ask.Version, said), target => target.WaterLevel = ask.Level, db, live, stop);
+        return await Keep(new(section.Id, section.Division, ask.Year, ask.Version, said), target => target.WaterLevel = ask.Level, db, live, ct);
     }
 
     private sealed record Change(string Subject, string Division, int Year, long Version, string Said);
@@ -68,10 +68,10 @@ internal static class SetTarget
         Action<QualityTarget> set,
         AmbientDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var target = await db.Set<QualityTarget>().FirstOrDefaultAsync(row => row.Year == change.Year && row.Subject == change.Subject, stop);
+        var target = await db.Set<QualityTarget>().FirstOrDefaultAsync(row => row.Year == change.Year && row.Subject == change.Subject, ct);
         if (target is not null && !target.SetFrom.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.Of("target-from-above", "这项目标是上级下达的，请由上级调整。").ToProblem();
         if ((target?.Version ?? 0) != change.Version)
@@ -90,7 +90,7 @@ internal static class SetTarget
         set(target);
         // A target that was taken back binds nobody below.
         target.SetFrom = target is { FineParticles: null, GoodDays: null, WaterLevel: null } ? target.Division : db.Caller.Division;
-        await db.Commit(new Act("quality-target.set", "quality-target", target.Id, $"设定{change.Said}"), stop);
+        await db.Commit(new Act("quality-target.set", "quality-target", target.Id, $"设定{change.Said}"), ct);
         live.Raise("quality-targets");
         return TypedResults.NoContent();
     }

@@ -21,19 +21,19 @@ internal sealed class TrackTargets(
 
     internal sealed record Answer(int Year, DateOnly Until, IReadOnlyList<OfAir> Air, IReadOnlyList<OfWater> Water, IReadOnlyList<QualityGrade> Grades);
 
-    public async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string? division, int? year, CancellationToken stop) =>
-        QualityPeriod.ReadYear(year, db.Now).Try(out var period, out var why) && (await areas.Of(division, stop)).Try(out var area, out why)
-            ? TypedResults.Ok(await Of(area, period, await TwoYears(area, period, stop), stop))
+    public async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string? division, int? year, CancellationToken ct) =>
+        QualityPeriod.ReadYear(year, db.Now).Try(out var period, out var why) && (await areas.Of(division, ct)).Try(out var area, out why)
+            ? TypedResults.Ok(await Of(area, period, await TwoYears(area, period, ct), ct))
             : why.ToProblem();
 
     /// <summary>The days of the sites that count, from the beginning of the year before.</summary>
-    public async Task<ILookup<string, DayMeans>> TwoYears(QualityArea area, QualityPeriod period, CancellationToken stop) =>
-        QualityArea.Counted(area.Sites, await days.Of(area.Sites.Where(site => site.Purposes.EverCounts), new(period.From.Year - 1, 1, 1), period.To, stop));
+    public async Task<ILookup<string, DayMeans>> TwoYears(QualityArea area, QualityPeriod period, CancellationToken ct) =>
+        QualityArea.Counted(area.Sites, await days.Of(area.Sites.Where(site => site.Purposes.EverCounts), new(period.From.Year - 1, 1, 1), period.To, ct));
 
-    public async Task<Answer> Of(QualityArea area, QualityPeriod year, ILookup<string, DayMeans> known, CancellationToken stop)
+    public async Task<Answer> Of(QualityArea area, QualityPeriod year, ILookup<string, DayMeans> known, CancellationToken ct)
     {
         var number = year.From.Year;
-        var targets = await db.Set<QualityTarget>().AsNoTracking().Where(row => row.Year == number).ToDictionaryAsync(row => row.Subject, stop);
+        var targets = await db.Set<QualityTarget>().AsNoTracking().Where(row => row.Year == number).ToDictionaryAsync(row => row.Subject, ct);
         var ofAir =
             from each in area.Counties.Prepend(area).DistinctBy(one => one.Code)
             where each.Evaluated(SiteKind.Air, year).Count > 0

@@ -8,24 +8,24 @@ namespace Qingjian.Ambient.Release;
 internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law, ToleranceLaw tolerances)
 {
     /// <summary>What several departments measure; differences first.</summary>
-    public async Task<List<PlaceFigures>> Shared(string? division, DaySpan days, CancellationToken stop) =>
-        (await Of(division, days, leastSites: 2, stop)).FindAll(each => each.Allowed is not null);
+    public async Task<List<PlaceFigures>> Shared(string? division, DaySpan days, CancellationToken ct) =>
+        (await Of(division, days, leastSites: 2, ct)).FindAll(each => each.Allowed is not null);
 
     /// <summary>The same with all that one department alone measures.</summary>
-    public Task<List<PlaceFigures>> All(string? division, DaySpan days, CancellationToken stop) => Of(division, days, leastSites: 1, stop);
+    public Task<List<PlaceFigures>> All(string? division, DaySpan days, CancellationToken ct) => Of(division, days, leastSites: 1, ct);
 
-    private async Task<List<PlaceFigures>> Of(string? division, DaySpan days, int leastSites, CancellationToken stop)
+    private async Task<List<PlaceFigures>> Of(string? division, DaySpan days, int leastSites, CancellationToken ct)
     {
         var (area, table) = (DivisionScope.Prefix(division ?? ""), tolerances.On(days.From).Body);
         var found = new List<PlaceFigures>();
-        foreach (var ofKind in (await sites.All(stop)).Where(site => site.Division.StartsWith(area, StringComparison.Ordinal)).GroupBy(site => site.Kind))
+        foreach (var ofKind in (await sites.All(ct)).Where(site => site.Division.StartsWith(area, StringComparison.Ordinal)).GroupBy(site => site.Kind))
         {
             var (network, tolerance) = (law.Of(ofKind.Key), table.Sites.FirstOrDefault(each => each.Element == ofKind.Key));
             foreach (var place in Places(ofKind, tolerance?.NearbyMetres).Where(place => place.Count >= leastSites))
             {
                 var ids = place.ConvertAll(site => site.Id);
-                var hours = (await SoundHours(place, days, stop)).ToLookup(reading => reading.SiteId);
-                var samples = (await sites.Readings(ids, SitePeriod.Sample, days.Since, days.Until, stop)).ToLookup(reading => reading.SiteId);
+                var hours = (await SoundHours(place, days, ct)).ToLookup(reading => reading.SiteId);
+                var samples = (await sites.Readings(ids, SitePeriod.Sample, days.Since, days.Until, ct)).ToLookup(reading => reading.SiteId);
                 foreach (var factor in network.Factors)
                 {
                     var figures = place
@@ -48,13 +48,13 @@ internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law
     }
 
     // Hours that wait for a review count here no more than in a rank.
-    private async Task<IEnumerable<SiteReading>> SoundHours(List<AmbientSite> place, DaySpan days, CancellationToken stop)
+    private async Task<IEnumerable<SiteReading>> SoundHours(List<AmbientSite> place, DaySpan days, CancellationToken ct)
     {
-        var hours = await sites.Readings(place.ConvertAll(site => site.Id), SitePeriod.Hour, days.Since, days.Until, stop);
+        var hours = await sites.Readings(place.ConvertAll(site => site.Id), SitePeriod.Hour, days.Since, days.Until, ct);
         if (place[0].Kind != SiteKind.Air)
             return hours;
         var waiting = (
-            from site in await siteDays.Of(place, days.From, days.To, stop)
+            from site in await siteDays.Of(place, days.From, days.To, ct)
             from day in site
             from suspect in day.Suspects
             from hour in suspect.Hours

@@ -15,18 +15,18 @@ internal static class DraftRelease
         AmbientDb db,
         IDivisions divisions,
         Desk<DataRelease> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (month, today, division) = (request.Month.AddDays(1 - request.Month.Day), db.Today, db.Caller.DivisionCode);
         if (month.Year < DaySpan.FirstYear || month >= today.AddDays(1 - today.Day))
             return Refusal.OfField("release-month", "month", "请选择已经结束的月份。").ToProblem();
         if (
-            await db.Set<DataRelease>().AnyAsync(other => other.Division == division && other.Month == month && other.State != DataReleaseState.Withdrawn, stop)
+            await db.Set<DataRelease>().AnyAsync(other => other.Division == division && other.Month == month && other.State != DataReleaseState.Withdrawn, ct)
         )
             return Refusal.OfField("release-known", "month", "这个月已经有统一发布；需要更正的，请先撤销它。").ToProblem();
         var (since, until) = (BeijingTime.StartOf(month), BeijingTime.StartOf(month.AddMonths(1)));
-        if (!await db.Values.AnyAsync(row => row.At >= since && row.At < until, stop))
+        if (!await db.Values.AnyAsync(row => row.At >= since && row.At < until, ct))
             return Refusal.OfField("release-empty", "month", "这个月没有监测数据，请先导入数据，或者另选月份。").ToProblem();
         var release = new DataRelease
         {
@@ -37,7 +37,7 @@ internal static class DraftRelease
             DraftedBy = db.Caller.Name,
             DraftedAt = db.Now,
         };
-        await desk.Commit(release, desk.Begin(release, "draft", "开始核对", stop));
+        await desk.Commit(release, desk.Begin(release, "draft", "开始核对", ct));
         return TypedResults.Ok(new Drafted(release.Id));
     }
 }

@@ -9,7 +9,7 @@ internal sealed class ExplainDifference(ComparePlaces compare) : ActOn<DataRelea
 
     public override async Task<Refusal?> Do(DataRelease thing, Request ask, Work work)
     {
-        if ((await compare.Shared(thing.Division, thing.Days(), work.Stop)).Find(each => each.Key == ask.Key && each.Differs()) is not { } place)
+        if ((await compare.Shared(thing.Division, thing.Days(), work.Cancellation)).Find(each => each.Key == ask.Key && each.Differs()) is not { } place)
             return Refusal.Of("release-no-difference", "这一项现在没有超出允许范围的差异，请刷新页面。");
         if (place.Figures.FirstOrDefault(figure => figure.SiteId == ask.Holds) is not { } holds)
             return Refusal.OfField("release-holds", "holds", "请选择以哪个部门的数据为准。");

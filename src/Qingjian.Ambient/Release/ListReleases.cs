@@ -42,33 +42,33 @@ internal static class ListReleases
         ["reason"] = new("差异原因", line => line.Outdated ? null : line.Explanation?.Reason, 50),
     };
 
-    public static async Task<Results<Ok<List<ReleaseLine>>, ProblemHttpResult>> Lines(string id, AmbientDb db, ComparePlaces compare, CancellationToken stop) =>
-        await Find(id, db, stop) is { } release ? TypedResults.Ok(await LinesOf(release, compare, stop)) : Problems.NotFound();
+    public static async Task<Results<Ok<List<ReleaseLine>>, ProblemHttpResult>> Lines(string id, AmbientDb db, ComparePlaces compare, CancellationToken ct) =>
+        await Find(id, db, ct) is { } release ? TypedResults.Ok(await LinesOf(release, compare, ct)) : Problems.NotFound();
 
     public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
         string id,
         [AsParameters] SheetRequest sheet,
         AmbientDb db,
         ComparePlaces compare,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await Find(id, db, stop) is { } release
+        await Find(id, db, ct) is { } release
             ? await sheet.Answer(
                 release.Title,
                 release.State.InChinese(),
                 Columns,
-                await LinesOf(release, compare, stop),
+                await LinesOf(release, compare, ct),
                 new Act("data-release.export", "data-release", id, $"导出{release.Title}"),
-                stop
+                ct
             )
             : Problems.NotFound();
 
-    private static Task<DataRelease?> Find(string id, AmbientDb db, CancellationToken stop) =>
-        db.Set<DataRelease>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop);
+    private static Task<DataRelease?> Find(string id, AmbientDb db, CancellationToken ct) =>
+        db.Set<DataRelease>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
 
-    private static async Task<List<ReleaseLine>> LinesOf(DataRelease release, ComparePlaces compare, CancellationToken stop)
+    private static async Task<List<ReleaseLine>> LinesOf(DataRelease release, ComparePlaces compare, CancellationToken ct)
     {
-        var places = release.ReleasedAt is null ? await compare.All(release.Division, release.Days(), stop) : release.Places;
+        var places = release.ReleasedAt is null ? await compare.All(release.Division, release.Days(), ct) : release.Places;
         return [.. places.Select(place => ReleaseLine.Of(place, release.Explanations))];
     }
 }

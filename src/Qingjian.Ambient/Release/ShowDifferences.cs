@@ -15,14 +15,14 @@ internal static class ShowDifferences
         ComparePlaces compare,
         ToleranceLaw law,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = BeijingTime.DayOf(clock.GetUtcNow());
         var last = to ?? (from is null ? today.AddDays(-today.Day) : today);
         if (!DaySpan.Of(from, last, last.Day, DaySpan.OfHours).Try(out var days, out var why))
             return why.ToProblem();
-        var lines = (await compare.Shared(division, days, stop)).ConvertAll(place => ReleaseLine.Of(place, []));
+        var lines = (await compare.Shared(division, days, ct)).ConvertAll(place => ReleaseLine.Of(place, []));
         return TypedResults.Ok(new View(days.From, days.To, ElementLaw.Rule.Of(law.On(days.From)), lines));
     }
 }

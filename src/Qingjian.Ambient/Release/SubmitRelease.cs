@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Release;
 /// <summary>报批, once every difference is explained.</summary>
 internal sealed class SubmitRelease(ComparePlaces compare) : ActOn<DataRelease, Plain>
 {
-    public override async Task<Refusal?> Not(DataRelease thing, Work work) => Unexplained(thing, await compare.Shared(thing.Division, thing.Days(), work.Stop));
+    public override async Task<Refusal?> Not(DataRelease thing, Work work) => Unexplained(thing, await compare.Shared(thing.Division, thing.Days(), work.Cancellation));
 
     public override Task<Refusal?> Do(DataRelease thing, Plain ask, Work work)
     {

@@ -11,7 +11,7 @@ internal sealed class UndoValues(AmbientDb db) : UndoRule
 
     public override string PathOf(ImportedRecord record) => $"/sites/{record.As<SiteValues>().SiteId}";
 
-    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var (sites, since) = (records.Select(each => each.As<SiteValues>().SiteId).Distinct().ToList(), records[0].At);
         var traces = await db.Set<SourceTrace>()
@@ -25,7 +25,7 @@ internal sealed class UndoValues(AmbientDb db) : UndoRule
                 each.FromAt,
                 each.UntilAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var releases = await db.Set<DataRelease>()
             .IgnoreQueryFilters()
             .Where(each => each.State == DataReleaseState.Released && each.ReleasedAt >= since)
@@ -36,7 +36,7 @@ internal sealed class UndoValues(AmbientDb db) : UndoRule
                 each.Division,
                 each.Month,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var (record, values) in records.Select(each => (each, each.As<SiteValues>())))
         {
             var day = BeijingTime.DayOf(values.At);

@@ -24,10 +24,10 @@ internal static class ChangeSite
         AmbientDb db,
         IDivisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, stop) is not { } site)
+        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
             return above.ToProblem();
@@ -35,12 +35,12 @@ internal static class ChangeSite
         var whole = new RegisterSite.Request(site.Code, name, site.Kind, level, site.Division, longitude, latitude, department, lake, keeper, method, zone);
         if (whole.Fault(divisions, db.Caller.Division) is { } fault)
             return fault.ToProblem();
-        if (site.NotHandedOverBy(db.Caller, whole.Make().Department, await SetPurpose.Divisions(db, stop)) is { } ranked)
+        if (site.NotHandedOverBy(db.Caller, whole.Make().Department, await SetPurpose.Divisions(db, ct)) is { } ranked)
             return ranked.ToProblem();
         db.Expect(site, version);
         var moved = level == site.Level ? "" : $"，事权由{site.Level.InChinese()}改为{level.InChinese()}";
         moved += department == site.Department ? "" : $"，监测部门由{site.Department}改为{department}";
-        await db.Commit(new Act("site.change", "site", id, $"修改点位{whole.Onto(site).Name}{moved}"), stop);
+        await db.Commit(new Act("site.change", "site", id, $"修改点位{whole.Onto(site).Name}{moved}"), ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }

@@ -11,10 +11,10 @@ internal static class CloseSite
         AmbientDb db,
         IStations stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, stop) is not { } site)
+        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
             return above.ToProblem();
@@ -25,8 +25,8 @@ internal static class CloseSite
         db.Expect(site, request.Version);
         site.Closed = request.Closed;
         var (kind, word) = site.Closed ? ("site.close", "停用") : ("site.reopen", "恢复使用");
-        await db.Commit(new Act(kind, "site", id, $"{word}点位{site.Name}") { Reason = Typed.Text(request.Reason) }, stop);
-        await stations.Refresh(stop);
+        await db.Commit(new Act(kind, "site", id, $"{word}点位{site.Name}") { Reason = Typed.Text(request.Reason) }, ct);
+        await stations.Refresh(ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }

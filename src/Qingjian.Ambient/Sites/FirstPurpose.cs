@@ -19,7 +19,7 @@ internal sealed class FirstPurpose(AmbientDb db, StationReviewLaw law)
     private List<Site> known = [];
 
     /// <summary>Reads the register once, before any site is given its purpose.</summary>
-    public async Task Load(CancellationToken stop) => known = await db.Sites.IgnoreQueryFilters().AsNoTracking().ToListAsync(stop);
+    public async Task Load(CancellationToken ct) => known = await db.Sites.IgnoreQueryFilters().AsNoTracking().ToListAsync(ct);
 
     /// <summary>A new site that counts from a day counts for nothing before it.</summary>
     public Refusal? Give(Site site, SitePurpose? stated, DateOnly? from)

@@ -11,32 +11,32 @@ internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate
 
     private const int ChangesAtOnce = 5_000;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var heard = db.Sites.AsNoTracking().Where(site => site.Mn != null);
-        if (!await heard.AnyAsync(stop))
+        if (!await heard.AnyAsync(ct))
             return;
-        var position = (await db.Database.SqlQuery<long>($"""SELECT up_to AS "Value" FROM ambient_heard""").ToListAsync(stop))[0];
+        var position = (await db.Database.SqlQuery<long>($"""SELECT up_to AS "Value" FROM ambient_heard""").ToListAsync(ct))[0];
         while (readings.Changes(position, ChangesAtOnce) is { Count: > 0 } changes)
         {
             // After the changes, so that a logger set meanwhile is not passed over.
-            var sites = await heard.ToDictionaryAsync(site => site.Mn!, StringComparer.OrdinalIgnoreCase, stop);
+            var sites = await heard.ToDictionaryAsync(site => site.Mn!, StringComparer.OrdinalIgnoreCase, ct);
             var acts = new List<Act>();
             foreach (var hours in changes.Where(change => change.Kind is PeriodKind.Hour && sites.ContainsKey(change.Mn)).GroupBy(change => sites[change.Mn]))
                 if (
-                    await gate.Admit(hours.Key, SitePeriod.Hour, [.. Arrivals(hours.Key, hours.Select(change => change.Time).Distinct())], stop)
+                    await gate.Admit(hours.Key, SitePeriod.Hour, [.. Arrivals(hours.Key, hours.Select(change => change.Time).Distinct())], ct)
                     is > 0
                         and var entered
                 )
                     acts.Add(new("site.values", "site", hours.Key.Id, $"接收{hours.Key.Name}数采仪的{entered}条数据"));
             if (acts.Count > 0)
             {
-                await db.CommitAll(acts, stop);
+                await db.CommitAll(acts, ct);
                 db.ChangeTracker.Clear();
                 live.Raise(Site.Topic);
             }
             position = changes[^1].Position;
-            await db.Database.ExecuteSqlAsync($"UPDATE ambient_heard SET up_to = {position}", stop);
+            await db.Database.ExecuteSqlAsync($"UPDATE ambient_heard SET up_to = {position}", ct);
         }
     }
 

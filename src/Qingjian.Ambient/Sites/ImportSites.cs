@@ -47,7 +47,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
     public int Order => 90;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Code, "全省唯一；已登记的编码按文件更改。", Required: true, Example: "A01", Width: 14)
             {
@@ -74,10 +74,10 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
             new(Since, "评价用途从哪一天起算；不填为一直如此。", Width: 16),
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var stored = await db.Sites.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(site => site.Code, stop);
-        await purposes.Load(stop);
+        var stored = await db.Sites.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(site => site.Code, ct);
+        await purposes.Load(ct);
         var seen = new Dictionary<string, string>();
         return row => ValueTask.FromResult(Check(row));
 
@@ -123,11 +123,11 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
                 cells.Fault(Department, ranked.Message);
             else if (!changes && differences.Count > 0)
                 cells.Fault(Code, "这个点位已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
-            return cells.Close(Titles, () => Change(known.Id, request, entry, stop)) with { Changes = differences };
+            return cells.Close(Titles, () => Change(known.Id, request, entry, ct)) with { Changes = differences };
         }
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(Site.Topic);
         return Task.CompletedTask;
@@ -213,9 +213,9 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
         return new("site.import", "site", site.Id, $"导入登记点位{site.Name}");
     }
 
-    private async Task<Act?> Change(string id, RegisterSite.Request request, PurposeEntry? entry, CancellationToken stop)
+    private async Task<Act?> Change(string id, RegisterSite.Request request, PurposeEntry? entry, CancellationToken ct)
     {
-        var site = request.Onto(await db.Sites.SingleAsync(each => each.Id == id, stop));
+        var site = request.Onto(await db.Sites.SingleAsync(each => each.Id == id, ct));
         if (entry is not null)
             site.Purposes = [.. site.Purposes, entry];
         return new("site.change", "site", id, $"导入修改点位{site.Name}");

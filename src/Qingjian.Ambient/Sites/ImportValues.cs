@@ -36,7 +36,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
     public int Order => 91;
     public ModuleDb Db => db;
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
         var network = law.Of(kind);
         var open = db.Sites.Where(site => site.Kind == kind && !site.Closed).OrderBy(site => site.Code);
@@ -45,7 +45,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             new(Place, "已登记点位的编码或者名称。", Required: true, Width: 22)
             {
                 Also = ["点位编码", "点位名称", "点位编号", "监测点位", "采样点位", "站点", "站点编码", "站点名称", "断面", "断面名称", "断面编码", "station"],
-                Offers = await open.Select(site => site.Code + " " + site.Name).Take(MostOffered).ToListAsync(stop),
+                Offers = await open.Select(site => site.Code + " " + site.Name).Take(MostOffered).ToListAsync(ct),
             },
             new(At, "日期和时刻；手工采样可以只写日期。年、月、日分列的表，这里对应“日”。", Required: true, Example: "2026-03-01 13:00", Width: 18)
             {
@@ -79,10 +79,10 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
         ];
     }
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         var network = law.Of(kind);
-        var sites = (await db.Sites.AsNoTracking().Where(site => site.Kind == kind).ToListAsync(stop))
+        var sites = (await db.Sites.AsNoTracking().Where(site => site.Kind == kind).ToListAsync(ct))
             .SelectMany(site => new[] { site.Code, site.Name, site.Code + site.Name }.Select(Typed.NameKey).Distinct().Select(key => (key, site)))
             .ToLookup(pair => pair.key, pair => pair.site);
         var places = columns.Index().ToDictionary(column => column.Item.Title, column => column.Index);
@@ -131,7 +131,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             async Task<Act?> Take()
             {
                 var entry = new ValueEntry(ValueWay.File, db.Caller.Name, db.Now, row.Place(), news.ToDictionary(each => each.Code, each => each.Value));
-                await gate.Admit(site, period, [(at, entry)], stop);
+                await gate.Admit(site, period, [(at, entry)], ct);
                 return null;
             }
         }
@@ -145,13 +145,13 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             {
                 var (since, until) = (BeijingTime.StartOf(month), BeijingTime.StartOf(month.AddMonths(1)));
                 var rows = db.Values.AsNoTracking().Where(row => row.SiteId == site.Id && row.Period == period && row.At >= since && row.At < until);
-                months[site.Id] = kept = (period, month, await rows.ToDictionaryAsync(row => row.At, stop));
+                months[site.Id] = kept = (period, month, await rows.ToDictionaryAsync(row => row.At, ct));
             }
             return kept.Rows.GetValueOrDefault(at);
         }
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(Site.Topic);
         return Task.CompletedTask;

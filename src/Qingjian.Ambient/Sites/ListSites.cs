@@ -88,10 +88,10 @@ internal static class ListSites
             db.Values.Where(row => row.SiteId == site.Id).Max(row => (DateTimeOffset?)row.At)
         );
 
-    private static async Task<List<Row>> Shown(IReadOnlyList<Site> sites, AmbientDb db, IDivisions divisions, CancellationToken stop)
+    private static async Task<List<Row>> Shown(IReadOnlyList<Site> sites, AmbientDb db, IDivisions divisions, CancellationToken ct)
     {
         var ids = sites.Select(site => site.Id).ToList();
-        var rows = await db.Sites.Where(site => ids.Contains(site.Id)).Select(View(db)).ToDictionaryAsync(row => row.Id, stop);
+        var rows = await db.Sites.Where(site => ids.Contains(site.Id)).Select(View(db)).ToDictionaryAsync(row => row.Id, ct);
         return
         [
             .. sites

@@ -79,19 +79,19 @@ internal static class RegisterSite
         IDivisions divisions,
         FirstPurpose purposes,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.Fault(divisions, db.Caller.Division) is { } fault)
             return fault.ToProblem();
         var site = request.Make();
-        if (await db.Sites.IgnoreQueryFilters().AnyAsync(other => other.Code == site.Code, stop))
+        if (await db.Sites.IgnoreQueryFilters().AnyAsync(other => other.Code == site.Code, ct))
             return Refusal.OfField("site-known", "code", $"点位编码{site.Code}已经登记，请换一个编码。").ToProblem();
-        await purposes.Load(stop);
+        await purposes.Load(ct);
         if (purposes.Give(site, request.Purpose, request.PurposeFrom) is { } unfit)
             return unfit.ToProblem();
         db.Sites.Add(site);
-        await db.Commit(new Act("site.register", "site", site.Id, $"登记点位{site.Name}"), stop);
+        await db.Commit(new Act("site.register", "site", site.Id, $"登记点位{site.Name}"), ct);
         live.Raise(Site.Topic);
         return TypedResults.Ok(new Registered(site.Id, site.History().On(db.Today)));
     }

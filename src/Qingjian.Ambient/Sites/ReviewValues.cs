@@ -25,10 +25,10 @@ internal static class ReviewValues
         Request request,
         AmbientDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } site)
+        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
             return above.ToProblem();
@@ -38,7 +38,7 @@ internal static class ReviewValues
             return Refusal.OfField("site-review-times", "from", $"开始时间应不晚于结束时间，一次最多{DaySpan.OfHours}天，请改正。").ToProblem();
         var (reason, changed) = (Typed.Text(request.Reason), 0);
         var rows = db.Values.Where(row => row.SiteId == id && row.Period == request.Period && row.At >= request.From && row.At <= request.To);
-        foreach (var row in await rows.ToListAsync(stop))
+        foreach (var row in await rows.ToListAsync(ct))
         {
             var values = Turned(row, request.Valid).Where(each => request.Codes is not { Count: > 0 } codes || codes.Contains(each)).ToList();
             row.Review(values, request.Valid, db.Caller.Name, db.Now, reason);
@@ -49,7 +49,7 @@ internal static class ReviewValues
                 .OfField("site-review-none", "from", $"这段时间里所选因子没有{(request.Valid ? "审核无效" : "有效")}的数值，请核对时间和因子。")
                 .ToProblem();
         var (kind, word) = request.Valid ? ("site.restore", "恢复有效") : ("site.void", "判为无效");
-        await db.Commit(new Act(kind, "site", id, $"{site.Name}的{changed}个数值{word}") { Reason = reason }, stop);
+        await db.Commit(new Act(kind, "site", id, $"{site.Name}的{changed}个数值{word}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
         return TypedResults.Ok(new Reviewed(changed));
     }

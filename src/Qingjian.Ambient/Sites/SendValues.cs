@@ -29,19 +29,19 @@ internal static class SendValues
         ValueGate gate,
         SiteLaw law,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } site)
+        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Problems.NotFound();
         var network = law.Of(site.Kind);
         if ((Fault(request, network) ?? request.Rows.Select(row => gate.Bar(site, request.Period, row.At)).FirstOrDefault(bar => bar is not null)) is { } fault)
             return fault.ToProblem();
         var arrivals = request.Rows.Select(row => (row.At, Entry: EntryOf(row))).ToList();
-        if (site.NotCorrectedBy(db.Caller) is { } above && await gate.Replaces(site, request.Period, arrivals, stop))
+        if (site.NotCorrectedBy(db.Caller) is { } above && await gate.Replaces(site, request.Period, arrivals, ct))
             return above.ToProblem();
-        await gate.Admit(site, request.Period, arrivals, stop);
-        await db.Commit(new Act("site.values", "site", id, $"接收{site.Name}的{request.Rows.Count}条数据"), stop);
+        await gate.Admit(site, request.Period, arrivals, ct);
+        await db.Commit(new Act("site.values", "site", id, $"接收{site.Name}的{request.Rows.Count}条数据"), ct);
         live.Raise(Site.Topic);
         var impossible = from each in arrivals from pair in each.Entry.Values where pair.Value.Flaw is not null select new Flawed(each.At, pair.Key);
         return TypedResults.Ok(new Taken([.. impossible]));

@@ -22,10 +22,10 @@ internal static class SetLogger
         IStations stations,
         SecretBox secrets,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, stop) is not { } site)
+        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
             return above.ToProblem();
@@ -38,7 +38,7 @@ internal static class SetLogger
             if (Fault(mn, password, request, site, law.Of(site.Kind)) is { } fault)
                 return fault.ToProblem();
             // Another program of the house may have registered it a moment ago.
-            await stations.Refresh(stop);
+            await stations.Refresh(ct);
             if (stations.Find(mn) is { } other && other.MonitorId != id)
                 return Refusal.OfField("site-mn-known", "mn", $"MN {mn}已登记在企业或者其他点位，同一MN不能重复登记，请核对设备。").ToProblem();
             if (mn != site.Mn)
@@ -47,8 +47,8 @@ internal static class SetLogger
             site.SealedPassword = password is null ? site.SealedPassword : secrets.Seal(password);
         }
         db.Expect(site, request.Version);
-        await db.Commit(act, stop);
-        await stations.Refresh(stop);
+        await db.Commit(act, ct);
+        await stations.Refresh(ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }

@@ -17,18 +17,18 @@ internal static class SetPurpose
     /// <param name="Entry">Its place among the site's entries, from 0.</param>
     internal sealed record Withdrawal(long Version, int Entry, [Asks("理由", Most = 500)] string Reason);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, AmbientDb db, LiveSignals live, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         var ids = request.SiteIds.Distinct().ToList();
         if (ids.Count is 0 or > Most)
             return Refusal.OfField("site-purpose-sites", "siteIds", $"请勾选1至{Most}个点位。").ToProblem();
-        var sites = await db.Sites.AsNoTracking().Where(site => ids.Contains(site.Id)).OrderBy(site => site.Code).ToListAsync(stop);
+        var sites = await db.Sites.AsNoTracking().Where(site => ids.Contains(site.Id)).OrderBy(site => site.Code).ToListAsync(ct);
         if (sites.Count < ids.Count)
             return Problems.NotFound();
         var entry = new PurposeEntry(request.Purpose, request.From, Typed.Line(request.Basis), db.Caller.Name, db.Now);
-        var divisions = await Divisions(db, stop);
+        var divisions = await Divisions(db, ct);
         if (sites.Select(site => Bar(site, entry, db, divisions) ?? site.NeedsDay(entry.From, db.Today)).FirstOrDefault(bar => bar is not null) is { } why)
             return why.ToProblem();
         // What is sent twice is entered once.
@@ -36,7 +36,7 @@ internal static class SetPurpose
         {
             db.Attach(site);
             site.Purposes = [.. site.Purposes, entry];
-            await db.Commit(new Act("site.purpose", "site", site.Id, $"设定{site.Name}的评价用途：{Said(entry)}") { Reason = entry.Basis }, stop);
+            await db.Commit(new Act("site.purpose", "site", site.Id, $"设定{site.Name}的评价用途：{Said(entry)}") { Reason = entry.Basis }, ct);
             db.ChangeTracker.Clear();
         }
         live.Raise(Site.Topic);
@@ -48,26 +48,26 @@ internal static class SetPurpose
         Withdrawal request,
         AmbientDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, stop) is not { } site)
+        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Problems.NotFound();
         if (site.Purposes.ElementAtOrDefault(request.Entry) is not { Withdrawn: null } entry)
             return Refusal.Of("site-purpose-gone", "没有这条设定，或者它已经撤回，请刷新页面。").ToProblem();
-        if ((Bar(site, entry, db, await Divisions(db, stop)) ?? AskedFields.Fault(request)) is { } why)
+        if ((Bar(site, entry, db, await Divisions(db, ct)) ?? AskedFields.Fault(request)) is { } why)
             return why.ToProblem();
         db.Expect(site, request.Version);
         var reason = Typed.Text(request.Reason);
         var withdrawn = entry with { Withdrawn = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤回：{reason}" };
         site.Purposes = [.. site.Purposes.Select((each, at) => at == request.Entry ? withdrawn : each)];
-        await db.Commit(new Act("site.withdraw-purpose", "site", id, $"撤回{site.Name}的评价用途：{Said(entry)}") { Reason = reason }, stop);
+        await db.Commit(new Act("site.withdraw-purpose", "site", id, $"撤回{site.Name}的评价用途：{Said(entry)}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();
     }
 
-    public static Task<List<string>> Divisions(AmbientDb db, CancellationToken stop) =>
-        db.Sites.IgnoreQueryFilters().Select(site => site.Division).Distinct().ToListAsync(stop);
+    public static Task<List<string>> Divisions(AmbientDb db, CancellationToken ct) =>
+        db.Sites.IgnoreQueryFilters().Select(site => site.Division).Distinct().ToListAsync(ct);
 
     private static Refusal? Bar(Site site, PurposeEntry entry, AmbientDb db, List<string> divisions) =>
         site.NotKeptBy(db.Caller) ?? site.NotRepurposedBy(db.Caller, divisions) ?? site.NotPurposedBy(db.Caller, entry.Purpose, entry.From);

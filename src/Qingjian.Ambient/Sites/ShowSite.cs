@@ -24,10 +24,10 @@ internal static class ShowSite
     /// <param name="Unit">That of this site's logger.</param>
     internal sealed record Sent(string Code, string Name, string Standard, string Unit, IReadOnlyList<string> Units);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, AmbientDb db, SiteLaw law, ElementLaw standards, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, AmbientDb db, SiteLaw law, ElementLaw standards, CancellationToken ct)
     {
         var asked = db.Sites.AsNoTracking().Where(each => each.Id == id);
-        if (await asked.FirstOrDefaultAsync(stop) is not { } site)
+        if (await asked.FirstOrDefaultAsync(ct) is not { } site)
             return Problems.NotFound();
         var network = law.Of(site.Kind);
         List<Sent> sending =
@@ -37,7 +37,7 @@ internal static class ShowSite
             where factor.Units().Count > 1
             select new Sent(factor.Code, factor.Name, standard, site.SentIn.GetValueOrDefault(factor.Code, standard), factor.Units()),
         ];
-        var (row, rule) = (await asked.Select(ListSites.View(db)).FirstAsync(stop), standards.RuleOf(site.Shown(db.Today), db.Today));
+        var (row, rule) = (await asked.Select(ListSites.View(db)).FirstAsync(ct), standards.RuleOf(site.Shown(db.Today), db.Today));
         return TypedResults.Ok(
             new View(row.With(site, db.Today), site.Version, rule, network.SystemType, site.LabelsEnd, sending, site.History().Presumed, site.Purposes)
         );

@@ -29,12 +29,12 @@ internal static class ShowValues
         [AsParameters] Asked asked,
         AmbientDb db,
         SiteLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } site)
+        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Problems.NotFound();
-        return (await Read(site, asked, db, law, stop)).Try(out var course, out var why) ? TypedResults.Ok(course) : why.ToProblem();
+        return (await Read(site, asked, db, law, ct)).Try(out var course, out var why) ? TypedResults.Ok(course) : why.ToProblem();
     }
 
     public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
@@ -43,12 +43,12 @@ internal static class ShowValues
         [AsParameters] SheetRequest sheet,
         AmbientDb db,
         SiteLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } site)
+        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
             return Problems.NotFound();
-        if (!(await Read(site, asked, db, law, stop)).Try(out var course, out var why))
+        if (!(await Read(site, asked, db, law, ct)).Try(out var course, out var why))
             return why.ToProblem();
         SheetColumns<Row> columns = new() { ["at"] = new(course.Period is SitePeriod.Hour ? "时段开始" : "采样时间", row => row.At, 20) };
         foreach (var factor in course.Factors)
@@ -66,7 +66,7 @@ internal static class ShowValues
             columns,
             course.Rows,
             act,
-            stop
+            ct
         );
     }
 
@@ -76,25 +76,25 @@ internal static class ShowValues
         Word<SitePeriod> period,
         DateTimeOffset at,
         AmbientDb db,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Values.AsNoTracking().FirstOrDefaultAsync(each => each.SiteId == id && each.Period == period.Value && each.At == at, stop) is { } row
+        await db.Values.AsNoTracking().FirstOrDefaultAsync(each => each.SiteId == id && each.Period == period.Value && each.At == at, ct) is { } row
             ? TypedResults.Ok(row.Entries.Select(entry => new Origin(entry.Way, entry.By, entry.At, entry.Note, CellsOf([entry]))).ToList())
             : Problems.NotFound();
 
-    private static async Task<Outcome<Course>> Read(Site site, Asked asked, AmbientDb db, SiteLaw law, CancellationToken stop)
+    private static async Task<Outcome<Course>> Read(Site site, Asked asked, AmbientDb db, SiteLaw law, CancellationToken ct)
     {
         var own = db.Values.AsNoTracking().Where(row => row.SiteId == site.Id);
-        var period = asked.Period?.Value ?? (await own.AnyAsync(row => row.Period == SitePeriod.Hour, stop) ? SitePeriod.Hour : SitePeriod.Sample);
+        var period = asked.Period?.Value ?? (await own.AnyAsync(row => row.Period == SitePeriod.Hour, ct) ? SitePeriod.Hour : SitePeriod.Sample);
         own = own.Where(row => row.Period == period);
-        var (first, latest) = (await own.MinAsync(row => (DateTimeOffset?)row.At, stop), await own.MaxAsync(row => (DateTimeOffset?)row.At, stop));
+        var (first, latest) = (await own.MinAsync(row => (DateTimeOffset?)row.At, ct), await own.MaxAsync(row => (DateTimeOffset?)row.At, ct));
         // The hours of a station that fell silent are shown up to today: that is what its page has to say.
         var last = asked.To ?? BeijingTime.DayOf(site.Closed || period is SitePeriod.Sample ? latest ?? db.Now : db.Now);
         var (usual, most) = period is SitePeriod.Hour ? (UsualDays, DaySpan.OfHours) : (DaySpan.OfSamples / 4, DaySpan.OfSamples);
         if (!DaySpan.Of(asked.From, last, usual, most).Try(out var days, out var why))
             return why;
         var (since, until, network) = (days.Since, days.Until, law.Of(site.Kind));
-        var rows = await own.Where(row => row.At >= since && row.At < until).OrderBy(row => row.At).ToListAsync(stop);
+        var rows = await own.Where(row => row.At >= since && row.At < until).OrderBy(row => row.At).ToListAsync(ct);
         var every = period is SitePeriod.Hour ? network.EveryHours : null;
 
         // Nothing is due before the first value, after the last of a closed site, or of a period that has not ended.

@@ -6,18 +6,18 @@ namespace Qingjian.Ambient.Sites;
 /// <summary>The one way by which sites and their values are read.</summary>
 internal sealed class SiteDirectory(AmbientDb db, AmbientLaw law) : ISites
 {
-    public async Task<IReadOnlyList<AmbientSite>> All(CancellationToken stop) =>
-        [.. (await db.Sites.AsNoTracking().OrderBy(site => site.Code).ToListAsync(stop)).Select(site => site.Shown(db.Today))];
+    public async Task<IReadOnlyList<AmbientSite>> All(CancellationToken ct) =>
+        [.. (await db.Sites.AsNoTracking().OrderBy(site => site.Code).ToListAsync(ct)).Select(site => site.Shown(db.Today))];
 
-    public async Task<AmbientSite?> Find(string id, CancellationToken stop) =>
-        (await db.Sites.AsNoTracking().FirstOrDefaultAsync(site => site.Id == id, stop))?.Shown(db.Today);
+    public async Task<AmbientSite?> Find(string id, CancellationToken ct) =>
+        (await db.Sites.AsNoTracking().FirstOrDefaultAsync(site => site.Id == id, ct))?.Shown(db.Today);
 
     public async Task<IReadOnlyList<SiteReading>> Readings(
         IReadOnlyCollection<string> siteIds,
         SitePeriod period,
         DateTimeOffset from,
         DateTimeOffset until,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var found = await db
@@ -25,7 +25,7 @@ internal sealed class SiteDirectory(AmbientDb db, AmbientLaw law) : ISites
             .OrderBy(row => row.SiteId)
             .ThenBy(row => row.At)
             .Select(row => new SiteReading(row.SiteId, row.At, row.Measured))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return found.FindAll(reading => reading.Values.Count > 0);
     }
 

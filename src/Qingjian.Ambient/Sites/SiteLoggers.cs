@@ -9,10 +9,10 @@ internal sealed class SiteLoggers(HouseStore house, SiteLaw law, SecretBox secre
     private sealed record Row(string Id, string Mn, string Name, string Division, SiteKind Kind, bool Closed, string SealedPassword, bool LabelsEnd);
 
     // Sites are never removed, and their versions only grow.
-    public async Task<long> Stamp(CancellationToken stop) =>
-        (await house.Rows("SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM ambient_site", row => row.GetInt64(0), stop))[0];
+    public async Task<long> Stamp(CancellationToken ct) =>
+        (await house.Rows("SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM ambient_site", row => row.GetInt64(0), ct))[0];
 
-    public async Task<IReadOnlyList<Station>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<Station>> Read(CancellationToken ct)
     {
         var sites = await house.Rows(
             "SELECT id, mn, name, division, kind, closed, sealed_password, labels_end FROM ambient_site WHERE mn IS NOT NULL",
@@ -26,7 +26,7 @@ internal sealed class SiteLoggers(HouseStore house, SiteLaw law, SecretBox secre
                 row.GetString(6),
                 row.GetBoolean(7)
             ),
-            stop
+            ct
         );
         return [.. sites.Select(StationOf)];
     }

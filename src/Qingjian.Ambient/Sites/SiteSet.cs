@@ -25,6 +25,6 @@ internal sealed class SiteSet(AmbientDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
-        [.. (await db.Sites.AsNoTracking().In(slice.Division).Where(site => !site.Closed).ToListAsync(stop)).Select(site => new Row(site))];
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
+        [.. (await db.Sites.AsNoTracking().In(slice.Division).Where(site => !site.Closed).ToListAsync(ct)).Select(site => new Row(site))];
 }

@@ -41,7 +41,7 @@ internal static class SitesModule
         var sites = app.MapGroup("/api/sites").WithTags("sites");
         ListSites.Map(sites);
         sites
-            .MapGet("/all", async (ISites known, CancellationToken stop) => TypedResults.Ok(await known.All(stop)))
+            .MapGet("/all", async (ISites known, CancellationToken ct) => TypedResults.Ok(await known.All(ct)))
             .Requires(Duty.ReadReports)
             .WithSummary("全部环境质量点位，不分页");
         sites.MapGet("/{id}", ShowSite.Handle).Requires(Duty.ReadReports).WithSummary("环境质量点位详情");

@@ -8,9 +8,9 @@ internal sealed class SitesOnMap(ISites sites) : IMapLayer
     public string Key => "sites";
     public Duty Duty => Duty.ReadReports;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop) =>
+    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct) =>
         [
-            .. from site in await sites.All(stop)
+            .. from site in await sites.All(ct)
             where !site.Closed
             select new MapMark(null, site.Name, $"{site.Kind.InChinese()}（{site.Department}）", site.Level.InChinese(), Tone.Blue, $"/sites/{site.Id}")
             {

@@ -15,11 +15,11 @@ internal sealed class ValueGate(AmbientDb db)
 
     /// <summary>Enters what is new of each entry under the start of its period.</summary>
     /// <returns>How many entries said something new.</returns>
-    public async Task<int> Admit(Site site, SitePeriod period, IReadOnlyList<(DateTimeOffset At, ValueEntry Entry)> arrivals, CancellationToken stop)
+    public async Task<int> Admit(Site site, SitePeriod period, IReadOnlyList<(DateTimeOffset At, ValueEntry Entry)> arrivals, CancellationToken ct)
     {
         if (arrivals.Count == 0)
             return 0;
-        var kept = await Kept(site.Id, period, Key(arrivals.Min(each => each.At)), Key(arrivals.Max(each => each.At)), stop);
+        var kept = await Kept(site.Id, period, Key(arrivals.Min(each => each.At)), Key(arrivals.Max(each => each.At)), ct);
         var entered = 0;
         foreach (var (at, entry) in arrivals)
         {
@@ -46,9 +46,9 @@ internal sealed class ValueGate(AmbientDb db)
     }
 
     /// <summary>Whether one of them would take the place of another value.</summary>
-    public async Task<bool> Replaces(Site site, SitePeriod period, IReadOnlyList<(DateTimeOffset At, ValueEntry Entry)> arrivals, CancellationToken stop)
+    public async Task<bool> Replaces(Site site, SitePeriod period, IReadOnlyList<(DateTimeOffset At, ValueEntry Entry)> arrivals, CancellationToken ct)
     {
-        var kept = await Kept(site.Id, period, Key(arrivals.Min(each => each.At)), Key(arrivals.Max(each => each.At)), stop);
+        var kept = await Kept(site.Id, period, Key(arrivals.Min(each => each.At)), Key(arrivals.Max(each => each.At)), ct);
         return arrivals.Any(each =>
             kept.TryGetValue(Key(each.At), out var row)
             && each.Entry.Values.Any(pair => row.Present(pair.Key) is not null && row.IsNews(each.Entry.Way, pair.Key, pair.Value))
@@ -63,14 +63,14 @@ internal sealed class ValueGate(AmbientDb db)
         SitePeriod period,
         DateTimeOffset first,
         DateTimeOffset last,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // A long table brings the factors of one period one by one, before any is written.
         if (first == last)
-            return await db.Values.FindAsync([siteId, period, first], stop) is { } only ? new() { [first] = only } : [];
+            return await db.Values.FindAsync([siteId, period, first], ct) is { } only ? new() { [first] = only } : [];
         return await db
             .Values.Where(row => row.SiteId == siteId && row.Period == period && row.At >= first && row.At <= last)
-            .ToDictionaryAsync(row => row.At, stop);
+            .ToDictionaryAsync(row => row.At, ct);
     }
 }

@@ -22,22 +22,22 @@ internal static class EnterOffsiteFinding
         Desk<OffsiteFinding> desk,
         ISources sources,
         FileStore files,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await sources.Enterprise(request.EnterpriseId, stop) is not { } source)
+        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } source)
             return Refusal.OfField("offsite-source", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内，请重新选择。").ToProblem();
         if (request.FoundAt > db.Now || request.FoundAt.Year < 2000)
             return Refusal.OfField("offsite-time", "foundAt", "发现时间晚于现在，或者年份不对，请改正。").ToProblem();
         List<string> ids = [.. (request.FileIds ?? []).Distinct()];
-        var pictures = await files.Find(ids, stop);
+        var pictures = await files.Find(ids, ct);
         if (pictures.Count != ids.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。").ToProblem();
         var finding = OffsiteFinding.At(source, request.Kind, request.Element, request.FoundAt, Typed.Text(request.Text), db);
         finding.FileIds = ids;
-        var work = desk.Begin(finding, "enter", "登记", stop).Because(finding.Text);
+        var work = desk.Begin(finding, "enter", "登记", ct).Because(finding.Text);
         foreach (var picture in pictures)
             work.Act.Enter("evidence.add", picture.Sha256, picture.Size);
         await desk.Commit(finding, work);

@@ -31,17 +31,17 @@ internal static class EnterSurvey
         FileStore files,
         IDivisions divisions,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var file = request.FileIds is [{ } id] && await files.Find([id], stop) is [var found] ? found : null;
+        var file = request.FileIds is [{ } id] && await files.Find([id], ct) is [var found] ? found : null;
         if (!Came(request, file, files).Try(out var came, out var why) || !came.Cleaned(request.Datum, db.Now).Try(out var rows, out why))
             return (request.Rows is null ? Refusal.OfField(why.Code, "fileIds", why.Message) : why).ToProblem();
         var track = rows.InColumns();
         await using var house = scopes.AsHouse();
-        var spots = await house.ServiceProvider.GetRequiredService<MatchSpots>().Of(rows, track, request.Craft, request.WindFrom, stop);
+        var spots = await house.ServiceProvider.GetRequiredService<MatchSpots>().Of(rows, track, request.Craft, request.WindFrom, ct);
         var survey = new Survey
         {
             Id = NewId.Make(),
@@ -58,7 +58,7 @@ internal static class EnterSurvey
             SpotCount = spots.Count,
             FileId = file?.Id,
         };
-        var work = desk.Begin(survey, "enter", $"登记走航：{survey.Points}个点，{spots.Count}处高值区", stop);
+        var work = desk.Begin(survey, "enter", $"登记走航：{survey.Points}个点，{spots.Count}处高值区", ct);
         db.Add(
             new SurveyTrack
             {

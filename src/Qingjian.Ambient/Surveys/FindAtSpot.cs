@@ -14,22 +14,22 @@ internal static class FindAtSpot
         AmbientDb db,
         Desk<OffsiteFinding> desk,
         ISources sources,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Surveys.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } survey)
+        if (await db.Surveys.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } survey)
             return Problems.NotFound();
         if (survey.State is SurveyState.Withdrawn)
             return Refusal.Of("survey-withdrawn", "这次走航已经作废，请用有效的走航登记发现。").ToProblem();
-        var kept = await db.Set<SurveyTrack>().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var kept = await db.Set<SurveyTrack>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         if (
             kept.Spots.FirstOrDefault(each => each.Number == request.Spot) is not { } spot
             || spot.Sources.FirstOrDefault(each => each.EnterpriseId == request.EnterpriseId) is not { } matched
-            || await sources.Enterprise(matched.EnterpriseId, stop) is not { } source
+            || await sources.Enterprise(matched.EnterpriseId, ct) is not { } source
         )
             return Refusal.Of("survey-source", "这处高值区没有这个来源，或者它不在您的管辖范围内，请刷新后重新选择。").ToProblem();
-        await db.ClaimUnique(["survey finding", id, $"{spot.Number}", source.Id], stop);
-        if (await db.OffsiteFindings.AnyAsync(each => each.SurveyId == id && each.Spot == spot.Number && each.EnterpriseId == source.Id, stop))
+        await db.ClaimUnique(["survey finding", id, $"{spot.Number}", source.Id], ct);
+        if (await db.OffsiteFindings.AnyAsync(each => each.SurveyId == id && each.Spot == spot.Number && each.EnterpriseId == source.Id, ct))
             return Refusal.Of("offsite-known", "这条发现已经登记，请刷新后打开它。").ToProblem();
         var unit = kept.Track.Columns.First(column => column.Name == spot.Factor).Unit;
         var finding = OffsiteFinding.At(
@@ -42,7 +42,7 @@ internal static class FindAtSpot
             db
         );
         (finding.SurveyId, finding.Spot) = (id, spot.Number);
-        await desk.Commit(finding, desk.Begin(finding, "enter", "由高值区登记", stop).Because(finding.Text));
+        await desk.Commit(finding, desk.Begin(finding, "enter", "由高值区登记", ct).Because(finding.Text));
         return TypedResults.Ok(new EnterOffsiteFinding.Entered(finding.Id));
     }
 }

@@ -19,7 +19,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
     public int Order => 82;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Owners.EnterpriseTitle, "统一社会信用代码或者全称。", Required: true, Width: 34) { Also = Owners.EnterpriseAlso },
             new(Kind, "怎样发现的。", Required: true, Choices: Cells.Words(Kinds), Width: 12) { Also = ["发现方式", "监管手段", "类型", "来源"] },
@@ -28,13 +28,13 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
             new(Text, "发现了什么。", Required: true, Width: 60) { Also = ["问题描述", "异常情况", "发现的问题", "描述", "内容"] },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(stop);
+        var owners = await sources.Owners(ct);
         // The list shows what the meters found beside what was entered, and so does its export.
-        var known = (await db.OffsiteFindings.AsNoTracking().ToListAsync(stop))
+        var known = (await db.OffsiteFindings.AsNoTracking().ToListAsync(ct))
             .Select(each => KeyOf(each.EnterpriseId, each.FoundAt, each.Text))
-            .Concat((await meters.Breaches(new ListQuery(), stop)).Select(each => KeyOf(each.EnterpriseId, each.At, each.Say)))
+            .Concat((await meters.Breaches(new ListQuery(), ct)).Select(each => KeyOf(each.EnterpriseId, each.At, each.Say)))
             .ToHashSet();
         var above = new Dictionary<(string, long, string), string>();
         return row =>
@@ -65,7 +65,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
     // A workbook shows minutes.
     private static (string, long, string) KeyOf(string source, DateTimeOffset at, string text) => (source, at.ToUnixTimeSeconds() / 60, Typed.NameKey(text));
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(OffsiteLife.Table.Topic);
         live.Raise("inbox");

@@ -38,15 +38,15 @@ internal static class ListOffsiteFindings
 
     public static void Map(RouteGroupBuilder findings) => Register.Map(findings);
 
-    private static async Task<List<Row>> All(ListQuery query, AmbientDb db, IElectricity electricity, CancellationToken stop)
+    private static async Task<List<Row>> All(ListQuery query, AmbientDb db, IElectricity electricity, CancellationToken ct)
     {
         var entered = await db
             .OffsiteFindings.In(query.Division)
             .Between(query, f => f.FoundAt)
             .Saying(query, f => f.EnterpriseName, f => f.Text)
             .Select(f => new Row(f.Id, f.Kind, f.EnterpriseId, f.EnterpriseName, f.Division, f.FoundAt, f.Text, f.ByName, f.State, OffsiteFinding.Pages + f.Id))
-            .ToListAsync(stop);
-        var metered = (await electricity.Breaches(query, stop)).Select(b => new Row(
+            .ToListAsync(ct);
+        var metered = (await electricity.Breaches(query, ct)).Select(b => new Row(
             b.Id,
             OffsiteKind.Electricity,
             b.EnterpriseId,

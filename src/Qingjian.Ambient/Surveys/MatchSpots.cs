@@ -14,7 +14,7 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
     private sealed record Wind(double? From, double? Speed, string Told);
 
     /// <param name="windFrom">What the crew noted for the whole mission.</param>
-    public async Task<List<SurveySpot>> Of(TrackRows rows, MeasuredTrack track, SurveyCraft craft, double? windFrom, CancellationToken stop)
+    public async Task<List<SurveySpot>> Of(TrackRows rows, MeasuredTrack track, SurveyCraft craft, double? windFrom, CancellationToken ct)
     {
         var (rules, spots) = (law.At(track.TimeOf(0)).Body, new List<SurveySpot>());
         foreach (var column in track.Columns)
@@ -24,13 +24,13 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
             var (place, at) = (track.PlaceOf(peak), track.TimeOf(peak));
             var (direction, way, found) =
                 craft is SurveyCraft.Boat
-                    ? await Upstream(place, rules, stop)
+                    ? await Upstream(place, rules, ct)
                     : await Upwind(
                         place,
                         Carried(points.ConvertAll(point => rows.Rows[point]), rules)
-                            ?? (windFrom is null ? await OfStation(place, at, rules, stop) : new(windFrom, null, "登记的")),
+                            ?? (windFrom is null ? await OfStation(place, at, rules, ct) : new(windFrom, null, "登记的")),
                         rules,
-                        stop
+                        ct
                     );
             spots.Add(
                 new(
@@ -65,14 +65,14 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
             : null;
     }
 
-    private async Task<Wind?> OfStation(Coordinates place, DateTimeOffset at, TracingRules rules, CancellationToken stop)
+    private async Task<Wind?> OfStation(Coordinates place, DateTimeOffset at, TracingRules rules, CancellationToken ct)
     {
-        var near = (await sites.All(stop))
+        var near = (await sites.All(ct))
             .Where(site => site.Kind is SiteKind.Air && Away(site) <= rules.HotSpots.WindKilometres * 1000)
             .OrderBy(Away)
             .ToList();
         // The hour that the moment lies in may not have ended yet; then the one before it speaks.
-        var readings = await sites.Readings(near.ConvertAll(site => site.Id), SitePeriod.Hour, at.AddHours(-2), at.AddMilliseconds(1), stop);
+        var readings = await sites.Readings(near.ConvertAll(site => site.Id), SitePeriod.Hour, at.AddHours(-2), at.AddMilliseconds(1), ct);
         return near.SelectMany(
                 site => readings.Where(reading => reading.SiteId == site.Id).Reverse(),
                 (site, reading) => (Site: site, Hour: Winds.Of(reading.At, reading, rules))
@@ -84,11 +84,11 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
         double Away(AmbientSite site) => place.MetresTo(new(site.Longitude, site.Latitude));
     }
 
-    private async Task<(double?, string, IEnumerable<SpotSource>)> Upwind(Coordinates place, Wind? wind, TracingRules rules, CancellationToken stop)
+    private async Task<(double?, string, IEnumerable<SpotSource>)> Upwind(Coordinates place, Wind? wind, TracingRules rules, CancellationToken ct)
     {
         var (reach, calm) = (rules.HotSpots.Kilometres, wind?.Speed < rules.Wind.CalmBelow);
         var direction = calm ? null : wind?.From;
-        var around = await mouths.Around(place, reach * 1000, Medium.Air, rules, stop);
+        var around = await mouths.Around(place, reach * 1000, Medium.Air, rules, ct);
         return (
             direction,
             direction is { } degrees
@@ -101,12 +101,12 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
         );
     }
 
-    private async Task<(double?, string, IEnumerable<SpotSource>)> Upstream(Coordinates place, TracingRules rules, CancellationToken stop)
+    private async Task<(double?, string, IEnumerable<SpotSource>)> Upstream(Coordinates place, TracingRules rules, CancellationToken ct)
     {
         var reach = rules.HotSpots.Kilometres;
-        if (await rivers.Above(place, reach * 1000, stop) is not { } water)
+        if (await rivers.Above(place, reach * 1000, ct) is not { } water)
             return (null, "附近没有登记的河段，无法查找上游的来源", []);
-        var around = await mouths.Around(place, reach * 1000 + water.FarthestOff, Medium.Water, rules, stop);
+        var around = await mouths.Around(place, reach * 1000 + water.FarthestOff, Medium.Water, rules, ct);
         return (
             null,
             $"沿河查找上游{reach}公里内的来源",

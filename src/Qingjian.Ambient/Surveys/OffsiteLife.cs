@@ -20,6 +20,6 @@ internal sealed class OffsiteHappenings : ISourceHappenings
     public IReadOnlyDictionary<string, Duty> Matters { get; } = new Dictionary<string, Duty> { [OffsiteLife.Table.Type] = Duty.ReadReports };
     public IReadOnlyDictionary<string, Duty> Stepwise => Matters;
 
-    public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop) =>
+    public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<SourceHappening>>([]);
 }

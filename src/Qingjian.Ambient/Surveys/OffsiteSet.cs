@@ -27,7 +27,7 @@ internal sealed class OffsiteSet(AmbientDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db
             .OffsiteFindings.AsNoTracking()
             .In(slice.Division)
@@ -37,6 +37,6 @@ internal sealed class OffsiteSet(AmbientDb db) : IDataset
                 {
                     EnterpriseId = one.EnterpriseId,
                 },
-                stop
+                ct
             );
 }

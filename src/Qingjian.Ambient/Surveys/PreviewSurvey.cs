@@ -27,9 +27,9 @@ internal static class PreviewSurvey
     /// <param name="Fault">Why these columns make no track; null where they do.</param>
     internal sealed record View(string Region, IReadOnlyList<Column> Columns, Way? Track, string? Fault);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(Request request, AmbientDb db, FileStore files, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(Request request, AmbientDb db, FileStore files, CancellationToken ct)
     {
-        if (await files.Find([request.FileId], stop) is not [var file])
+        if (await files.Find([request.FileId], ct) is not [var file])
             return Refusal.Of("survey-file", "没有找到这个文件，请重新上传。").ToProblem();
         await using var content = files.Open(file);
         if (!TrackColumns.Read(content, request.Columns).Try(out var table, out var why))

@@ -29,15 +29,15 @@ internal static class ReadOffsiteFinding
         AmbientDb db,
         FileStore files,
         IQuickResponse response,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.OffsiteFindings.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } finding)
+        if (await db.OffsiteFindings.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } finding)
             return Problems.NotFound();
-        var shown = (await files.Find(finding.FileIds, stop)).ToLookup(file => file.Type is "image/png" or "image/jpeg" or "image/webp", file => file.Id);
-        var survey = await db.Surveys.Where(each => each.Id == finding.SurveyId).Select(each => each.Id).FirstOrDefaultAsync(stop);
+        var shown = (await files.Find(finding.FileIds, ct)).ToLookup(file => file.Type is "image/png" or "image/jpeg" or "image/webp", file => file.Id);
+        var survey = await db.Surveys.Where(each => each.Id == finding.SurveyId).Select(each => each.Id).FirstOrDefaultAsync(ct);
         return TypedResults.Ok(
-            new Beside([.. shown[true]], [.. shown[false]], survey, (await response.Of([OffsiteFinding.Pages + id], stop)).Values.FirstOrDefault())
+            new Beside([.. shown[true]], [.. shown[false]], survey, (await response.Of([OffsiteFinding.Pages + id], ct)).Values.FirstOrDefault())
         );
     }
 }

@@ -30,14 +30,14 @@ internal static class ReadSurvey
     );
 
     /// <param name="factor">Its name; without it the first that has a hot spot.</param>
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, string? factor, AmbientDb db, TracingLaw law, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, string? factor, AmbientDb db, TracingLaw law, CancellationToken ct)
     {
-        if (await db.Set<SurveyTrack>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { Track: var track } kept)
+        if (await db.Set<SurveyTrack>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { Track: var track } kept)
             return Problems.NotFound();
         var wanted = factor ?? (kept.Spots is [var first, ..] ? first.Factor : null);
         var column = track.Columns.FirstOrDefault(each => each.Name == wanted) ?? track.Columns[0];
         var (rules, background) = (law.At(track.TimeOf(0)).Body, HotSpots.BackgroundOf(column));
-        var made = await db.OffsiteFindings.AsNoTracking().Where(finding => finding.SurveyId == id).ToListAsync(stop);
+        var made = await db.OffsiteFindings.AsNoTracking().Where(finding => finding.SurveyId == id).ToListAsync(ct);
         return TypedResults.Ok(
             new View(
                 [.. track.Columns.Select(each => each.Name)],

@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Surveys;
 internal sealed class SendToFinding(AmbientDb db, IQuickResponse response) : ActOn<OffsiteFinding, Plain>
 {
     public override async Task<Refusal?> Not(OffsiteFinding thing, Work work) =>
-        await db.Surveys.IgnoreQueryFilters().AnyAsync(survey => survey.Id == thing.SurveyId && survey.State == SurveyState.Withdrawn, work.Stop)
+        await db.Surveys.IgnoreQueryFilters().AnyAsync(survey => survey.Id == thing.SurveyId && survey.State == SurveyState.Withdrawn, work.Cancellation)
             ? Refusal.Of("survey-withdrawn", "它依据的走航已经作废，请排除这条发现；仍需核查的，请另行登记。")
             : null;
 
@@ -23,6 +23,6 @@ internal sealed class SendToFinding(AmbientDb db, IQuickResponse response) : Act
                 SourceSubcode = thing.Kind is OffsiteKind.Drone ? "drone" : null,
                 FileIds = thing.FileIds,
             },
-            work.Stop
+            work.Cancellation
         );
 }

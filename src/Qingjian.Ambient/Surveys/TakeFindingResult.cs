@@ -17,23 +17,23 @@ internal sealed class TakeFindingResult : ActOn<OffsiteFinding, ResponseAnswered
 [StoredName("ambient.offsite-finding-answered", Title = "把核查结果带回非现场发现")]
 internal sealed class HearFindingResult(AmbientDb db, Desk<OffsiteFinding> desk) : IHear<ResponseAnswered>, IHear<ResponseCalledOff>
 {
-    public async Task Hear(ResponseAnswered fact, CancellationToken stop)
+    public async Task Hear(ResponseAnswered fact, CancellationToken ct)
     {
-        if (await FindingOf(fact.Origin, stop) is { } finding)
-            await desk.Take<TakeFindingResult, ResponseAnswered>(finding, fact, stop);
+        if (await FindingOf(fact.Origin, ct) is { } finding)
+            await desk.Take<TakeFindingResult, ResponseAnswered>(finding, fact, ct);
     }
 
-    public async Task Hear(ResponseCalledOff fact, CancellationToken stop)
+    public async Task Hear(ResponseCalledOff fact, CancellationToken ct)
     {
-        if (await FindingOf(fact.Origin, stop) is { } finding)
-            await desk.Take<Moves<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>(finding, fact, stop);
+        if (await FindingOf(fact.Origin, ct) is { } finding)
+            await desk.Take<Moves<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>(finding, fact, ct);
     }
 
-    private async Task<OffsiteFinding?> FindingOf(string origin, CancellationToken stop)
+    private async Task<OffsiteFinding?> FindingOf(string origin, CancellationToken ct)
     {
         if (!origin.StartsWith(OffsiteFinding.Pages, StringComparison.Ordinal))
             return null;
         var id = origin[OffsiteFinding.Pages.Length..];
-        return await db.OffsiteFindings.FirstOrDefaultAsync(each => each.Id == id, stop);
+        return await db.OffsiteFindings.FirstOrDefaultAsync(each => each.Id == id, ct);
     }
 }

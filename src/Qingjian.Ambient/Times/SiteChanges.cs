@@ -5,9 +5,9 @@ namespace Qingjian.Ambient.Times;
 /// <summary>The list of changes knows no areas: the values that it names do.</summary>
 internal sealed class SiteChanges(AmbientDb db) : ISiteChanges
 {
-    public async Task<long> Last(CancellationToken stop) => await db.Set<SiteChange>().MaxAsync(change => (long?)change.Position, stop) ?? 0;
+    public async Task<long> Last(CancellationToken ct) => await db.Set<SiteChange>().MaxAsync(change => (long?)change.Position, ct) ?? 0;
 
-    public async Task<IReadOnlyList<SiteValuesChanged>> Between(long after, long last, CancellationToken stop)
+    public async Task<IReadOnlyList<SiteValuesChanged>> Between(long after, long last, CancellationToken ct)
     {
         var changed = await (
             from change in db.Set<SiteChange>()
@@ -15,7 +15,7 @@ internal sealed class SiteChanges(AmbientDb db) : ISiteChanges
             from row in db.Values.Where(each => each.SiteId == change.SiteId && each.Period == change.Period && each.At == change.At)
             orderby change.Position
             select new SiteValuesChanged(row.SiteId, row.Period, row.At, row.Measured)
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return changed.ConvertAll(each => each with { Time = each.Time.ToOffset(BeijingTime.Offset) });
     }
 }

@@ -12,10 +12,10 @@ internal sealed class SiteTimes(AmbientDb db) : ISiteTimes
         DateTimeOffset until,
         int most,
         bool newestFirst,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var rows = db.Values.Where(row => row.SiteId == siteId && row.Period == period && row.At >= from && row.At < until);
-        return await (newestFirst ? rows.OrderByDescending(row => row.At) : rows.OrderBy(row => row.At)).Select(row => row.At).Take(most).ToListAsync(stop);
+        return await (newestFirst ? rows.OrderByDescending(row => row.At) : rows.OrderBy(row => row.At)).Select(row => row.At).Take(most).ToListAsync(ct);
     }
 }

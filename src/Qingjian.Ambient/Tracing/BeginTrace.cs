@@ -22,10 +22,10 @@ internal sealed class BeginTrace(AmbientDb db, Desk<SourceTrace> desk, IServiceS
         ISites sites,
         TracingLaw law,
         BeginTrace begin,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sites.Find(request.SiteId, stop) is not { } site)
+        if (await sites.Find(request.SiteId, ct) is not { } site)
             return Refusal.OfField("tracing-site", "siteId", "请选择本辖区内的空气站或者河流断面。").ToProblem();
         if (request.From.Year < 2000 || request.From > db.Now || request.Until <= request.From)
             return Refusal.OfField("tracing-hours", "from", "开始时间要早于结束时间和现在，请改正。").ToProblem();
@@ -38,21 +38,21 @@ internal sealed class BeginTrace(AmbientDb db, Desk<SourceTrace> desk, IServiceS
             return Refusal.OfField("tracing-speed", "speed", $"流速应在{Slowest}至{Fastest}米/秒之间，请核对；不知道可以不填。").ToProblem();
         var until = HourOf(request.Until.AddTicks(-1)).AddHours(1);
         var same = db.Traces.Where(trace => trace.SiteId == site.Id && trace.FactorCode == factor.Code && trace.FromAt == since && trace.UntilAt == until);
-        if (await same.Select(trace => trace.Number).FirstOrDefaultAsync(stop) is { } number)
+        if (await same.Select(trace => trace.Number).FirstOrDefaultAsync(ct) is { } number)
             return Refusal.OfField("tracing-known", "from", $"这段时间已经溯源，请在列表中打开{number}。").ToProblem();
         var asked = new TraceQuestion(site, factor, since, until, site.Kind is SiteKind.Water ? request.Speed : null);
-        return (await begin.Of(asked, "发起溯源", stop)).Try(out var made, out var why) ? TypedResults.Ok(new Begun(made.Id)) : why.ToProblem();
+        return (await begin.Of(asked, "发起溯源", ct)).Try(out var made, out var why) ? TypedResults.Ok(new Begun(made.Id)) : why.ToProblem();
     }
 
-    public async Task<Outcome<SourceTrace>> Of(TraceQuestion asked, string line, CancellationToken stop)
+    public async Task<Outcome<SourceTrace>> Of(TraceQuestion asked, string line, CancellationToken ct)
     {
-        if (!(await TraceSources.AsHouse(scopes, asked, stop)).Try(out var report, out var why))
+        if (!(await TraceSources.AsHouse(scopes, asked, ct)).Try(out var report, out var why))
             return why;
         var year = db.Today.Year;
         var trace = new SourceTrace
         {
             Id = NewId.Make(),
-            Number = $"溯源〔{year}〕{await db.NextNumber("tracing", "", year, stop)}号",
+            Number = $"溯源〔{year}〕{await db.NextNumber("tracing", "", year, ct)}号",
             Division = asked.Site.Division,
             SiteId = asked.Site.Id,
             SiteName = asked.Site.Name,
@@ -67,7 +67,7 @@ internal sealed class BeginTrace(AmbientDb db, Desk<SourceTrace> desk, IServiceS
             Report = report,
         };
         trace.Take(report, db.Now);
-        await desk.Commit(trace, desk.Begin(trace, "begin", $"{line}：{report.Rise.Extent.InChinese()}", stop));
+        await desk.Commit(trace, desk.Begin(trace, "begin", $"{line}：{report.Rise.Extent.InChinese()}", ct));
         return trace;
     }
 

@@ -13,11 +13,11 @@ internal sealed record Mouth(SourceEnterprise Source, SourceOutlet? Outlet, Coor
 /// <summary>Finds the mouths around a place, and reads no others.</summary>
 internal sealed class Mouths(ISources sources)
 {
-    public async Task<List<Mouth>> Around(Coordinates place, double metres, Medium medium, TracingRules rules, CancellationToken stop)
+    public async Task<List<Mouth>> Around(Coordinates place, double metres, Medium medium, TracingRules rules, CancellationToken ct)
     {
-        var outlets = (await sources.OutletsAround(place, metres, medium, stop)).ToLookup(outlet => outlet.EnterpriseId);
-        var near = await sources.EnterprisesAround(place, metres, stop);
-        var farther = await sources.Enterprises([.. outlets.Select(own => own.Key).Except(near.Select(source => source.Id))], stop);
+        var outlets = (await sources.OutletsAround(place, metres, medium, ct)).ToLookup(outlet => outlet.EnterpriseId);
+        var near = await sources.EnterprisesAround(place, metres, ct);
+        var farther = await sources.Enterprises([.. outlets.Select(own => own.Key).Except(near.Select(source => source.Id))], ct);
         return
         [
             .. near.Concat(farther.Values)

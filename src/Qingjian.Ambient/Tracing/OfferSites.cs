@@ -7,9 +7,9 @@ internal static class OfferSites
 {
     internal sealed record Choice(string Id, string Name, SiteKind Kind, IReadOnlyList<SiteFactor> Factors);
 
-    public static async Task<Ok<List<Choice>>> Handle(ISites sites, TracingLaw law, TimeProvider clock, CancellationToken stop) =>
+    public static async Task<Ok<List<Choice>>> Handle(ISites sites, TracingLaw law, TimeProvider clock, CancellationToken ct) =>
         TypedResults.Ok(
-            (await sites.All(stop))
+            (await sites.All(ct))
                 .Where(site => !site.Closed)
                 .Select(site => new Choice(site.Id, site.Name, site.Kind, TraceQuestion.FactorsOf(site, sites, law.At(clock.GetUtcNow()).Body)))
                 .Where(choice => choice.Factors.Count > 0)
@@ -23,12 +23,12 @@ internal static class OfferSites
         ISites sites,
         TracingLaw law,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sites.Find(id, stop) is null)
+        if (await sites.Find(id, ct) is null)
             return Problems.NotFound();
         var now = clock.GetUtcNow();
-        return TypedResults.Ok((await sites.Readings([id], SitePeriod.Hour, now.AddHours(-law.At(now).Body.SiteRise.PastHours), now, stop)).Curve(factor));
+        return TypedResults.Ok((await sites.Readings([id], SitePeriod.Hour, now.AddHours(-law.At(now).Body.SiteRise.PastHours), now, ct)).Curve(factor));
     }
 }

@@ -12,7 +12,7 @@ internal sealed class SendToSuspect(IQuickResponse response) : ActOn<SourceTrace
         if (ReadTrace.Seen(thing.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == ask.EnterpriseId) is not { } suspect)
             return Refusal.Of("tracing-suspect", "这家企业不在您能看到的嫌疑源里，请刷新后重新选择。");
         var origin = thing.OriginOf(suspect.EnterpriseId);
-        if (thing.Visited.Contains(suspect.EnterpriseId) && (await response.Of([origin], work.Stop)).GetValueOrDefault(origin) is not { CalledOff: true })
+        if (thing.Visited.Contains(suspect.EnterpriseId) && (await response.Of([origin], work.Cancellation)).GetValueOrDefault(origin) is not { CalledOff: true })
             return Refusal.Of("tracing-visited", "已经对这家企业发起了任务，请打开那个任务。");
         var element = thing.Report.Medium is Medium.Air ? "air" : "water";
         var wanted = new ResponseCall(origin, suspect.EnterpriseId, "auto_monitoring", element, Content(thing, suspect))
@@ -22,7 +22,7 @@ internal sealed class SendToSuspect(IQuickResponse response) : ActOn<SourceTrace
             Until = thing.UntilAt,
             Urgent = true,
         };
-        if (await response.Start(wanted, work.Stop) is { } why)
+        if (await response.Start(wanted, work.Cancellation) is { } why)
             return why;
         thing.Visited = [.. thing.Visited.Union([suspect.EnterpriseId])];
         // The time line names no suspect: the site's county reads it, and he may lie in another.

@@ -28,23 +28,23 @@ internal sealed class TakeTraceBack : ActOn<SourceTrace, ResponseCalledOff>
 [StoredName("ambient.tracing-answered", Title = "把核查结果带回溯源")]
 internal sealed class HearTraceResult(AmbientDb db, Desk<SourceTrace> desk) : IHear<ResponseAnswered>, IHear<ResponseCalledOff>
 {
-    public async Task Hear(ResponseAnswered fact, CancellationToken stop)
+    public async Task Hear(ResponseAnswered fact, CancellationToken ct)
     {
-        if (await TraceOf(fact.Origin, stop) is { } trace)
-            await desk.Take<TakeTraceResult, ResponseAnswered>(trace, fact, stop);
+        if (await TraceOf(fact.Origin, ct) is { } trace)
+            await desk.Take<TakeTraceResult, ResponseAnswered>(trace, fact, ct);
     }
 
-    public async Task Hear(ResponseCalledOff fact, CancellationToken stop)
+    public async Task Hear(ResponseCalledOff fact, CancellationToken ct)
     {
-        if (await TraceOf(fact.Origin, stop) is { } trace)
-            await desk.Take<TakeTraceBack, ResponseCalledOff>(trace, fact, stop);
+        if (await TraceOf(fact.Origin, ct) is { } trace)
+            await desk.Take<TakeTraceBack, ResponseCalledOff>(trace, fact, ct);
     }
 
-    private async Task<SourceTrace?> TraceOf(string origin, CancellationToken stop)
+    private async Task<SourceTrace?> TraceOf(string origin, CancellationToken ct)
     {
         if (!origin.StartsWith(SourceTrace.Pages, StringComparison.Ordinal))
             return null;
         var id = origin[SourceTrace.Pages.Length..].Split('?')[0];
-        return await db.Traces.FirstOrDefaultAsync(each => each.Id == id, stop);
+        return await db.Traces.FirstOrDefaultAsync(each => each.Id == id, ct);
     }
 }

@@ -7,10 +7,10 @@ internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : Ac
 {
     public override async Task<Refusal?> Do(SourceTrace thing, Plain ask, Work work)
     {
-        if (await sites.Find(thing.SiteId, work.Stop) is not { } site)
+        if (await sites.Find(thing.SiteId, work.Cancellation) is not { } site)
             return Refusal.Of("tracing-site", "没有找到这个站点，请另行发起溯源。");
         var asked = new TraceQuestion(site, new(thing.FactorCode, thing.FactorName, thing.Unit, 0), thing.FromAt, thing.UntilAt, thing.Speed);
-        if (!(await TraceSources.AsHouse(scopes, asked, work.Stop)).Try(out var report, out var why))
+        if (!(await TraceSources.AsHouse(scopes, asked, work.Cancellation)).Try(out var report, out var why))
             return why;
         thing.Take(report, work.Now);
         work.Say($"重新溯源：{report.Rise.Extent.InChinese()}");

@@ -21,7 +21,7 @@ internal sealed class TraceSet(AmbientDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db
             .Traces.In(slice.Division)
             .Between(slice, one => one.FromAt)
@@ -46,6 +46,6 @@ internal sealed class TraceSet(AmbientDb db) : IDataset
                     one.Extent,
                     one.State
                 ),
-                stop
+                ct
             );
 }

@@ -23,19 +23,19 @@ internal sealed class TraceSources(
     public const int MostKept = 15;
 
     /// <summary>Wind and water know no borders, so the house asks, whoever wants to know.</summary>
-    public static async Task<Outcome<TraceReport>> AsHouse(IServiceScopeFactory scopes, TraceQuestion asked, CancellationToken stop)
+    public static async Task<Outcome<TraceReport>> AsHouse(IServiceScopeFactory scopes, TraceQuestion asked, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        return await scope.ServiceProvider.GetRequiredService<TraceSources>().Report(asked, stop);
+        return await scope.ServiceProvider.GetRequiredService<TraceSources>().Report(asked, ct);
     }
 
-    private async Task<Outcome<TraceReport>> Report(TraceQuestion asked, CancellationToken stop)
+    private async Task<Outcome<TraceReport>> Report(TraceQuestion asked, CancellationToken ct)
     {
         var version = law.At(asked.From);
         var (rules, code) = (version.Body, asked.Factor.Code);
         var (by, factor) = (rules.By(asked.Medium), rules.FactorOf(code)!);
         var (since, until) = (asked.From.AddHours(-by.AroundHours), asked.Until.AddHours(by.AroundHours));
-        var bySite = await SiteHours(asked, rules, until, stop);
+        var bySite = await SiteHours(asked, rules, until, ct);
         var curve = bySite[asked.Site.Id].Curve(code);
         if (curve.Within(asked.From, asked.Until).Count == 0)
             return Refusal.OfField("tracing-no-values", "from", $"这段时间{asked.Site.Name}没有{asked.Factor.Name}的小时值，请另选时段。");
@@ -45,11 +45,11 @@ internal sealed class TraceSources(
 
         var wind = asked.Medium is Medium.Air ? WindOf(bySite[asked.Site.Id], asked, rise, rules) : [];
         var weighed = wind.FindAll(hour => hour.Weighed);
-        var water = asked.Medium is Medium.Water ? await rivers.Above(asked.Place, by.Kilometres * 1000, stop) : null;
+        var water = asked.Medium is Medium.Water ? await rivers.Above(asked.Place, by.Kilometres * 1000, ct) : null;
         var found =
             asked.Medium is Medium.Water && water is null
                 ? []
-                : await mouths.Around(asked.Place, by.Kilometres * 1000 + (water?.FarthestOff ?? 0), asked.Medium, rules, stop);
+                : await mouths.Around(asked.Place, by.Kilometres * 1000 + (water?.FarthestOff ?? 0), asked.Medium, rules, ct);
         var near = found
             .Select(mouth =>
                 (
@@ -64,8 +64,8 @@ internal sealed class TraceSources(
             .ThenByDescending(each => IsMonitored(each.Mouth))
             .ThenBy(each => each.Approach.Metres)
             .ToList();
-        var candidates = await Candidates([.. near.Take(MostWeighed)], asked, rise, around, rules, stop);
-        var complaints = await Complaints(asked, candidates, rules, stop);
+        var candidates = await Candidates([.. near.Take(MostWeighed)], asked, rise, around, rules, ct);
+        var complaints = await Complaints(asked, candidates, rules, ct);
         var ranked = candidates
             .Select(candidate => candidate.Weigh(asked, rise, complaints, rules))
             .Where(suspect => suspect.Level is not SuspectLevel.Cleared || suspect.Outfall is { Rose: true })
@@ -112,12 +112,12 @@ internal sealed class TraceSources(
 
     private bool IsMonitored(Mouth mouth) => mouth.Outlet is { } outlet && outfalls.IsMonitored(outlet.Id);
 
-    private async Task<ILookup<string, SiteReading>> SiteHours(TraceQuestion asked, TracingRules rules, DateTimeOffset until, CancellationToken stop)
+    private async Task<ILookup<string, SiteReading>> SiteHours(TraceQuestion asked, TracingRules rules, DateTimeOffset until, CancellationToken ct)
     {
-        var region = (await sites.All(stop))
+        var region = (await sites.All(ct))
             .Where(site => site.Kind == asked.Site.Kind && asked.Place.MetresTo(new(site.Longitude, site.Latitude)) <= rules.Regional.Kilometres * 1000)
             .Select(site => site.Id);
-        var read = await sites.Readings([.. region], SitePeriod.Hour, asked.From.AddHours(-rules.SiteRise.PastHours), until, stop);
+        var read = await sites.Readings([.. region], SitePeriod.Hour, asked.From.AddHours(-rules.SiteRise.PastHours), until, ct);
         return read.ToLookup(reading => reading.SiteId);
     }
 
@@ -139,19 +139,19 @@ internal sealed class TraceSources(
         TraceRise rise,
         List<TracePoint> around,
         TracingRules rules,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var outlets = await sources.DutiesOf(
             [.. near.Where(each => IsMonitored(each.Mouth)).Select(each => each.Mouth.Outlet!.Id)],
             BeijingTime.DayOf(asked.From),
-            stop
+            ct
         );
         var power = await electricity.During(
             near.Where(each => each.Approach.Share > 0)
                 .DistinctBy(each => each.Mouth.Source.Id)
                 .ToDictionary(each => each.Mouth.Source.Id, each => Emitted(each.Approach.Lags(asked.Medium, rules))),
-            stop
+            ct
         );
         return near.ConvertAll(each =>
         {
@@ -181,9 +181,9 @@ internal sealed class TraceSources(
     }
 
     // Those beside the site, and those about a source from where something came or beside it.
-    private async Task<List<ReportedNuisance>> Complaints(TraceQuestion asked, List<Candidate> candidates, TracingRules rules, CancellationToken stop)
+    private async Task<List<ReportedNuisance>> Complaints(TraceQuestion asked, List<Candidate> candidates, TracingRules rules, CancellationToken ct)
     {
-        var received = await nuisances.Received(asked.Medium, asked.From.AddHours(-rules.ComplaintHours), asked.Until.AddHours(rules.ComplaintHours), stop);
+        var received = await nuisances.Received(asked.Medium, asked.From.AddHours(-rules.ComplaintHours), asked.Until.AddHours(rules.ComplaintHours), ct);
         var reached = candidates.FindAll(candidate => candidate.Approach.Share > 0).ConvertAll(candidate => candidate.Mouth);
         return
         [

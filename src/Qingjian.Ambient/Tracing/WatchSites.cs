@@ -11,46 +11,46 @@ internal sealed class WatchSites(AmbientDb db, ISites sites, TracingLaw law, Beg
     /// <summary>How many values of its last hours each site had when this process last looked at it.</summary>
     internal sealed class Pace : Dictionary<string, (int Values, DateTimeOffset Latest)>;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var (now, rules) = (db.Now, law.At(db.Now).Body);
-        var watched = (await sites.All(stop)).Where(site => site is { Closed: false, Kind: SiteKind.Air or SiteKind.Water }).ToDictionary(site => site.Id);
+        var watched = (await sites.All(ct)).Where(site => site is { Closed: false, Kind: SiteKind.Air or SiteKind.Water }).ToDictionary(site => site.Id);
         if (watched.Count == 0)
             return;
         var since = now.AddHours(-rules.Watching.WatchedHours);
-        var lately = await sites.Readings(watched.Keys, SitePeriod.Hour, now.AddHours(-2 * rules.Watching.JoinsHours), now, stop);
+        var lately = await sites.Readings(watched.Keys, SitePeriod.Hour, now.AddHours(-2 * rules.Watching.JoinsHours), now, ct);
         foreach (var sent in lately.GroupBy(reading => reading.SiteId))
         {
             var mark = (sent.Sum(reading => reading.Values.Count), sent.Max(reading => reading.At));
             if (pace.GetValueOrDefault(sent.Key) == mark)
                 continue;
             var site = watched[sent.Key];
-            var readings = await sites.Readings([site.Id], SitePeriod.Hour, since.AddHours(-rules.SiteRise.PastHours), now, stop);
+            var readings = await sites.Readings([site.Id], SitePeriod.Hour, since.AddHours(-rules.SiteRise.PastHours), now, ct);
             foreach (var factor in TraceQuestion.FactorsOf(site, sites, rules))
             foreach (var (first, until) in Rises.In(readings.Curve(factor.Code), since, rules.FactorOf(factor.Code)!.LeastRise, rules))
-                await Follow(new(site, factor, first, until), rules, stop);
+                await Follow(new(site, factor, first, until), rules, ct);
             pace[sent.Key] = mark;
         }
     }
 
-    private async Task Follow(TraceQuestion rise, TracingRules rules, CancellationToken stop)
+    private async Task Follow(TraceQuestion rise, TracingRules rules, CancellationToken ct)
     {
         var known = await db
             .Traces.Where(trace =>
                 trace.SiteId == rise.Site.Id && trace.FactorCode == rise.Factor.Code && trace.FromAt < rise.Until && trace.UntilAt > rise.From
             )
             .OrderByDescending(trace => trace.UntilAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         try
         {
             if (known is null)
-                await begin.Of(rise, "发现站点升高", stop);
+                await begin.Of(rise, "发现站点升高", ct);
             else if (
                 known.State is TraceState.Open or TraceState.Regional
                 && known.UntilAt < rise.Until
                 && (rise.Until - known.FromAt).TotalHours <= rules.Watching.LongestHours
             )
-                await desk.Take<ProlongTrace, ProlongTrace.Lasts>(known, new(rise.Until), stop);
+                await desk.Take<ProlongTrace, ProlongTrace.Lasts>(known, new(rise.Until), ct);
         }
         catch (DbUpdateException)
         {

@@ -19,7 +19,7 @@ internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tr
     ) : IAsk;
 
     /// <summary>What the case still waits for; null when nothing.</summary>
-    public Task<Refusal?> Awaits(Case file, CancellationToken stop) => db.Check(Waits, (file, stop));
+    public Task<Refusal?> Awaits(Case file, CancellationToken ct) => db.Check(Waits, (file, ct));
 
     private Rule<(Case Case, CancellationToken Stop)>[] Waits =>
         [
@@ -45,19 +45,19 @@ internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tr
             ),
         ];
 
-    protected override Rule<CaseWork>[] Rules => [.. Waits.Select(rule => rule.For<CaseWork>(it => (it.Case, it.Stop)))];
+    protected override Rule<CaseWork>[] Rules => [.. Waits.Select(rule => rule.For<CaseWork>(it => (it.Case, it.Cancellation)))];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         // An act on the volume hands it in as the part, filled already.
         if (work.Part is not CaseVolume volume)
         {
-            var known = await volumes.Find(work.Case.Id, work.Stop);
-            volume = known ?? await volumes.New(work.Case, work.Stop);
+            var known = await volumes.Find(work.Case.Id, work.Cancellation);
+            volume = known ?? await volumes.New(work.Case, work.Cancellation);
             if (await volumes.Enter(volume, work.Case, request, work.Unit) is { } why)
                 return why;
             // A bureau without a fonds number may keep its archive on paper: its packages are made when it asks for them.
-            var next = await volumes.FondsOf(volume.Division, work.Stop) is null ? VolumeState.Archived : volume.Queue(work.Unit);
+            var next = await volumes.FondsOf(volume.Division, work.Cancellation) is null ? VolumeState.Archived : volume.Queue(work.Unit);
             if (known is null)
             {
                 volume.State = next;
@@ -66,7 +66,7 @@ internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tr
             else if (await work.Unit.Along<CaseVolume, MoveVolume, MoveVolume.To>(volume, new(next, volume.Line())) is { } stuck)
                 return stuck;
         }
-        await work.Clocks.Close(work.Case.Id, work.Today, "已届满", work.Stop);
+        await work.Clocks.Close(work.Case.Id, work.Today, "已届满", work.Cancellation);
         work.Case.Closing = work.Case.Closing! with { Archived = new(work.Today, volume.Number, volume.Term, work.Caller.Name) };
         work.Say(volume.Line());
         return null;

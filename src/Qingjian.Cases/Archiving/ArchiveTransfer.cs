@@ -53,7 +53,7 @@ internal sealed class ArchiveTransfer : ILiving<ArchiveTransferState>
     public async Task<Refusal?> Move(MattersDb db, MoveVolume.To to, Work work)
     {
         var held = db.Set<CaseVolume>().Where(each => each.TransferId == Id && (each.State == VolumeState.Sent || each.State == VolumeState.Received));
-        foreach (var volume in await held.ToListAsync(work.Stop))
+        foreach (var volume in await held.ToListAsync(work.Cancellation))
             if (await work.Along<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
                 return why;
         return null;

@@ -6,12 +6,12 @@ namespace Qingjian.Cases.Archiving;
 internal sealed class ArchiveVolume(Volumes volumes, ArchiveCase archive) : ActOn<CaseVolume, ArchiveCase.Request>
 {
     public override async Task<Refusal?> Not(CaseVolume thing, Work work) =>
-        await volumes.CaseOf(thing.CaseId, work.Stop) is { } file ? await volumes.Held(file, work.Stop) ?? await archive.Not(file, work) : Volumes.NoCase;
+        await volumes.CaseOf(thing.CaseId, work.Cancellation) is { } file ? await volumes.Held(file, work.Cancellation) ?? await archive.Not(file, work) : Volumes.NoCase;
 
     public override async Task<Refusal?> Do(CaseVolume thing, ArchiveCase.Request ask, Work work)
     {
-        var file = (await volumes.CaseOf(thing.CaseId, work.Stop))!;
-        if ((await volumes.Enter(thing, file, ask, work) ?? await volumes.Claim(thing, work.Stop)) is { } why)
+        var file = (await volumes.CaseOf(thing.CaseId, work.Cancellation))!;
+        if ((await volumes.Enter(thing, file, ask, work) ?? await volumes.Claim(thing, work.Cancellation)) is { } why)
             return why;
         thing.Queue(work.Say(thing.Line()));
         return file.OnTheSpot ? null : await work.Along<Case, ArchiveCase, ArchiveCase.Request>(file, thing, ask);

@@ -9,29 +9,29 @@ internal static class BeginArchiveTransfer
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<ArchiveTransfer> desk, CancellationToken stop)
+    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<ArchiveTransfer> desk, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         var ids = request.VolumeIds.Distinct().ToList();
         if (ids.Count is 0 or > Most)
             return Refusal.Of("volumes-unfit", $"请选择要移交的案卷，一次不超过{Most}卷。").ToProblem();
-        var volumes = await db.Set<CaseVolume>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, stop);
+        var volumes = await db.Set<CaseVolume>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
         if (volumes.Count < ids.Count)
             return Problems.NotFound();
         if (volumes.Values.FirstOrDefault(each => each.State is not (VolumeState.Packed or VolumeState.Returned)) is { } unfit)
             return Refusal.Of("volume-unfit", $"{unfit.CaseNumber}的档案现在是“{unfit.State.InChinese()}”，不能移交，请不要选它。").ToProblem();
-        if (await VolumeSource.Outdated(db).Where(id => ids.Contains(id)).Distinct().ToListAsync(stop) is { Count: > 0 } old)
+        if (await VolumeSource.Outdated(db).Where(id => ids.Contains(id)).Distinct().ToListAsync(ct) is { Count: > 0 } old)
             return Refusal
                 .Of("package-outdated", $"{string.Join('、', old.Select(id => volumes[id].Number))}：{VolumeSource.Changed}请重新制作后移交。")
                 .ToProblem();
-        var editions = await db.Set<VolumeEdition>().AsNoTracking().Where(each => ids.Contains(each.VolumeId)).ToListAsync(stop);
+        var editions = await db.Set<VolumeEdition>().AsNoTracking().Where(each => ids.Contains(each.VolumeId)).ToListAsync(ct);
         editions.RemoveAll(each => each.Ordinal != volumes[each.VolumeId].Edition);
         var transfer = new ArchiveTransfer
         {
             Id = NewId.Make(),
             Division = db.Caller.DivisionCode,
-            Number = await db.NextWrittenNumber<ArchiveTransfer>("档移", "archive-transfer", db.Caller.DivisionCode, db.Today.Year, stop),
+            Number = await db.NextWrittenNumber<ArchiveTransfer>("档移", "archive-transfer", db.Caller.DivisionCode, db.Today.Year, ct),
             Archive = Typed.Line(request.Archive),
             Volumes = ids.Count,
             ById = db.Caller.PersonId,
@@ -39,7 +39,7 @@ internal static class BeginArchiveTransfer
             MadeAt = db.Now,
             PackedOn = BeijingTime.DayOf(editions.Select(each => each.MadeAt).DefaultIfEmpty(db.Now).Max()),
         };
-        var work = desk.Begin(transfer, "begin", $"向{transfer.Archive}移交{ids.Count}卷", stop)
+        var work = desk.Begin(transfer, "begin", $"向{transfer.Archive}移交{ids.Count}卷", ct)
             .Keep(new { packages = editions.ConvertAll(each => each.Sha256) });
         foreach (var edition in editions)
         {

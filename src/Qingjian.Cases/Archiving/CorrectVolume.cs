@@ -8,13 +8,13 @@ internal sealed partial class CorrectVolume(Volumes volumes)
 
     public async Task<Refusal?> Correct(Correcting<CaseVolume> slip)
     {
-        var (volume, stop) = (slip.Thing, slip.Work.Stop);
+        var (volume, ct) = (slip.Thing, slip.Work.Cancellation);
         slip.Set(x => x.Number, Volumes.Plain(volume.Number));
         if (slip.Changed(nameof(CaseVolume.ClassCode)) && !ClassCode.IsMatch(volume.ClassCode))
             return Refusal.OfField("correction-value", "classCode", "分类号以 SA 和数字开头，例如 SA151，请查 HJ 7—2022。");
-        if (slip.Changed(nameof(CaseVolume.Number)) && await volumes.Claim(volume, stop) is { } taken)
+        if (slip.Changed(nameof(CaseVolume.Number)) && await volumes.Claim(volume, ct) is { } taken)
             return taken;
-        if (slip.Changed(nameof(CaseVolume.Number), nameof(CaseVolume.Term)) && await volumes.CaseOf(volume.CaseId, stop) is { Closing.Archived: { } was } file)
+        if (slip.Changed(nameof(CaseVolume.Number), nameof(CaseVolume.Term)) && await volumes.CaseOf(volume.CaseId, ct) is { Closing.Archived: { } was } file)
             slip.With(file)
                 .Set(x => x.Closing, file.Closing with { Archived = was with { Number = volume.Number, Term = volume.Term } })
                 .Tell("档号和保管期限", $"{was.Number}，{was.Term.InChinese()}", $"{volume.Number}，{volume.Term.InChinese()}");

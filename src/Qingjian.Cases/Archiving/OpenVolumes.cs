@@ -13,7 +13,7 @@ internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase arc
     // Each volume has a commit of its own.
     protected override int Portion => 100;
 
-    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop)
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct)
     {
         var cases = db.Set<Case>()
             .Where(file => file.State == CaseState.Closed && !db.Set<CaseVolume>().Any(volume => volume.CaseId == file.Id))
@@ -23,33 +23,33 @@ internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase arc
         var spots = db.Set<SpotPenalty>()
             .Where(spot => (spot.State == SpotState.Closed || spot.State == SpotState.Revoked) && !db.Set<CaseVolume>().Any(volume => volume.CaseId == spot.Id))
             .Select(spot => spot.Id);
-        return [.. await Among(cases, changed, stop), .. await Among(spots, changed, stop)];
+        return [.. await Among(cases, changed, ct), .. await Among(spots, changed, ct)];
     }
 
-    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
         foreach (var id in ids)
         {
             // A penalty on the spot has to wait until an agency covers its division again.
-            if (await volumes.CaseOf(id, stop) is not { } file)
-                await LookAgain(id, db.Now.AddHours(1), stop);
-            else if (await volumes.Find(id, stop) is null)
-                await Open(file, stop);
+            if (await volumes.CaseOf(id, ct) is not { } file)
+                await LookAgain(id, db.Now.AddHours(1), ct);
+            else if (await volumes.Find(id, ct) is null)
+                await Open(file, ct);
             db.ChangeTracker.Clear();
         }
     }
 
-    private async Task Open(Case file, CancellationToken stop)
+    private async Task Open(Case file, CancellationToken ct)
     {
-        var volume = await volumes.New(file, stop);
+        var volume = await volumes.New(file, ct);
         if (file.Closing?.Archived is { } archived)
         {
             (volume.State, volume.Number, volume.Term) = (VolumeState.Archived, archived.Number, archived.Term);
             (volume.ArchivedOn, volume.ArchivedByName) = (archived.On, archived.ByName);
-            volume.Obstacle = (await volumes.Claim(volume, stop))?.Message;
+            volume.Obstacle = (await volumes.Claim(volume, ct))?.Message;
         }
         else
-            volume.Obstacle = (await volumes.Held(file, stop) ?? await archive.Awaits(file, stop))?.Message;
-        await desk.Commit(volume, desk.Begin(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", stop));
+            volume.Obstacle = (await volumes.Held(file, ct) ?? await archive.Awaits(file, ct))?.Message;
+        await desk.Commit(volume, desk.Begin(volume, "open", volume.ArchivedOn is null ? "案件已办结，等待归档" : $"此前已经{volume.Line()}", ct));
     }
 }

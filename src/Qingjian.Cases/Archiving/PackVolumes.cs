@@ -8,41 +8,41 @@ internal sealed class PackVolumes(MattersDb db, Desk<CaseVolume> desk, IServiceS
     // A package that ends the process each time must not hold up the others for ever.
     private const int MostTries = 5;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var waiting = db.Set<CaseVolume>()
             .AsNoTracking()
             .Where(each => each.State == VolumeState.Packing)
             .OrderBy(each => each.ActedAt)
             .ThenBy(each => each.Id);
-        while (await waiting.FirstOrDefaultAsync(stop) is { } volume)
+        while (await waiting.FirstOrDefaultAsync(ct) is { } volume)
         {
             await db.Set<CaseVolume>()
                 .Where(each => each.Id == volume.Id)
-                .ExecuteUpdateAsync(set => set.SetProperty(each => each.Tries, volume.Tries + 1), stop);
-            var why = volume.Tries < MostTries ? await Pack(volume.Id, stop) : "制作多次中断。请系统管理员查看服务器的内存和日志，然后重新制作。";
+                .ExecuteUpdateAsync(set => set.SetProperty(each => each.Tries, volume.Tries + 1), ct);
+            var why = volume.Tries < MostTries ? await Pack(volume.Id, ct) : "制作多次中断。请系统管理员查看服务器的内存和日志，然后重新制作。";
             if (why is not null)
                 await desk.Each<MoveVolume, MoveVolume.To>(
                     [volume.Id],
                     now => now.Version == volume.Version ? new(VolumeState.Failed, "档案包没有制成", why) : null,
-                    stop
+                    ct
                 );
         }
     }
 
-    private async Task<string?> Pack(string id, CancellationToken stop)
+    private async Task<string?> Pack(string id, CancellationToken ct)
     {
         try
         {
             await using var scope = scopes.AsHouse();
-            return (await scope.ServiceProvider.GetRequiredService<Packer>().Pack(id, stop))?.Message;
+            return (await scope.ServiceProvider.GetRequiredService<Packer>().Pack(id, ct))?.Message;
         }
         // It was corrected meanwhile and is made again, or another process has finished it.
         catch (DbUpdateConcurrencyException)
         {
             return null;
         }
-        catch (Exception fault) when (!stop.IsCancellationRequested)
+        catch (Exception fault) when (!ct.IsCancellationRequested)
         {
             log.LogError(fault, "The package of volume {Id} could not be made.", id);
             return fault is IOException
@@ -55,7 +55,7 @@ internal sealed class PackVolumes(MattersDb db, Desk<CaseVolume> desk, IServiceS
 [StoredName("StartPacking")]
 internal sealed class StartPacking(Jobs jobs) : IHear<VolumeQueued>
 {
-    public Task Hear(VolumeQueued fact, CancellationToken stop)
+    public Task Hear(VolumeQueued fact, CancellationToken ct)
     {
         jobs.AskHouse(typeof(PackVolumes));
         return Task.CompletedTask;

@@ -26,46 +26,46 @@ internal sealed class Packer(
     private int told = -1;
 
     /// <returns>Why there is no package; null when it was made, or is no longer asked for.</returns>
-    public Task<Refusal?> Pack(string id, CancellationToken stop) => Pack(id, [], stop);
+    public Task<Refusal?> Pack(string id, CancellationToken ct) => Pack(id, [], ct);
 
     /// <summary>The same with further documents, by which a measurement makes a file thick.</summary>
-    public async Task<Refusal?> Pack(string id, IReadOnlyList<DossierItem> further, CancellationToken stop)
+    public async Task<Refusal?> Pack(string id, IReadOnlyList<DossierItem> further, CancellationToken ct)
     {
-        if (await db.Set<CaseVolume>().FindAsync([id], stop) is not { State: VolumeState.Packing } volume)
+        if (await db.Set<CaseVolume>().FindAsync([id], ct) is not { State: VolumeState.Packing } volume)
             return null;
-        if (await volumes.CaseOf(volume.CaseId, stop) is not { } file)
+        if (await volumes.CaseOf(volume.CaseId, ct) is not { } file)
             return Volumes.NoCase;
-        if (await volumes.Held(file, stop) is { } held)
+        if (await volumes.Held(file, ct) is { } held)
             return held;
-        await Tell(id, 1, stop);
+        await Tell(id, 1, ct);
         // Counted first: what happens while the package is made leaves it out of date.
-        var visits = await dossier.Visits(file, stop);
+        var visits = await dossier.Visits(file, ct);
         var sources = new List<VolumeSource>();
         foreach (var owner in file.Owners().Union(visits.Select(visit => visit.Id)))
-            sources.Add(await VolumeSource.Now(db, id, owner, stop));
-        List<DossierItem> items = [.. further, .. await bindery.Items(file, stop)];
-        var line = await bindery.Line(file, sign: true, stop);
+            sources.Add(await VolumeSource.Now(db, id, owner, ct));
+        List<DossierItem> items = [.. further, .. await bindery.Items(file, ct)];
+        var line = await bindery.Line(file, sign: true, ct);
         if (line.Lost > 0 || line.Steps.Any(step => step.Proof == StepProof.Differs))
             return Refusal.Of("steps-differ", $"办案经过{ProvedSteps.Finding(line)}");
-        var proof = await bindery.Bundle(file, items.FindAll(item => !item.Side), items.FindAll(item => item.Side), stop);
+        var proof = await bindery.Bundle(file, items.FindAll(item => !item.Side), items.FindAll(item => item.Side), ct);
         List<string> papers = [.. items.Select(item => item.Paper?.Id).OfType<string>()];
-        proof = proof with { Further = [.. proof.Further, .. await db.RequestsOn(papers, stop)] };
+        proof = proof with { Further = [.. proof.Further, .. await db.RequestsOn(papers, ct)] };
         var signatures = visits.SelectMany(visit => visit.Signatures).Select(each => each.FileId).OfType<string>();
-        items.InsertRange(items.FindLastIndex(item => item.Part <= DossierPart.Evidence) + 1, await Exhibits(file, items, proof, signatures, stop));
+        items.InsertRange(items.FindLastIndex(item => item.Part <= DossierPart.Evidence) + 1, await Exhibits(file, items, proof, signatures, ct));
         if (
-            !(await reader.Read(items.ConvertAll(item => Catalogued(item, items)), percent => Tell(id, 5 + percent * 7 / 10, stop), stop)).Try(
+            !(await reader.Read(items.ConvertAll(item => Catalogued(item, items)), percent => Tell(id, 5 + percent * 7 / 10, ct), ct)).Try(
                 out var pieces,
                 out var why
             )
         )
             return why;
 
-        var description = new VolumeDescription(volume, file, await volumes.FondsOf(volume.Division, stop), pieces, db.Now);
-        var checks = PackageChecks.Of(description, line, await db.UnsignedAmong(papers, stop), await Absent(file, items, stop));
+        var description = new VolumeDescription(volume, file, await volumes.FondsOf(volume.Division, ct), pieces, db.Now);
+        var checks = PackageChecks.Of(description, line, await db.UnsignedAmong(papers, ct), await Absent(file, items, ct));
         List<PlacedContent> placed = [.. pieces.SelectMany(piece => piece.Files).Distinct(), .. CatalogueFiles.Of(description, checks)];
-        if (!(await Write(volume, proof, placed, stop)).Try(out var stored, out why))
+        if (!(await Write(volume, proof, placed, ct)).Try(out var stored, out why))
             return why;
-        await Remember(id, sources, stop);
+        await Remember(id, sources, ct);
         db.Add(
             new VolumeEdition
             {
@@ -84,7 +84,7 @@ internal sealed class Packer(
                 Checks = checks,
             }
         );
-        return await desk.Take<MoveVolume, MoveVolume.To>(volume, new(VolumeState.Packed, $"制成档案包第{volume.Edition}版", Sha256: stored.Sha256), stop);
+        return await desk.Take<MoveVolume, MoveVolume.To>(volume, new(VolumeState.Packed, $"制成档案包第{volume.Edition}版", Sha256: stored.Sha256), ct);
     }
 
     // An archive describes each piece by itself, so a receipt says what it is for.
@@ -97,14 +97,14 @@ internal sealed class Packer(
             : item;
 
     // Names of the evidence that counts and of which the package has nothing, or only a part.
-    private async Task<List<string>> Absent(Case file, List<DossierItem> items, CancellationToken stop)
+    private async Task<List<string>> Absent(Case file, List<DossierItem> items, CancellationToken ct)
     {
         var evidence = await db.Set<CaseEvidence>()
             .AsNoTracking()
             .Where(e => e.CaseId == file.Id && e.Excluded == null)
             .OrderBy(e => e.Ordinal)
-            .ToListAsync(stop);
-        var stored = await files.FindNamed([.. evidence.Select(e => e.FileId).OfType<string>()], stop);
+            .ToListAsync(ct);
+        var stored = await files.FindNamed([.. evidence.Select(e => e.FileId).OfType<string>()], ct);
         return
         [
             .. evidence
@@ -123,10 +123,10 @@ internal sealed class Packer(
         List<DossierItem> items,
         BundleRequest proof,
         IEnumerable<string> but,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var stored = await files.FindNamed([.. proof.Files.Except(but)], stop);
+        var stored = await files.FindNamed([.. proof.Files.Except(but)], ct);
         return
         [
             .. from each in stored.ExceptBy(items.Select(item => item.File?.Sha256), each => each.Sha256)
@@ -135,11 +135,11 @@ internal sealed class Packer(
         ];
     }
 
-    private async Task<Outcome<StoredFile>> Write(CaseVolume volume, BundleRequest proof, List<PlacedContent> placed, CancellationToken stop)
+    private async Task<Outcome<StoredFile>> Write(CaseVolume volume, BundleRequest proof, List<PlacedContent> placed, CancellationToken ct)
     {
         var entering = new Act("case-volume.contents", ArchivePackage.ObjectType, volume.Id, $"{volume.Number} 存证档案包的{placed.Count}个文件");
         placed.ForEach(each => entering.Enter(EntryTypes.EvidenceAdded, each.Sha256, each.Size));
-        await db.Commit(entering, stop);
+        await db.Commit(entering, ct);
         var request = proof with
         {
             About = new(ArchivePackage.ObjectType, volume.Id),
@@ -149,9 +149,9 @@ internal sealed class Packer(
             Withheld = proof.Withheld.Except(placed.Select(each => each.Sha256)).ToHashSet(),
         };
         await using var zip = TemporaryFile.Open(Path.Combine(house.Folder, "tmp"));
-        if (!(await bundles.Write(request, zip, stop)).Try(out _, out var why))
+        if (!(await bundles.Write(request, zip, ct)).Try(out _, out var why))
             return why;
-        await Tell(volume.Id, 85, stop);
+        await Tell(volume.Id, 85, ct);
         var report = new VerificationReport();
         BundleVerification.Run(zip, [], report);
         var wrong = report
@@ -159,14 +159,14 @@ internal sealed class Packer(
             .Concat(placed.Select(each => each.Path).Except(report.Items.Select(item => item.File)));
         if (wrong.FirstOrDefault() is { } first)
             return Refusal.Of("package-broken", $"档案包没有通过核验（{first}）。请告知审计管理员。");
-        await Tell(volume.Id, 90, stop);
+        await Tell(volume.Id, 90, ct);
         zip.Position = 0;
-        return await files.Save(zip, VolumeEdition.NameOf(volume.Number, volume.Edition + 1), volume.Division, null, long.MaxValue, stop);
+        return await files.Save(zip, VolumeEdition.NameOf(volume.Number, volume.Edition + 1), volume.Division, null, long.MaxValue, ct);
     }
 
-    private async Task Remember(string id, List<VolumeSource> sources, CancellationToken stop)
+    private async Task Remember(string id, List<VolumeSource> sources, CancellationToken ct)
     {
-        var known = await db.Set<VolumeSource>().Where(each => each.VolumeId == id).ToDictionaryAsync(each => each.ObjectId, stop);
+        var known = await db.Set<VolumeSource>().Where(each => each.VolumeId == id).ToDictionaryAsync(each => each.ObjectId, ct);
         foreach (var source in sources)
             if (known.Remove(source.ObjectId, out var old))
                 db.Entry(old).CurrentValues.SetValues(source);
@@ -175,12 +175,12 @@ internal sealed class Packer(
         db.RemoveRange(known.Values);
     }
 
-    private async Task Tell(string id, int percent, CancellationToken stop)
+    private async Task Tell(string id, int percent, CancellationToken ct)
     {
         if (percent / 5 == told)
             return;
         told = percent / 5;
-        await db.Set<CaseVolume>().Where(each => each.Id == id).ExecuteUpdateAsync(set => set.SetProperty(each => each.Progress, percent), stop);
+        await db.Set<CaseVolume>().Where(each => each.Id == id).ExecuteUpdateAsync(set => set.SetProperty(each => each.Progress, percent), ct);
         live.Raise(ArchivingModule.Topic);
     }
 }

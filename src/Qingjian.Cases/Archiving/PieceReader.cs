@@ -27,21 +27,21 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
             : FileKinds.EndingOf(file.Type) ?? $"{own}.bin";
 
     /// <param name="tell">Gets the percent that is done.</param>
-    public async Task<Outcome<List<VolumePiece>>> Read(IReadOnlyList<DossierItem> items, Func<int, Task> tell, CancellationToken stop)
+    public async Task<Outcome<List<VolumePiece>>> Read(IReadOnlyList<DossierItem> items, Func<int, Task> tell, CancellationToken ct)
     {
         var written = new byte[]?[items.Count];
         foreach (var (at, item) in items.Index())
             written[at] = item.Docx is { } docx ? await docx() : null;
         var plain = Enumerable.Range(0, items.Count).Where(at => written[at] is not null && items[at].Stamped is null).ToList();
-        if (!(await converter.Convert([.. plain.Select(at => written[at]!)], done => tell(done * 60 / plain.Count), stop)).Try(out var pdfs, out var why))
+        if (!(await converter.Convert([.. plain.Select(at => written[at]!)], done => tell(done * 60 / plain.Count), ct)).Try(out var pdfs, out var why))
             return why;
         var pieces = new List<VolumePiece>();
         foreach (var (at, item) in items.Index())
         {
             var read =
-                written[at] is not { } docx ? await Stored(at + 1, item, stop)
+                written[at] is not { } docx ? await Stored(at + 1, item, ct)
                 : item.Paper is { } paper && paper.DocxSha256 != Convert.ToHexStringLower(SHA256.HashData(docx)) ? Changed(item)
-                : item.Stamped is { } stamp ? await Sealed(at + 1, item, docx, stamp, stop)
+                : item.Stamped is { } stamp ? await Sealed(at + 1, item, docx, stamp, ct)
                 : Unsealed(at + 1, item, docx, pdfs[plain.IndexOf(at)]);
             if (!read.Try(out var piece, out why))
                 return why;
@@ -60,9 +60,9 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
         return new(ordinal, item, [Place($"{stem}（无电子印章）.pdf", pdf), Source(stem, docx)]) { Pages = pages, Opens = pages is not null };
     }
 
-    private async Task<Outcome<VolumePiece>> Sealed(int ordinal, DossierItem item, byte[] docx, StampedPaper stamp, CancellationToken stop)
+    private async Task<Outcome<VolumePiece>> Sealed(int ordinal, DossierItem item, byte[] docx, StampedPaper stamp, CancellationToken ct)
     {
-        var (stem, kept) = (Stem(ordinal, item), await db.FilesOf(stamp, stop));
+        var (stem, kept) = (Stem(ordinal, item), await db.FilesOf(stamp, ct));
         var (pdf, ofd) = (Place($"{stem}.pdf", kept.Pdf), Place($"{stem}.ofd", kept.Ofd));
         if (pdf.Sha256 != stamp.PdfSha256 || ofd.Sha256 != stamp.OfdSha256)
             return Changed(item);
@@ -80,20 +80,20 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
         };
     }
 
-    private async Task<Outcome<VolumePiece>> Stored(int ordinal, DossierItem item, CancellationToken stop)
+    private async Task<Outcome<VolumePiece>> Stored(int ordinal, DossierItem item, CancellationToken ct)
     {
         var file = item.File!;
         // What an officer typed about an informant's file may name him, and the catalogue is read by more people than the 副卷.
         var informed = item.Part == DossierPart.Source;
         if (informed)
             item = item with { Title = "[案源材料]", By = "[不予著录]" };
-        if (!await files.IsWhole(file.Sha256, stop))
+        if (!await files.IsWhole(file.Sha256, ct))
             return Changed(item);
         var content = new PlacedContent(Stem(ordinal, item) + Ending(file), file.Sha256, file.Size, () => informed ? files.OpenShown(file) : files.Open(file));
         if (informed)
             await using (var shown = content.Open())
-                content = content with { Sha256 = Convert.ToHexStringLower(await SHA256.HashDataAsync(shown, stop)) };
-        var (opens, pages) = await Open(file, stop);
+                content = content with { Sha256 = Convert.ToHexStringLower(await SHA256.HashDataAsync(shown, ct)) };
+        var (opens, pages) = await Open(file, ct);
         return new VolumePiece(ordinal, item, [Place(content)])
         {
             Pages = pages,
@@ -103,14 +103,14 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
         };
     }
 
-    private async Task<(bool? Opens, int? Pages)> Open(StoredFile file, CancellationToken stop)
+    private async Task<(bool? Opens, int? Pages)> Open(StoredFile file, CancellationToken ct)
     {
         // A PDF is parsed in memory, so a larger one stays unchecked.
         if (file is { Type: "application/pdf", Size: <= FileKinds.Most })
         {
             await using var content = files.Open(file);
             var bytes = new byte[file.Size];
-            await content.ReadExactlyAsync(bytes, stop);
+            await content.ReadExactlyAsync(bytes, ct);
             var pages = BoundFile.PagesOf(bytes);
             return (pages is not null, pages);
         }

@@ -45,9 +45,9 @@ internal static class ReadArchiveTransfer
             .Produces<string>(StatusCodes.Status200OK, "application/zip");
     }
 
-    public static async Task<List<Line>> LinesOf(MattersDb db, string id, CancellationToken stop) => (await Listed(db, id, stop)).ConvertAll(each => each.Line);
+    public static async Task<List<Line>> LinesOf(MattersDb db, string id, CancellationToken ct) => (await Listed(db, id, ct)).ConvertAll(each => each.Line);
 
-    private static async Task<List<(Line Line, string FileId)>> Listed(MattersDb db, string id, CancellationToken stop)
+    private static async Task<List<(Line Line, string FileId)>> Listed(MattersDb db, string id, CancellationToken ct)
     {
         var rows = await (
             from line in db.Set<TransferredVolume>()
@@ -56,7 +56,7 @@ internal static class ReadArchiveTransfer
             select new { edition, line.ReturnedFor }
         )
             .AsNoTracking()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. from row in rows.OrderBy(row => row.edition.Number, StringComparer.Ordinal).ThenBy(row => row.edition.MadeAt)
@@ -65,15 +65,15 @@ internal static class ReadArchiveTransfer
         ];
     }
 
-    private static async Task<Results<Ok<List<Line>>, ProblemHttpResult>> Lines(string id, MattersDb db, CancellationToken stop) =>
-        await Find(db, id, stop) is null ? Problems.NotFound() : TypedResults.Ok(await LinesOf(db, id, stop));
+    private static async Task<Results<Ok<List<Line>>, ProblemHttpResult>> Lines(string id, MattersDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is null ? Problems.NotFound() : TypedResults.Ok(await LinesOf(db, id, ct));
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Sheet(string id, MattersDb db, AuditTrail trail, CancellationToken stop)
+    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Sheet(string id, MattersDb db, AuditTrail trail, CancellationToken ct)
     {
-        if (await Find(db, id, stop) is not { } transfer)
+        if (await Find(db, id, ct) is not { } transfer)
             return Problems.NotFound();
-        await trail.Note(new Act("archive-transfer.sheet", "archive-transfer", id, $"下载移交清单 {transfer.Number}"), stop);
-        return SheetExport.Answer("xlsx", Head(transfer), Columns, (await LinesOf(db, id, stop)).Index());
+        await trail.Note(new Act("archive-transfer.sheet", "archive-transfer", id, $"下载移交清单 {transfer.Number}"), ct);
+        return SheetExport.Answer("xlsx", Head(transfer), Columns, (await LinesOf(db, id, ct)).Index());
     }
 
     private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Packages(
@@ -84,12 +84,12 @@ internal static class ReadArchiveTransfer
         HttpContext http
     )
     {
-        var stop = http.RequestAborted;
-        if (await Find(db, id, stop) is not { } transfer)
+        var ct = http.RequestAborted;
+        if (await Find(db, id, ct) is not { } transfer)
             return Problems.NotFound();
-        var listed = await Listed(db, id, stop);
-        var stored = (await files.FindNamed(listed.ConvertAll(each => each.FileId), stop)).ToDictionary(each => each.Id);
-        await trail.Note(new Act("archive-transfer.download", "archive-transfer", id, $"下载{transfer.Number}的全部档案包"), stop);
+        var listed = await Listed(db, id, ct);
+        var stored = (await files.FindNamed(listed.ConvertAll(each => each.FileId), ct)).ToDictionary(each => each.Id);
+        await trail.Note(new Act("archive-transfer.download", "archive-transfer", id, $"下载{transfer.Number}的全部档案包"), ct);
         return TypedResults.Stream(_ => Write(), "application/zip", $"{transfer.Number}.zip");
 
         async Task Write()
@@ -105,8 +105,8 @@ internal static class ReadArchiveTransfer
             async Task Put(string name, Stream content)
             {
                 await using (content)
-                await using (var member = await zip.CreateEntry(name, CompressionLevel.NoCompression).OpenAsync(stop))
-                    await content.CopyToAsync(member, stop);
+                await using (var member = await zip.CreateEntry(name, CompressionLevel.NoCompression).OpenAsync(ct))
+                    await content.CopyToAsync(member, ct);
             }
         }
     }
@@ -120,6 +120,6 @@ internal static class ReadArchiveTransfer
             transfer.MadeAt
         );
 
-    private static Task<ArchiveTransfer?> Find(MattersDb db, string id, CancellationToken stop) =>
-        db.Set<ArchiveTransfer>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop);
+    private static Task<ArchiveTransfer?> Find(MattersDb db, string id, CancellationToken ct) =>
+        db.Set<ArchiveTransfer>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
 }

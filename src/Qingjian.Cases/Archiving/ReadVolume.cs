@@ -44,18 +44,18 @@ internal static class ReadVolume
             .Produces<string>(StatusCodes.Status200OK, "application/zip");
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, Volumes volumes, CancellationToken stop)
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, Volumes volumes, CancellationToken ct)
     {
-        if (await volumes.CaseOf(id, stop) is not { } file)
+        if (await volumes.CaseOf(id, ct) is not { } file)
             return Problems.NotFound();
-        var term = await volumes.Proposed(file, stop);
-        if (await db.Set<CaseVolume>().Where(each => each.CaseId == id).Select(ListVolumes.Register.View).SingleOrDefaultAsync(stop) is not { } volume)
+        var term = await volumes.Proposed(file, ct);
+        if (await db.Set<CaseVolume>().Where(each => each.CaseId == id).Select(ListVolumes.Register.View).SingleOrDefaultAsync(ct) is not { } volume)
             return TypedResults.Ok(new View(null, term, false, []));
         var editions = await db.Set<VolumeEdition>()
             .AsNoTracking()
             .Where(each => each.VolumeId == volume.Id)
             .OrderByDescending(each => each.Ordinal)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var sent = await (
             from line in db.Set<TransferredVolume>()
             join transfer in db.Set<ArchiveTransfer>() on line.TransferId equals transfer.Id
@@ -65,13 +65,13 @@ internal static class ReadVolume
         )
             .IgnoreQueryFilters()
             .AsNoTracking()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var receipts = sent.ToLookup(each => each.line.EditionId, each => Of(each.transfer, each.line.ReturnedFor));
         return TypedResults.Ok(
             new View(
                 volume,
                 term,
-                await VolumeSource.Outdated(db).AnyAsync(each => each == volume.Id, stop),
+                await VolumeSource.Outdated(db).AnyAsync(each => each == volume.Id, ct),
                 editions.ConvertAll(it => new Edition(it.Ordinal, it.MadeAt, it.Sha256, it.Size, it.Pieces, it.Pages, it.Checks, [.. receipts[it.Id]]))
             )
         );
@@ -97,15 +97,15 @@ internal static class ReadVolume
         HttpContext http
     )
     {
-        var stop = http.RequestAborted;
+        var ct = http.RequestAborted;
         var asked =
             from volume in db.Set<CaseVolume>()
             join each in db.Set<VolumeEdition>() on volume.Id equals each.VolumeId
             where volume.Id == id && each.Ordinal == (edition ?? volume.Edition)
             select each;
-        if (await asked.AsNoTracking().SingleOrDefaultAsync(stop) is not { } found)
+        if (await asked.AsNoTracking().SingleOrDefaultAsync(ct) is not { } found)
             return Problems.NotFound();
-        await trail.Note(new Act("case-volume.download", "case-volume", id, $"下载{VolumeEdition.NameOf(found.Number, found.Ordinal)}"), stop);
-        return await files.ShowNamed(found.FileId, http, stop);
+        await trail.Note(new Act("case-volume.download", "case-volume", id, $"下载{VolumeEdition.NameOf(found.Number, found.Ordinal)}"), ct);
+        return await files.ShowNamed(found.FileId, http, ct);
     }
 }

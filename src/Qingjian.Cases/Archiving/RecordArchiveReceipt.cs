@@ -19,13 +19,13 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : ActO
             return Refusal.OfField("no-receipt", "receiptNumber", "请填写回执编号，或者上传回执文件。");
         if (thing.ReceivedTooEarly())
             return Refusal.OfField("receipt-day", "receivedOn", ArchiveTransfer.TooEarly);
-        if (await files.Lacking(thing.FileIds, work.Stop) is { } lacking)
+        if (await files.Lacking(thing.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        var received = await ReadArchiveTransfer.LinesOf(db, thing.Id, work.Stop);
+        var received = await ReadArchiveTransfer.LinesOf(db, thing.Id, work.Cancellation);
         received.RemoveAll(each => each.ReturnedFor is not null);
         if (received.Count == 0)
             return Refusal.Of("all-returned", "清单上的案卷都已退回，请撤销这次移交。");
-        foreach (var file in await files.Find(thing.FileIds, work.Stop))
+        foreach (var file in await files.Find(thing.FileIds, work.Cancellation))
             work.Act.TakeIn(file.Id, file.Sha256, file.Size);
         var line = $"{thing.Archive}{thing.Receiver}于{BeijingTime.InChinese(ask.ReceivedOn)}签收";
         work.Say($"{line}{received.Count}卷").Keep(new { thing.ReceiptNumber, packages = received.ConvertAll(each => each.Sha256) });

@@ -5,7 +5,7 @@ internal sealed class ReturnVolume(MattersDb db) : ActOn<CaseVolume, Reasoned>
 {
     public override async Task<Refusal?> Do(CaseVolume thing, Reasoned ask, Work work)
     {
-        if (await db.Set<TransferredVolume>().FindAsync([thing.TransferId, thing.Id], work.Stop) is { } line)
+        if (await db.Set<TransferredVolume>().FindAsync([thing.TransferId, thing.Id], work.Cancellation) is { } line)
             line.ReturnedFor = ask.Reason.Trim();
         (thing.Obstacle, thing.ActedAt) = (ask.Reason.Trim(), work.Now);
         return null;

@@ -18,9 +18,9 @@ internal static class SetFonds
     /// <param name="Code">Empty where none holds for it.</param>
     internal sealed record View(long Version, string Code, string Archive, string ArchiveCode, int? UsedUpTo, ArchiveTerm? UsualTerm);
 
-    public static async Task<Ok<View>> Read(MattersDb db, Volumes volumes, CancellationToken stop) =>
+    public static async Task<Ok<View>> Read(MattersDb db, Volumes volumes, CancellationToken ct) =>
         TypedResults.Ok(
-            await volumes.FondsOf(db.Caller.DivisionCode, stop) is { } fonds
+            await volumes.FondsOf(db.Caller.DivisionCode, ct) is { } fonds
                 ? new View(
                     fonds.Id == db.Caller.DivisionCode ? fonds.Version : 0,
                     fonds.Code,
@@ -32,21 +32,21 @@ internal static class SetFonds
                 : new View(0, "", "", "", null, null)
         );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         var code = Volumes.Plain(request.Code).ToUpperInvariant();
         if (!code.All(char.IsAsciiLetterOrDigit))
             return Refusal.OfField("fonds-code", "code", "全宗号只能由字母和数字组成，例如 G258。").ToProblem();
-        var fonds = await db.Set<ArchiveFonds>().FindAsync([db.Caller.DivisionCode], stop);
+        var fonds = await db.Set<ArchiveFonds>().FindAsync([db.Caller.DivisionCode], ct);
         if (request.Version != (fonds?.Version ?? 0))
             return Problems.ChangedByOther();
         fonds ??= db.Add(new ArchiveFonds { Id = db.Caller.DivisionCode }).Entity;
         (fonds.Code, fonds.Archive, fonds.ArchiveCode) = (code, Typed.Line(request.Archive), Volumes.Plain(request.ArchiveCode));
         (fonds.UsedUpTo, fonds.UsualTerm) = (request.UsedUpTo ?? 0, request.UsualTerm);
-        db.RemoveRange(await db.Set<FondsCheck>().Where(check => check.Id == fonds.Id).ToListAsync(stop));
-        await db.Commit(new Act("setting.fonds", "setting", fonds.Id, $"设置全宗号 {code}"), stop);
+        db.RemoveRange(await db.Set<FondsCheck>().Where(check => check.Id == fonds.Id).ToListAsync(ct));
+        await db.Commit(new Act("setting.fonds", "setting", fonds.Id, $"设置全宗号 {code}"), ct);
         return TypedResults.NoContent();
     }
 }

@@ -5,9 +5,9 @@ internal sealed class UndoVolumeReturn(MattersDb db) : ActOn<CaseVolume, Reasone
 {
     public override async Task<Refusal?> Do(CaseVolume thing, Reasoned ask, Work work)
     {
-        if (await db.Set<TransferredVolume>().FindAsync([thing.TransferId, thing.Id], work.Stop) is { } line)
+        if (await db.Set<TransferredVolume>().FindAsync([thing.TransferId, thing.Id], work.Cancellation) is { } line)
             line.ReturnedFor = null;
-        var transfer = await db.Set<ArchiveTransfer>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(each => each.Id == thing.TransferId, work.Stop);
+        var transfer = await db.Set<ArchiveTransfer>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(each => each.Id == thing.TransferId, work.Cancellation);
         thing.Obstacle = null;
         thing.State = transfer?.State switch
         {

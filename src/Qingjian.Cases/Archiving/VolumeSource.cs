@@ -18,7 +18,7 @@ internal sealed class VolumeSource
     public int Annulled { get; set; }
     public int Signatures { get; set; }
 
-    public static async Task<VolumeSource> Now(MattersDb db, string volumeId, string objectId, CancellationToken stop)
+    public static async Task<VolumeSource> Now(MattersDb db, string volumeId, string objectId, CancellationToken ct)
     {
         var stamps = await (
             from paper in db.Set<Paper>()
@@ -27,13 +27,13 @@ internal sealed class VolumeSource
             select stamp.AnnulledReason
         )
             .IgnoreQueryFilters()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return new()
         {
             VolumeId = volumeId,
             ObjectId = objectId,
-            Steps = await db.Set<Step>().IgnoreQueryFilters().CountAsync(step => step.ObjectId == objectId && !Beside.Contains(step.Kind), stop),
-            Signatures = await db.SignedOwners().IgnoreQueryFilters().CountAsync(owner => owner == objectId, stop),
+            Steps = await db.Set<Step>().IgnoreQueryFilters().CountAsync(step => step.ObjectId == objectId && !Beside.Contains(step.Kind), ct),
+            Signatures = await db.SignedOwners().IgnoreQueryFilters().CountAsync(owner => owner == objectId, ct),
             Stamps = stamps.Count,
             Annulled = stamps.Count(reason => reason is not null),
         };

@@ -17,20 +17,20 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
     public static string Plain(string? typed) =>
         string.Concat(Typed.Line(typed ?? "").Select(sign => sign is '－' or (>= '０' and <= '９') or (>= 'Ａ' and <= 'ｚ') ? (char)(sign - 0xFEE0) : sign));
 
-    public Task<CaseVolume?> Find(string caseId, CancellationToken stop) => db.Set<CaseVolume>().SingleOrDefaultAsync(each => each.CaseId == caseId, stop);
+    public Task<CaseVolume?> Find(string caseId, CancellationToken ct) => db.Set<CaseVolume>().SingleOrDefaultAsync(each => each.CaseId == caseId, ct);
 
-    public async Task<Case?> CaseOf(string caseId, CancellationToken stop) =>
-        await db.Set<Case>().FindAsync([caseId], stop) ?? await standIns.Find(caseId, stop);
+    public async Task<Case?> CaseOf(string caseId, CancellationToken ct) =>
+        await db.Set<Case>().FindAsync([caseId], ct) ?? await standIns.Find(caseId, ct);
 
-    public Task<ArchiveFonds?> FondsOf(string division, CancellationToken stop)
+    public Task<ArchiveFonds?> FondsOf(string division, CancellationToken ct)
     {
         string[] above = [division, DivisionScope.CityOf(division), $"{division[..2]}0000", "000000"];
-        return db.Set<ArchiveFonds>().AsNoTracking().Where(each => above.Contains(each.Id)).OrderByDescending(each => each.Id).FirstOrDefaultAsync(stop);
+        return db.Set<ArchiveFonds>().AsNoTracking().Where(each => above.Contains(each.Id)).OrderByDescending(each => each.Id).FirstOrDefaultAsync(ct);
     }
 
-    public async Task<ArchiveTerm> Proposed(Case file, CancellationToken stop) => law.On(db.Today).TermOf(file, await FondsOf(file.Division, stop));
+    public async Task<ArchiveTerm> Proposed(Case file, CancellationToken ct) => law.On(db.Today).TermOf(file, await FondsOf(file.Division, ct));
 
-    public async Task<CaseVolume> New(Case file, CancellationToken stop) =>
+    public async Task<CaseVolume> New(Case file, CancellationToken ct) =>
         new()
         {
             Id = NewId.Make(),
@@ -44,53 +44,53 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
                 .Where(step => step.ObjectId == file.Id && step.FromState != step.ToState)
                 .OrderByDescending(step => step.Position)
                 .Select(step => (DateTimeOffset?)step.At)
-                .FirstOrDefaultAsync(stop)
+                .FirstOrDefaultAsync(ct)
                 ?? file.ActedAt,
             ActedAt = db.Now,
             ClassCode = law.On(db.Today).ArchiveClass,
-            Term = await Proposed(file, stop),
+            Term = await Proposed(file, ct),
         };
 
     /// <summary>Why the file of a case may not leave now; null when it may.</summary>
-    public async Task<Refusal?> Held(Case file, CancellationToken stop) =>
+    public async Task<Refusal?> Held(Case file, CancellationToken ct) =>
         !(file.State == CaseState.Closed || file is { OnTheSpot: true, State: CaseState.Revoked })
             ? Refusal.Of("case-reopened", $"案件现在是“{file.State.InChinese()}”，请在重新结案并归档以后制作档案包。")
-        : await db.CaseSeals.AnyAsync(seal => seal.ObjectId == file.Id, stop)
+        : await db.CaseSeals.AnyAsync(seal => seal.ObjectId == file.Id, ct)
             ? Refusal.Of("still-sealed", "案件仍在保密中，不能制作档案包。请先由专案的负责人解除保密。")
         : null;
 
     /// <summary>Gives a volume its number and term. One that is archived again keeps its number unless another is typed.</summary>
     public async Task<Refusal?> Enter(CaseVolume volume, Case file, ArchiveCase.Request request, Work work)
     {
-        var fonds = await FondsOf(volume.Division, work.Stop);
+        var fonds = await FondsOf(volume.Division, work.Cancellation);
         if (Plain(request.Number) is { Length: > 0 } typed)
             volume.Number = typed;
         else if (volume.Number.Length == 0)
         {
             if (fonds is null)
                 return Refusal.OfField("field-unfit", "number", "请填写档号。要自动编号，请执法机构负责人先在“案卷归档”中设置全宗号。");
-            if (await db.Set<FondsCheck>().AnyAsync(check => check.Id == fonds.Id, work.Stop))
+            if (await db.Set<FondsCheck>().AnyAsync(check => check.Id == fonds.Id, work.Cancellation))
                 return Refusal.OfField(
                     "fonds-unchecked",
                     "number",
                     "系统从备份恢复过，不知道备份之后编了哪些档号。请设置全宗号的执法机构负责人在“案卷归档”中核对“已用到的案卷号”并保存，或者直接填写档号。"
                 );
-            volume.Number = await Next(fonds, volume.ClassCode, work.Stop);
+            volume.Number = await Next(fonds, volume.ClassCode, work.Cancellation);
         }
         // Stored volumes may share a number. Such a volume gets no package until its number is corrected.
-        if (await work.Check(Unique, (await Claim(volume, work.Stop), fonds is not null)) is { } taken)
+        if (await work.Check(Unique, (await Claim(volume, work.Cancellation), fonds is not null)) is { } taken)
             return taken;
-        volume.Term = request.Term ?? await Proposed(file, work.Stop);
+        volume.Term = request.Term ?? await Proposed(file, work.Cancellation);
         (volume.Title, volume.ArchivedOn, volume.ArchivedByName) = (file.Title, work.Today, work.Caller.Name);
         return null;
     }
 
     /// <summary>Keeps the volume's number for it with the next commit, or says that another has it.</summary>
-    public async Task<Refusal?> Claim(CaseVolume volume, CancellationToken stop)
+    public async Task<Refusal?> Claim(CaseVolume volume, CancellationToken ct)
     {
         // The counter's row is locked until the commit, so two who type the same number take turns.
-        await db.NextNumber("volume-claim", volume.AgencyId, 0, stop);
-        var given = await db.Set<VolumeNumber>().FindAsync([volume.Number, volume.AgencyId], stop)
+        await db.NextNumber("volume-claim", volume.AgencyId, 0, ct);
+        var given = await db.Set<VolumeNumber>().FindAsync([volume.Number, volume.AgencyId], ct)
             ?? db.Add(
                 new VolumeNumber
                 {
@@ -103,14 +103,14 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
     }
 
     // 全宗号-分类号-案卷号 (HJ 9-2022, 9.9.3). Bureaus with one fonds share the series.
-    private async Task<string> Next(ArchiveFonds fonds, string classCode, CancellationToken stop)
+    private async Task<string> Next(ArchiveFonds fonds, string classCode, CancellationToken ct)
     {
         while (true)
         {
             var number = FormattableString.Invariant(
-                $"{fonds.Code}-{classCode}-{await db.NextNumberAbove(fonds.UsedUpTo, "volume", fonds.Code, 0, stop):0000}"
+                $"{fonds.Code}-{classCode}-{await db.NextNumberAbove(fonds.UsedUpTo, "volume", fonds.Code, 0, ct):0000}"
             );
-            if (!await db.Set<VolumeNumber>().AnyAsync(each => each.Number == number, stop))
+            if (!await db.Set<VolumeNumber>().AnyAsync(each => each.Number == number, ct))
                 return number;
         }
     }

@@ -16,50 +16,50 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
     protected override int Portion => 500;
 
     // The queue names cases and the things in their files; the answer names cases.
-    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop)
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct)
     {
         var watched = db.Set<CaseVolume>().Where(each => each.State == VolumeState.Waiting || CaseVolume.WithPackage.Contains(each.State));
         // Only a change gives a waiting volume its first obstacle.
         if (changed is null)
-            return await watched.Where(each => each.State != VolumeState.Waiting || each.Obstacle != null).Select(each => each.CaseId).ToListAsync(stop);
+            return await watched.Where(each => each.State != VolumeState.Waiting || each.Obstacle != null).Select(each => each.CaseId).ToListAsync(ct);
         var packed =
             from source in db.Set<VolumeSource>()
             where changed.Contains(source.ObjectId)
             join volume in db.Set<CaseVolume>() on source.VolumeId equals volume.Id
             select volume.CaseId;
         var ordered = db.Set<SiteOrder>().Where(order => changed.Contains(order.Id) && order.CaseId != null).Select(order => order.CaseId!);
-        string[] cases = [.. changed, .. await tracks.CasesOf(changed, stop), .. await packed.ToListAsync(stop), .. await ordered.ToListAsync(stop)];
-        return await Among(watched.Select(each => each.CaseId), cases, stop);
+        string[] cases = [.. changed, .. await tracks.CasesOf(changed, ct), .. await packed.ToListAsync(ct), .. await ordered.ToListAsync(ct)];
+        return await Among(watched.Select(each => each.CaseId), cases, ct);
     }
 
-    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        var found = await db.Set<CaseVolume>().AsNoTracking().Where(each => ids.Contains(each.CaseId)).ToListAsync(stop);
+        var found = await db.Set<CaseVolume>().AsNoTracking().Where(each => ids.Contains(each.CaseId)).ToListAsync(ct);
         string[] packed = [.. found.Where(volume => volume.HasPackage()).Select(volume => volume.Id)];
         await desk.Each<MoveVolume, MoveVolume.To>(
-            (await Among(VolumeSource.Outdated(db), packed, stop)).Distinct(),
+            (await Among(VolumeSource.Outdated(db), packed, ct)).Distinct(),
             volume => volume.HasPackage() ? new(VolumeState.Outdated, "档案包需要重新制作", VolumeSource.Changed) : null,
-            stop
+            ct
         );
         foreach (var volume in found.Where(each => each.State == VolumeState.Waiting))
-            await NoteObstacle(volume, stop);
+            await NoteObstacle(volume, ct);
     }
 
-    private async Task NoteObstacle(CaseVolume volume, CancellationToken stop)
+    private async Task NoteObstacle(CaseVolume volume, CancellationToken ct)
     {
         db.ChangeTracker.Clear();
-        var (today, file) = (db.Today, await volumes.CaseOf(volume.CaseId, stop));
-        var why = file is null ? Volumes.NoCase : await volumes.Held(file, stop) ?? await archive.Awaits(file, stop);
+        var (today, file) = (db.Today, await volumes.CaseOf(volume.CaseId, ct));
+        var why = file is null ? Volumes.NoCase : await volumes.Held(file, ct) ?? await archive.Awaits(file, ct);
         var said = why?.Message;
         // It only repeats what the case says, so it takes no version and no audit record.
         if (said != volume.Obstacle)
             await db.Set<CaseVolume>()
                 .Where(each => each.Id == volume.Id && each.State == VolumeState.Waiting)
-                .ExecuteUpdateAsync(set => set.SetProperty(each => each.Obstacle, said), stop);
+                .ExecuteUpdateAsync(set => set.SetProperty(each => each.Obstacle, said), ct);
         if (why is null)
             return;
         // Most wait for months until the time to sue is over. The few others are looked at daily.
-        var last = why.Code == ArchiveCase.SuitOpen ? CourtWindow.ContestedUntil(file!, await debts.ClocksOf(file!, stop)) : null;
-        await LookAgain(volume.CaseId, BeijingTime.StartOf((last ?? today).AddDays(1)), stop);
+        var last = why.Code == ArchiveCase.SuitOpen ? CourtWindow.ContestedUntil(file!, await debts.ClocksOf(file!, ct)) : null;
+        await LookAgain(volume.CaseId, BeijingTime.StartOf((last ?? today).AddDays(1)), ct);
     }
 }

@@ -37,23 +37,23 @@ internal sealed class DraftForCase(MattersDb db, Desk<Case> desk, Statutes statu
         one.MapPost("/take-draft", TakeDraft.Of<Case>).Requires(Duty.InvestigateCases).WithSummary("逐处处理标记后，采用助手为案件起草的文字");
     }
 
-    private static Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Handle(string id, Request request, DraftForCase drafts, CancellationToken stop) =>
-        drafts.Write(id, request, stop);
+    private static Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Handle(string id, Request request, DraftForCase drafts, CancellationToken ct) =>
+        drafts.Write(id, request, ct);
 
-    private async Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Write(string id, Request request, CancellationToken stop)
+    private async Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Write(string id, Request request, CancellationToken ct)
     {
-        var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop);
+        var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
         if (file?.Violations().FirstOrDefault(each => each.Number == (request.Violation ?? 1)) is not { } violation)
             return Problems.NotFound();
         var (act, instruction) = TaskOf(request);
-        if (await desk.NotOpen(file, act, stop) is { } closed)
+        if (await desk.NotOpen(file, act, ct) is { } closed)
             return closed.ToProblem();
         var (argument, answers) = (Typed.Text(request.Argument), request.Field == DraftedField.Finding);
         if (answers && argument.Length is 0 or > LongestArgument)
             return Refusal.OfField("argument", "argument", $"请先写出当事人的这一条意见（不超过{LongestArgument}个字），并选定是否采纳。").ToProblem();
         var evidence = db.Set<CaseEvidence>().Where(each => each.CaseId == id && each.Origin == "inspection" && each.Excluded == null);
-        var ids = await evidence.Select(each => each.OriginId).ToListAsync(stop);
-        if (!(await RecordSources.Read(db, ids, file.ClueId, forOutsiders: false, stop)).Try(out var record, out var why))
+        var ids = await evidence.Select(each => each.OriginId).ToListAsync(ct);
+        if (!(await RecordSources.Read(db, ids, file.ClueId, forOutsiders: false, ct)).Try(out var record, out var why))
             return why.ToProblem();
         var sources = new AnswerSources(violation.ActTo, answers ? Basis(file) : [], [.. record.Texts, new("办案机关", file.Agency.Name)])
         {

@@ -32,60 +32,60 @@ internal sealed partial class Bindery(
     public static string Name(Case file) => Plain($"案卷 {(file.Number.Length > 0 ? file.Number : file.ClueNumber)} {file.Party.Name}");
 
     /// <summary>The steps of the case, its tracks and its visits.</summary>
-    public async Task<ProvedLine> Line(Case file, bool sign, CancellationToken stop) =>
+    public async Task<ProvedLine> Line(Case file, bool sign, CancellationToken ct) =>
         await proofs.Of(
-            [.. Dossier.Objects(file), .. (await dossier.Visits(file, stop)).Select(visit => new EvidenceObject("inspection", visit.Id))],
+            [.. Dossier.Objects(file), .. (await dossier.Visits(file, ct)).Select(visit => new EvidenceObject("inspection", visit.Id))],
             sign,
-            stop
+            ct
         );
 
     /// <summary>Every document as it was issued or taken in.</summary>
-    public async Task Zip(Case file, Stream into, CancellationToken stop)
+    public async Task Zip(Case file, Stream into, CancellationToken ct)
     {
-        var items = await Items(file, stop);
+        var items = await Items(file, ct);
         var names = items
             .Select((item, at) => $"{(item.Side ? "副卷" : "正卷")}/{at + 1:000} {Plain($"{item.Title} {item.Number}".Trim())}{Ending(item)}")
             .ToList();
         await using var archive = new ZipArchive(into, ZipArchiveMode.Create, leaveOpen: true);
-        await Put(archive, "卷内目录.docx", new MemoryStream(DossierCatalogue.Docx(file, items, names, "文件名")), stop);
+        await Put(archive, "卷内目录.docx", new MemoryStream(DossierCatalogue.Docx(file, items, names, "文件名")), ct);
         foreach (var (item, name) in items.Zip(names))
         {
-            await Put(archive, name, item.Docx is { } docx ? new MemoryStream(await docx()) : files.Open(item.File!), stop);
+            await Put(archive, name, item.Docx is { } docx ? new MemoryStream(await docx()) : files.Open(item.File!), ct);
             if (item.Stamped is not { } stamped)
                 continue;
-            var signed = await db.FilesOf(stamped, stop);
-            await Put(archive, Path.ChangeExtension(name, ".pdf"), new MemoryStream(signed.Pdf), stop);
-            await Put(archive, Path.ChangeExtension(name, ".ofd"), new MemoryStream(signed.Ofd), stop);
+            var signed = await db.FilesOf(stamped, ct);
+            await Put(archive, Path.ChangeExtension(name, ".pdf"), new MemoryStream(signed.Pdf), ct);
+            await Put(archive, Path.ChangeExtension(name, ".ofd"), new MemoryStream(signed.Ofd), ct);
         }
     }
 
     /// <summary>正卷 and 副卷 as one PDF.</summary>
-    public async Task<Outcome<byte[]>> Pdf(Case file, Func<BindingProgress, Task> tell, CancellationToken stop) =>
-        await Bind(file, await Items(file, stop), tell, stop);
+    public async Task<Outcome<byte[]>> Pdf(Case file, Func<BindingProgress, Task> tell, CancellationToken ct) =>
+        await Bind(file, await Items(file, ct), tell, ct);
 
     /// <summary>A zip of the 正卷 as PDF and the bundle that proves it. Nothing of the 副卷, of the clue or of who informed is in either.</summary>
     /// <param name="scratch">An empty file for the inner zip.</param>
     /// <returns>Why there is none; null when it was written.</returns>
-    public async Task<Refusal?> ForCourt(Case file, Stream into, Stream scratch, Func<BindingProgress, Task> tell, CancellationToken stop)
+    public async Task<Refusal?> ForCourt(Case file, Stream into, Stream scratch, Func<BindingProgress, Task> tell, CancellationToken ct)
     {
-        var all = await Items(file, stop);
+        var all = await Items(file, ct);
         var shown = all.FindAll(item => !item.Side);
-        if (!(await Bind(file, shown, tell, stop)).Try(out var pdf, out var why))
+        if (!(await Bind(file, shown, tell, ct)).Try(out var pdf, out var why))
             return why;
-        if (!(await bundles.Write(await Bundle(file, shown, all.FindAll(item => item.Side), stop), scratch, stop)).Try(out _, out why))
+        if (!(await bundles.Write(await Bundle(file, shown, all.FindAll(item => item.Side), ct), scratch, ct)).Try(out _, out why))
             return why;
         scratch.Position = 0;
         await using var archive = new ZipArchive(into, ZipArchiveMode.Create, leaveOpen: true);
-        await Put(archive, "正卷.pdf", new MemoryStream(pdf), stop);
-        await Put(archive, "证据包.zip", scratch, stop);
+        await Put(archive, "正卷.pdf", new MemoryStream(pdf), ct);
+        await Put(archive, "证据包.zip", scratch, ct);
         return null;
     }
 
     /// <summary>The documents, with the proved time line at the end of the 正卷.</summary>
-    public async Task<List<DossierItem>> Items(Case file, CancellationToken stop)
+    public async Task<List<DossierItem>> Items(Case file, CancellationToken ct)
     {
-        var items = (await dossier.Of(file, stop)).ToList();
-        var line = ProvedSteps.Docx(file, await Line(file, sign: true, stop), db.Now);
+        var items = (await dossier.Of(file, ct)).ToList();
+        var line = ProvedSteps.Docx(file, await Line(file, sign: true, ct), db.Now);
         items.Insert(
             items.Count(item => !item.Side),
             new(DossierPart.Other, ProvedSteps.Title, null, file.Agency.Name, db.Today) { Docx = () => Task.FromResult(line) }
@@ -93,7 +93,7 @@ internal sealed partial class Bindery(
         return items;
     }
 
-    private async Task<Outcome<byte[]>> Bind(Case file, List<DossierItem> items, Func<BindingProgress, Task> tell, CancellationToken stop)
+    private async Task<Outcome<byte[]>> Bind(Case file, List<DossierItem> items, Func<BindingProgress, Task> tell, CancellationToken ct)
     {
         await tell(new(0, items.Count));
         var sheets = new List<BoundSheet>();
@@ -101,29 +101,29 @@ internal sealed partial class Bindery(
             sheets.Add(
                 new($"{(item.Side ? "副卷 " : "")}{item.Title}", item.Docx is { } docx ? await docx() : null, item.InRecord ? null : item.File)
                 {
-                    StampedPdf = item.Stamped is { } stamped ? (await db.FilesOf(stamped, stop)).Pdf : null,
+                    StampedPdf = item.Stamped is { } stamped ? (await db.FilesOf(stamped, ct)).Pdf : null,
                 }
             );
         return await binder.Bind(
             sheets,
             pages => DossierCatalogue.Docx(file, items, [.. pages.Zip(items, Page)], "页号"),
             done => tell(new(done, items.Count)),
-            stop
+            ct
         );
     }
 
     /// <summary>What proves the documents that are shown, without the records that tell of the 副卷.</summary>
-    public async Task<BundleRequest> Bundle(Case file, List<DossierItem> shown, List<DossierItem> side, CancellationToken stop)
+    public async Task<BundleRequest> Bundle(Case file, List<DossierItem> shown, List<DossierItem> side, CancellationToken ct)
     {
         var visits = new List<BundleRequest>();
-        foreach (var visit in await dossier.Visits(file, stop))
-            visits.Add((await inspections.Gather(visit.Id, stop))!);
+        foreach (var visit in await dossier.Visits(file, ct))
+            visits.Add((await inspections.Gather(visit.Id, ct))!);
         var papers = new List<BundlePaper>();
         foreach (var item in shown.Where(item => item.Paper is not null))
         {
             papers.Add(new($"{item.Title}{item.Number}.docx", await item.Docx!()));
             if (item.Stamped is { } stamped)
-                papers.AddRange((await db.FilesOf(stamped, stop)).InBundle($"{item.Title}{item.Number}"));
+                papers.AddRange((await db.FilesOf(stamped, ct)).InBundle($"{item.Title}{item.Number}"));
         }
         List<EvidenceObject> objects =
         [
@@ -135,7 +135,7 @@ internal sealed partial class Bindery(
             .OfType<string>()
             .ToHashSet();
         var ids = objects.ConvertAll(each => each.Id);
-        var steps = await db.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId)).ToListAsync(stop);
+        var steps = await db.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId)).ToListAsync(ct);
         // Of a task only its papers go along: its steps repeat the clue.
         var withheld = steps.Where(step => step.ObjectType == "task" || InnerAct.IsMatch(step.Kind) || inner.Contains(step.Sha256 ?? ""));
         var exhibits = shown.Where(item => item.File is not null).ToList();
@@ -156,11 +156,11 @@ internal sealed partial class Bindery(
         };
     }
 
-    private static async Task Put(ZipArchive archive, string name, Stream content, CancellationToken stop)
+    private static async Task Put(ZipArchive archive, string name, Stream content, CancellationToken ct)
     {
         await using (content)
-        await using (var entry = await archive.CreateEntry(name, CompressionLevel.Fastest).OpenAsync(stop))
-            await content.CopyToAsync(entry, stop);
+        await using (var entry = await archive.CreateEntry(name, CompressionLevel.Fastest).OpenAsync(ct))
+            await content.CopyToAsync(entry, ct);
     }
 
     private static string Page(int? first, DossierItem item) =>

@@ -6,36 +6,36 @@ namespace Qingjian.Cases.Binding;
 /// <summary>Sheets for what a case rests on and the program holds only as data: monitoring data and their review, the party's words, and payments.</summary>
 internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
 {
-    public async Task<List<DossierItem>> Of(Case file, CancellationToken stop) =>
-        [.. await Monitored(file, stop), .. Entered(file), .. await HearingWaiver(file, stop)];
+    public async Task<List<DossierItem>> Of(Case file, CancellationToken ct) =>
+        [.. await Monitored(file, ct), .. Entered(file), .. await HearingWaiver(file, ct)];
 
     // After a statement only the hearing can be waived, and only the history says who did so and when.
-    private async Task<List<DossierItem>> HearingWaiver(Case file, CancellationToken stop) =>
+    private async Task<List<DossierItem>> HearingWaiver(Case file, CancellationToken ct) =>
         file.Defence is { HearingWaived: true, WaivedAt: null, WaiverFileId: null, HearingWaiverFileId: null, WaiverText: { } words }
         && await db.Set<Step>()
             .AsNoTracking()
             .Where(each => each.ObjectId == file.Id && each.Kind == "case.waive-statement")
             .OrderByDescending(each => each.Position)
-            .FirstOrDefaultAsync(stop)
+            .FirstOrDefaultAsync(ct)
             is { } step
             ? [OfParty(file, "放弃听证声明", words, Online(step.PersonName), step.At)]
             : [];
 
-    private async Task<List<DossierItem>> Monitored(Case file, CancellationToken stop)
+    private async Task<List<DossierItem>> Monitored(Case file, CancellationToken ct)
     {
         var pieces = await db.Set<CaseEvidence>()
             .AsNoTracking()
             .Where(e => e.CaseId == file.Id && e.Origin == "verdict")
             .OrderBy(e => e.Ordinal)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var first = file.FirmCaseId ?? file.OriginalId ?? file.Id;
-        var clues = await db.Clues.AsNoTracking().Where(clue => clue.Id == file.ClueId || clue.CaseId == file.Id || clue.CaseId == first).ToListAsync(stop);
+        var clues = await db.Clues.AsNoTracking().Where(clue => clue.Id == file.ClueId || clue.CaseId == file.Id || clue.CaseId == first).ToListAsync(ct);
         var items = new List<DossierItem>();
         foreach (var piece in pieces)
         {
             // A piece names the first verdict of its clue and stands for all of them.
             List<string> ids = [.. clues.Where(clue => clue.VerdictIds.Contains(piece.OriginId)).SelectMany(clue => clue.VerdictIds).Union([piece.OriginId])];
-            var printed = await verdicts.Of(ids, stop);
+            var printed = await verdicts.Of(ids, ct);
             if (printed.Count == 0)
                 continue;
             var blocks = printed.SelectMany(each => each).ToList();

@@ -47,16 +47,16 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     private const string Complaint = "public_complaint";
 
     /// <summary>The sealed records of its visits, the first first.</summary>
-    public async Task<IReadOnlyList<Inspection>> Visits(Case file, CancellationToken stop)
+    public async Task<IReadOnlyList<Inspection>> Visits(Case file, CancellationToken ct)
     {
         var further = db.Set<CaseEvidence>().Where(e => e.CaseId == file.Id && e.Origin == "inspection").Select(e => e.OriginId);
         // A penalty on the spot names no record: it rests on the visit of its clue.
-        var task = file.OnTheSpot ? await db.Clues.Where(clue => clue.Id == file.ClueId).Select(clue => clue.TaskId).SingleOrDefaultAsync(stop) : null;
+        var task = file.OnTheSpot ? await db.Clues.Where(clue => clue.Id == file.ClueId).Select(clue => clue.TaskId).SingleOrDefaultAsync(ct) : null;
         return await db
             .Inspections.AsNoTracking()
             .Where(i => i.State == InspectionState.Sealed && (i.Id == file.InspectionId || i.TaskId == task || further.Contains(i.Id)))
             .OrderBy(i => i.StartedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
     }
 
     /// <summary>The case and its side tracks.</summary>
@@ -64,26 +64,26 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         [new(file.OnTheSpot ? "spot-penalty" : "case", file.Id), .. file.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
 
     /// <summary>The documents in their order. Behind each paper lie its notice, proof of service and corrections; each file lies there once.</summary>
-    public async Task<IReadOnlyList<DossierItem>> Of(Case file, CancellationToken stop)
+    public async Task<IReadOnlyList<DossierItem>> Of(Case file, CancellationToken ct)
     {
-        var visits = await Visits(file, stop);
-        var asked = await db.Set<AssistRequest>().Where(each => each.ClueId == file.ClueId).Select(each => each.Id).ToListAsync(stop);
+        var visits = await Visits(file, ct);
+        var asked = await db.Set<AssistRequest>().Where(each => each.ClueId == file.ClueId).Select(each => each.Id).ToListAsync(ct);
         List<string> owners = [file.ClueId, .. file.Owners(), .. asked, .. visits.SelectMany(visit => new[] { visit.Id, visit.TaskId })];
-        var opinions = await advice.On(owners, stop);
+        var opinions = await advice.On(owners, ct);
         owners.AddRange(opinions.Select(each => each.Id));
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => owners.Contains(p.OwnerId) && p.CancelledReason == null)
             .OldestFirst()
             .ThenBy(p => p.Code)
-            .ToListAsync(stop);
-        List<List<DossierItem>> groups = [.. await Papers(file, papers, stop)];
-        groups.AddRange(await Copies(file, stop));
+            .ToListAsync(ct);
+        List<List<DossierItem>> groups = [.. await Papers(file, papers, ct)];
+        groups.AddRange(await Copies(file, ct));
         foreach (var visit in visits)
-            groups.Add(await Visit(file, visit, stop));
-        groups.AddRange((await Files(file, papers, stop)).Select(item => new List<DossierItem> { item }));
-        groups.AddRange((await records.Of(file, stop)).Select(item => new List<DossierItem> { item }));
-        groups.AddRange(await Enclosures(opinions, stop));
+            groups.Add(await Visit(file, visit, ct));
+        groups.AddRange((await Files(file, papers, ct)).Select(item => new List<DossierItem> { item }));
+        groups.AddRange((await records.Of(file, ct)).Select(item => new List<DossierItem> { item }));
+        groups.AddRange(await Enclosures(opinions, ct));
         // The report on the investigation sums up the evidence before it; the approval of a visit stands before its record.
         return
         [
@@ -97,9 +97,9 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     }
 
     // An expert advises the agency and proves nothing: like the paper of his opinion, what he enclosed lies in the 副卷.
-    private async Task<IEnumerable<List<DossierItem>>> Enclosures(IReadOnlyList<ExpertAdvice> opinions, CancellationToken stop)
+    private async Task<IEnumerable<List<DossierItem>>> Enclosures(IReadOnlyList<ExpertAdvice> opinions, CancellationToken ct)
     {
-        var stored = await files.FindNamed([.. opinions.SelectMany(each => each.EnclosureIds)], stop);
+        var stored = await files.FindNamed([.. opinions.SelectMany(each => each.EnclosureIds)], ct);
         return opinions.Select(Of).Where(group => group.Count > 0);
 
         List<DossierItem> Of(ExpertAdvice opinion) =>
@@ -115,23 +115,23 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     }
 
     // Papers of another case that are evidence here, as the orders behind a daily fine. They are copies: the log of that case stays with it.
-    private async Task<IEnumerable<List<DossierItem>>> Copies(Case file, CancellationToken stop)
+    private async Task<IEnumerable<List<DossierItem>>> Copies(Case file, CancellationToken ct)
     {
         var cited = db.Set<CaseEvidence>().Where(e => e.CaseId == file.Id && e.Origin == "paper").Select(e => e.OriginId);
-        var papers = await db.Set<Paper>().AsNoTracking().Where(p => cited.Contains(p.Id)).OldestFirst().ToListAsync(stop);
+        var papers = await db.Set<Paper>().AsNoTracking().Where(p => cited.Contains(p.Id)).OldestFirst().ToListAsync(ct);
         var proofs = papers.Select(paper => paper.Service?.ProofPaperId).OfType<string>().ToList();
-        papers.AddRange(await db.Set<Paper>().AsNoTracking().Where(p => proofs.Contains(p.CorrectsId ?? p.Id)).ToListAsync(stop));
-        return (await Papers(file, papers, stop)).Select(group =>
+        papers.AddRange(await db.Set<Paper>().AsNoTracking().Where(p => proofs.Contains(p.CorrectsId ?? p.Id)).ToListAsync(ct));
+        return (await Papers(file, papers, ct)).Select(group =>
             group.ConvertAll(item => item with { Part = DossierPart.Evidence, Title = $"{item.Title}（原案副本）", Paper = null })
         );
     }
 
-    private async Task<IEnumerable<List<DossierItem>>> Papers(Case file, List<Paper> papers, CancellationToken stop)
+    private async Task<IEnumerable<List<DossierItem>>> Papers(Case file, List<Paper> papers, CancellationToken ct)
     {
         var ids = papers.ConvertAll(paper => paper.Id);
-        var notices = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.NoticeId, stop);
-        var proofs = await Stored(papers.Select(paper => paper.Service?.ProofFileId), stop);
-        var (stamped, signatures) = (await db.Stamped(ids, stop), await db.SignaturePagesOf(papers, stop));
+        var notices = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.NoticeId, ct);
+        var proofs = await Stored(papers.Select(paper => paper.Service?.ProofFileId), ct);
+        var (stamped, signatures) = (await db.Stamped(ids, ct), await db.SignaturePagesOf(papers, ct));
         var behind = papers.SelectMany(Behind).ToHashSet();
         return papers.Where(paper => !behind.Contains(paper)).Select(paper => Items(paper, PartOf(paper, file, papers)).ToList());
 
@@ -145,7 +145,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
             {
                 Paper = paper,
                 Stamped = stamped.GetValueOrDefault(paper.Id),
-                Docx = () => db.Set<PaperFile>().Where(each => each.PaperId == paper.Id).Select(each => each.Docx).SingleAsync(stop),
+                Docx = () => db.Set<PaperFile>().Where(each => each.PaperId == paper.Id).Select(each => each.Docx).SingleAsync(ct),
             };
             if (signatures.TryGetValue(paper.Id, out var sheet))
                 yield return new(part, $"签名页（{paper.Title}）", null, file.Agency.Name, BeijingTime.DayOf(sheet.At))
@@ -179,36 +179,36 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
             .Select(each => BindingOrder.Of(each.Code))
             .FirstOrDefault(part => part is not null and not DossierPart.Decision);
 
-    private async Task<List<DossierItem>> Visit(Case file, Inspection record, CancellationToken stop)
+    private async Task<List<DossierItem>> Visit(Case file, Inspection record, CancellationToken ct)
     {
         List<DossierItem> items =
         [
             new(DossierPart.Evidence, "现场检查（勘察）笔录", record.Number, file.Agency.Name, BeijingTime.DayOf(record.StartedAt))
             {
-                Docx = () => printed.Docx(record, stop),
+                Docx = () => printed.Docx(record, ct),
             },
         ];
-        foreach (var sheet in await sheets.Of(record, stop))
+        foreach (var sheet in await sheets.Of(record, ct))
         {
             items.Add(
                 new(DossierPart.Evidence, sheet.Name, sheet.Content.Number, sheet.By, sheet.Day) { Docx = () => Task.FromResult(sheets.Docx(record, sheet)) }
             );
-            var reports = await Stored(sheet.Files.Select(each => each.Id), stop);
+            var reports = await Stored(sheet.Files.Select(each => each.Id), ct);
             items.AddRange(reports.Values.Select(report => new DossierItem(DossierPart.Evidence, NameOf(report), null, sheet.By, sheet.Day) { File = report }));
         }
         return items;
     }
 
     // Evidence, what the party handed in, and whatever else an act on the case or a track entered into the log.
-    private async Task<List<DossierItem>> Files(Case file, List<Paper> papers, CancellationToken stop)
+    private async Task<List<DossierItem>> Files(Case file, List<Paper> papers, CancellationToken ct)
     {
         var evidence = await db.Set<CaseEvidence>()
             .AsNoTracking()
             .Where(e => e.CaseId == file.Id && e.FileId != null)
             .OrderBy(e => e.Ordinal)
-            .ToListAsync(stop);
-        var informed = file.SourceCode == Complaint ? await Informed(file, stop) : null;
-        var stored = await Stored(evidence.Select(e => e.FileId), stop);
+            .ToListAsync(ct);
+        var informed = file.SourceCode == Complaint ? await Informed(file, ct) : null;
+        var stored = await Stored(evidence.Select(e => e.FileId), ct);
         var items = evidence
             .Where(e => stored.ContainsKey(e.FileId!))
             .Select(e => new DossierItem(informed?.Contains(e.FileId!) == true ? DossierPart.Source : DossierPart.Evidence, e.Name, null, e.Provider, e.TakenOn)
@@ -217,11 +217,11 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
                 InRecord = e.Origin == "photo",
             })
             .ToList();
-        var handedIn = await Stored([.. file.Defence?.FileIds ?? [], file.Defence?.WaiverFileId, file.Defence?.HearingWaiverFileId], stop);
+        var handedIn = await Stored([.. file.Defence?.FileIds ?? [], file.Defence?.WaiverFileId, file.Defence?.HearingWaiverFileId], ct);
         items.AddRange(handedIn.Values.Select(each => Item(DossierPart.Notices, each, file.Party.Name)));
 
-        var known = (await Stored(papers.Select(paper => paper.Service?.ProofFileId), stop)).Values.Concat(items.Select(item => item.File!));
-        var entered = await files.EnteredBy([.. Objects(file).Select(each => (each.Type, each.Id))], stop);
+        var known = (await Stored(papers.Select(paper => paper.Service?.ProofFileId), ct)).Values.Concat(items.Select(item => item.File!));
+        var entered = await files.EnteredBy([.. Objects(file).Select(each => (each.Type, each.Id))], ct);
         items.AddRange(
             entered
                 .ExceptBy(known.Select(each => each.Sha256), each => each.File.Sha256)
@@ -234,15 +234,15 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
     }
 
     // What an informant handed in. A case that came of another shares those pieces and has no clue of its own.
-    private async Task<List<string>?> Informed(Case file, CancellationToken stop)
+    private async Task<List<string>?> Informed(Case file, CancellationToken ct)
     {
         var first = file.FirmCaseId ?? file.OriginalId ?? file.Id;
-        var clue = await db.Set<Case>().IgnoreQueryFilters().Where(c => c.Id == first).Select(c => c.ClueId).SingleOrDefaultAsync(stop) ?? file.ClueId;
-        return (await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, stop))?.FileIds;
+        var clue = await db.Set<Case>().IgnoreQueryFilters().Where(c => c.Id == first).Select(c => c.ClueId).SingleOrDefaultAsync(ct) ?? file.ClueId;
+        return (await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, ct))?.FileIds;
     }
 
     private static string NameOf(StoredFile file) => Path.GetFileNameWithoutExtension(file.Name);
 
-    private async Task<Dictionary<string, StoredFile>> Stored(IEnumerable<string?> ids, CancellationToken stop) =>
-        (await files.FindNamed([.. ids.OfType<string>()], stop)).ToDictionary(each => each.Id);
+    private async Task<Dictionary<string, StoredFile>> Stored(IEnumerable<string?> ids, CancellationToken ct) =>
+        (await files.FindNamed([.. ids.OfType<string>()], ct)).ToDictionary(each => each.Id);
 }

@@ -57,8 +57,8 @@ internal static class DownloadDossier
 
     private static async Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Answer(Asked asked, string what, string ending, Making make)
     {
-        var (response, stop) = (asked.Http.Response, asked.Stop());
-        if (await asked.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == asked.Id, stop) is not { } file)
+        var (response, ct) = (asked.Http.Response, asked.Stop());
+        if (await asked.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == asked.Id, ct) is not { } file)
             return Problems.NotFound();
         var made = asked.Scratch();
         response.RegisterForDisposeAsync(made);
@@ -67,13 +67,13 @@ internal static class DownloadDossier
             await Tell(new { why.Code, Title = why.Message });
             return asked.Progress ? TypedResults.Empty : why.ToProblem(why.Code == "file-too-large" ? 422 : StatusCodes.Status503ServiceUnavailable);
         }
-        await asked.Trail.Note(new Act("case.dossier", "case", file.Id, $"下载{what} {file.Number}"), stop);
+        await asked.Trail.Note(new Act("case.dossier", "case", file.Id, $"下载{what} {file.Number}"), ct);
         made.Position = 0;
         var name = Bindery.Name(file) + ending;
         if (!asked.Progress)
             return TypedResults.File(made, ending == ".pdf" ? PdfType : ZipType, name);
         await Tell(new { Name = name, Size = made.Length });
-        await made.CopyToAsync(response.Body, stop);
+        await made.CopyToAsync(response.Body, ct);
         return TypedResults.Empty;
 
         async Task Tell(object line)
@@ -82,8 +82,8 @@ internal static class DownloadDossier
                 return;
             if (!response.HasStarted)
                 (response.ContentType, response.Headers["X-Accel-Buffering"]) = ("application/octet-stream", "no");
-            await response.WriteAsync(JsonSerializer.Serialize(line, HouseJson.Options) + "\n", stop);
-            await response.Body.FlushAsync(stop);
+            await response.WriteAsync(JsonSerializer.Serialize(line, HouseJson.Options) + "\n", ct);
+            await response.Body.FlushAsync(ct);
         }
     }
 }

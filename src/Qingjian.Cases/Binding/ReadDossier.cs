@@ -30,13 +30,13 @@ internal static class ReadDossier
         MattersDb db,
         Dossier dossier,
         Bindery bindery,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
             return Problems.NotFound();
-        var items = await dossier.Of(file, stop);
-        var line = await bindery.Line(file, sign: false, stop);
+        var items = await dossier.Of(file, ct);
+        var line = await bindery.Line(file, sign: false, ct);
         return TypedResults.Ok(
             new Contents(
                 file.Title,

@@ -20,18 +20,18 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Desk<CauseDraft> d
 
     internal sealed record Begun(string Id, string Code);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, BeginCause begin, IInstallationArea area, CancellationToken stop)
+    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, BeginCause begin, IInstallationArea area, CancellationToken ct)
     {
-        if (await area.NotKeeper(stop) is { } beyond)
+        if (await area.NotKeeper(ct) is { } beyond)
             return beyond.ToProblem(StatusCodes.Status403Forbidden);
-        return (await begin.Draft(request, stop)).Try(out var draft, out var why) ? TypedResults.Ok(new Begun(draft.Id, draft.Code)) : why.ToProblem();
+        return (await begin.Draft(request, ct)).Try(out var draft, out var why) ? TypedResults.Ok(new Begun(draft.Id, draft.Code)) : why.ToProblem();
     }
 
-    private async Task<Outcome<CauseDraft>> Draft(Request request, CancellationToken stop)
+    private async Task<Outcome<CauseDraft>> Draft(Request request, CancellationToken ct)
     {
-        var (catalogue, whole) = (book.Causes(db.Today), await home.Division(stop));
-        var code = request.Code ?? await NextCode(catalogue, stop);
-        var versions = await db.Set<CauseDraft>().AsNoTracking().Where(each => each.Code == code && each.State != CauseDraftState.Withdrawn).ToListAsync(stop);
+        var (catalogue, whole) = (book.Causes(db.Today), await home.Division(ct));
+        var code = request.Code ?? await NextCode(catalogue, ct);
+        var versions = await db.Set<CauseDraft>().AsNoTracking().Where(each => each.Code == code && each.State != CauseDraftState.Withdrawn).ToListAsync(ct);
         if (versions.Find(each => each.IsOpen()) is { } open)
             return Refusal.Of("cause-has-draft", $"这个案由已有{open.DraftedByName}的草案，请在那一份上修改。");
         var (last, inForce, shipped) = (versions.MaxBy(each => each.Number), catalogue.Entry(code), catalogue.Shipped(code));
@@ -39,7 +39,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Desk<CauseDraft> d
             return Refusal.Of("cause-enacting", "上一版刚刚确认，正在启用。请稍后再修改。");
         var entry = request switch
         {
-            { Code: null, CaseId: { } id } => await OfCase(id, code, whole, catalogue, stop),
+            { Code: null, CaseId: { } id } => await OfCase(id, code, whole, catalogue, ct),
             { Code: null } => new CauseEntry(code, "", "all", [new(CauseBasis.Local, "", [new() { Fine = new() }]) { Area = whole }]),
             { From: null } => inForce,
             { From: 0 } => shipped,
@@ -72,14 +72,14 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Desk<CauseDraft> d
             request.Code is null || request.From is null ? ""
             : request.From == 0 ? "，恢复随附版本"
             : $"，恢复第{request.From}版";
-        await desk.Commit(draft, desk.Begin(draft, "begin", $"起草本局第{draft.Number}版{back}", stop));
+        await desk.Commit(draft, desk.Begin(draft, "begin", $"起草本局第{draft.Number}版{back}", ct));
         return draft;
     }
 
     // L001, L002: no release ships a code of that letter.
-    private async Task<string> NextCode(CauseCatalogue catalogue, CancellationToken stop)
+    private async Task<string> NextCode(CauseCatalogue catalogue, CancellationToken ct)
     {
-        var taken = (await db.Set<CauseDraft>().Select(each => each.Code).Distinct().ToListAsync(stop)).ToHashSet();
+        var taken = (await db.Set<CauseDraft>().Select(each => each.Code).Distinct().ToListAsync(ct)).ToHashSet();
         return Enumerable
             .Range(1, int.MaxValue)
             .Select(number => string.Create(CultureInfo.InvariantCulture, $"L{number:000}"))
@@ -87,9 +87,9 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Desk<CauseDraft> d
     }
 
     // The first day of the regulation is for the lawyer to enter.
-    private async Task<CauseEntry?> OfCase(string id, string code, string? area, CauseCatalogue catalogue, CancellationToken stop)
+    private async Task<CauseEntry?> OfCase(string id, string code, string? area, CauseCatalogue catalogue, CancellationToken ct)
     {
-        var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop);
+        var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
         var typed = file
             ?.Violations()
             .Where(one => one.IsTyped())

@@ -15,8 +15,8 @@ internal static class CauseDraftLife
         .Act<WithdrawCause, Reasoned>("withdraw", "放弃草案", Duty.ConfirmRules, From(Drafting).To(Withdrawn));
 
     /// <summary>The catalogue holds for the whole installation: why the caller's post is too small to change it, or null.</summary>
-    public static async Task<Refusal?> NotKeeper(this IInstallationArea area, CancellationToken stop) =>
-        await area.NotCovered("案由库", "法制审核起草，再由另一名法制审核人员或者局领导确认", stop) is { } beyond
+    public static async Task<Refusal?> NotKeeper(this IInstallationArea area, CancellationToken ct) =>
+        await area.NotCovered("案由库", "法制审核起草，再由另一名法制审核人员或者局领导确认", ct) is { } beyond
             ? Refusal.OfCaller("rule-beyond-area", beyond.Message)
             : null;
 
@@ -24,17 +24,17 @@ internal static class CauseDraftLife
     public static async Task<Refusal?> NotSecond(this IInstallationArea area, CauseDraft draft, Work work) =>
         !work.Caller.May(Duty.ConfirmRules) && !work.Caller.May(Duty.DecideCases) ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
         : draft.IsBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或者局领导核对。")
-        : await area.NotKeeper(work.Stop);
+        : await area.NotKeeper(work.Cancellation);
 }
 
 /// <summary>送确认: from now on the draft is not edited.</summary>
 internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : ActOn<CauseDraft, Reasoned>
 {
-    public override Task<Refusal?> Not(CauseDraft thing, Work work) => area.NotKeeper(work.Stop);
+    public override Task<Refusal?> Not(CauseDraft thing, Work work) => area.NotKeeper(work.Cancellation);
 
     public override async Task<Refusal?> Do(CauseDraft thing, Reasoned ask, Work work)
     {
-        if (await reader.Faults(thing.Entry(), work.Stop) is [_, ..] faults)
+        if (await reader.Faults(thing.Entry(), work.Cancellation) is [_, ..] faults)
             return Refusal.Of("cause-unfit", string.Concat(faults.Take(5).Select(fault => fault.Says)));
         if (!thing.FollowsRelease && CauseVersions.Same(CauseVersions.Read(thing.BeforeText), thing.Entry()))
             return Refusal.Of("cause-unchanged", "草案与在用的版本相同，不必确认。不再修改的，请放弃草案。");
@@ -59,12 +59,12 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
     public override async Task<Refusal?> Do(CauseDraft thing, Request ask, Work work)
     {
         // Another cause may have been confirmed since this one was sent.
-        if (await reader.Faults(thing.Entry(), work.Stop) is [var fault, ..])
+        if (await reader.Faults(thing.Entry(), work.Cancellation) is [var fault, ..])
             return Refusal.Of("cause-unfit", $"{fault.Says}请退回起草人修改。");
         if (!ask.DespiteText && reader.Checks(thing.Entry()).FirstOrDefault(check => check.Result == TextAgreement.Differs) is { } differs)
             return Refusal.OfField("cause-differs", "despiteText", $"{differs.Says}请退回修改；核对后认为草案无误的，请勾选后再确认。");
         (thing.ConfirmedByName, var sent, thing.MovedAt) = (work.Caller.Name, thing.MovedAt, work.Now);
-        var text = CauseVersions.LawFile(thing, await home.BureauName(work.Stop) ?? "本局", work.Caller.Name, work.Today);
+        var text = CauseVersions.LawFile(thing, await home.BureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
         work.Say($"确认启用本局第{thing.Number}版{(ask.DespiteText ? "（已知与导入的原文不一致）" : "")}")
             .Keep(new { thing.Code, text })
             .Tell(
@@ -95,7 +95,7 @@ internal sealed class SendBackCause(IInstallationArea area) : ActOn<CauseDraft, 
 internal sealed class RecallCause(IInstallationArea area) : ActOn<CauseDraft, Plain>
 {
     public override async Task<Refusal?> Not(CauseDraft thing, Work work) =>
-        thing.IsBy(work.Caller) ? await area.NotKeeper(work.Stop) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
+        thing.IsBy(work.Caller) ? await area.NotKeeper(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
 
     public override Task<Refusal?> Do(CauseDraft thing, Plain ask, Work work)
     {
@@ -107,7 +107,7 @@ internal sealed class RecallCause(IInstallationArea area) : ActOn<CauseDraft, Pl
 /// <summary>放弃草案: the version in force stays.</summary>
 internal sealed class WithdrawCause(IInstallationArea area) : ActOn<CauseDraft, Reasoned>
 {
-    public override Task<Refusal?> Not(CauseDraft thing, Work work) => area.NotKeeper(work.Stop);
+    public override Task<Refusal?> Not(CauseDraft thing, Work work) => area.NotKeeper(work.Cancellation);
 
     public override Task<Refusal?> Do(CauseDraft thing, Reasoned ask, Work work)
     {

@@ -47,9 +47,9 @@ internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes
 {
     public CauseEntry Tidy(CauseEntry typed) => new CauseTidying(statutes).Of(typed);
 
-    public async Task<List<CauseFault>> Faults(CauseEntry entry, CancellationToken stop)
+    public async Task<List<CauseFault>> Faults(CauseEntry entry, CancellationToken ct)
     {
-        var whole = await home.Division(stop) ?? "";
+        var whole = await home.Division(ct) ?? "";
         return new CauseFaults(book.Causes(db.Today), area => area.Length == 6 && divisions.Find(area) is not null && Meet(area, whole)).Of(entry);
 
         static bool Meet(string one, string other) =>
@@ -60,8 +60,8 @@ internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes
 
     /// <param name="entry">Tidied.</param>
     /// <param name="version">The draft or version that it is; null for a cause as it holds now.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<CauseReading> Of(CauseEntry entry, CauseDraft? version, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<CauseReading> Of(CauseEntry entry, CauseDraft? version, CancellationToken ct)
     {
         var changes = version is null ? [] : CauseChanges.Between(CauseVersions.Read(version.BeforeText), entry, divisions.NameOf);
         if (version?.IsOpen() == true && CauseVersions.Read(version.ReturnedText) is { } seen)
@@ -69,7 +69,7 @@ internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes
             var since = CauseChanges.Between(seen, entry).Select(change => (change.Where, change.What)).ToHashSet();
             changes = changes.ConvertAll(change => change with { Fresh = since.Contains((change.Where, change.What)) });
         }
-        var faults = version?.IsOpen() == true ? await Faults(entry, stop) : [];
+        var faults = version?.IsOpen() == true ? await Faults(entry, ct) : [];
         return new(faults, Checks(entry), changes, [.. entry.Bases.Select(basis => Of(entry, basis))]);
     }
 

@@ -10,14 +10,14 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.InvestigateCases))
             return InboxSlice.Empty;
         var confirmed = await db.Set<CauseDraft>()
             .Where(each => each.State == CauseDraftState.Confirmed)
             .Select(each => new { each.Code, each.MovedAt })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (confirmed.Count == 0)
             return InboxSlice.Empty;
         var changed = confirmed.GroupBy(each => each.Code).ToDictionary(same => same.Key, same => same.Max(each => each.MovedAt));
@@ -26,7 +26,7 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
             .AsNoTracking()
             .Where(file => CaseLife.Undecided.Contains(file.State) || file.State == CaseState.Suspended)
             .Where(file => codes.Contains(file.CauseCode) || (string)(object)file.Further != "[]")
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var lines = new List<InboxItem>();
         foreach (var file in cases.Where(file => file.Daily is null && file.IsHandledBy(db.Caller.PersonId)))
             if (file.Violations().FirstOrDefault(Differs)?.Law?.Chosen is { } chosen)

@@ -15,14 +15,14 @@ internal static class EditCause
         Typing request,
         MattersDb db,
         CauseReader reader,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<CauseDraft>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } draft)
+        if (await db.Set<CauseDraft>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } draft)
             return Problems.NotFound();
         if (CauseFaults.TooLarge(request.Entry) is { } large)
             return large.ToProblem();
-        return TypedResults.Ok(await reader.Of(reader.Tidy(request.Entry with { Code = draft.Code }), draft, stop));
+        return TypedResults.Ok(await reader.Of(reader.Tidy(request.Entry with { Code = draft.Code }), draft, ct));
     }
 
     public static async Task<Results<Ok<Saved>, ProblemHttpResult>> Save(
@@ -31,12 +31,12 @@ internal static class EditCause
         MattersDb db,
         CauseReader reader,
         IInstallationArea area,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<CauseDraft>().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } draft)
+        if (await db.Set<CauseDraft>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } draft)
             return Problems.NotFound();
-        if (await area.NotKeeper(stop) is { } beyond)
+        if (await area.NotKeeper(ct) is { } beyond)
             return beyond.ToProblem(StatusCodes.Status403Forbidden);
         if (draft.State != CauseDraftState.Drafting)
             return Refusal.Of("act-not-allowed", $"案由草案现在是“{draft.State.InChinese()}”，不能修改。请刷新页面。").ToProblem();
@@ -50,7 +50,7 @@ internal static class EditCause
         db.Expect(draft, request.Version);
         (draft.Text, draft.Name, draft.SavedAt) = (CauseVersions.Write(entry), entry.Name[..Math.Min(entry.Name.Length, 60)], db.Now);
         draft.WrittenBy(db.Caller);
-        await db.Commit(new Act("cause-draft.save", "cause-draft", draft.Id, $"保存案由草案 {draft.Code}"), stop);
+        await db.Commit(new Act("cause-draft.save", "cause-draft", draft.Id, $"保存案由草案 {draft.Code}"), ct);
         return TypedResults.Ok(new Saved(draft.Version, draft.SavedAt));
     }
 }

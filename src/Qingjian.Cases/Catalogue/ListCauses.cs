@@ -79,10 +79,10 @@ internal static class ListCauses
         : row.Holds ? new Toned("现行", Tone.Good)
         : new Toned("不在施行期", Tone.Paused);
 
-    private static async Task<List<Listed>> Rows(MattersDb db, Rulebook book, CancellationToken stop)
+    private static async Task<List<Listed>> Rows(MattersDb db, Rulebook book, CancellationToken ct)
     {
         var (today, catalogue) = (db.Today, book.Causes(db.Today));
-        var versions = (await db.Set<CauseDraft>().AsNoTracking().Where(each => each.State != CauseDraftState.Withdrawn).ToListAsync(stop)).ToLookup(each =>
+        var versions = (await db.Set<CauseDraft>().AsNoTracking().Where(each => each.State != CauseDraftState.Withdrawn).ToListAsync(ct)).ToLookup(each =>
             each.Code
         );
         var codes = catalogue.All.Select(row => row.Code).Union(versions.Select(each => each.Key));

@@ -46,17 +46,17 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
 
     /// <param name="code">Of the cause.</param>
     /// <param name="number">A version, nought for the shipped one. Without it those who work on an open draft get that, and others the cause in force.</param>
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string code, int? number, ReadCause read, CancellationToken stop) =>
-        await read.Of(code, number, stop) is { } answer ? TypedResults.Ok(answer) : Problems.NotFound();
+    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string code, int? number, ReadCause read, CancellationToken ct) =>
+        await read.Of(code, number, ct) is { } answer ? TypedResults.Ok(answer) : Problems.NotFound();
 
-    public async Task<Answer?> Of(string code, int? number, CancellationToken stop)
+    public async Task<Answer?> Of(string code, int? number, CancellationToken ct)
     {
         var catalogue = book.Causes(db.Today);
         var (inForce, shipped) = (catalogue.Entry(code), catalogue.Shipped(code));
-        var all = await db.Set<CauseDraft>().AsNoTracking().Where(each => each.Code == code).ToListAsync(stop);
+        var all = await db.Set<CauseDraft>().AsNoTracking().Where(each => each.Code == code).ToListAsync(ct);
         var versions = all.Where(each => each.State != CauseDraftState.Withdrawn).OrderBy(each => each.Number).ToList();
         var (open, last) = (versions.Find(each => each.IsOpen()), versions.FindLast(each => !each.IsOpen()));
-        var (lawyer, beyond) = (db.Caller.May(Duty.ConfirmRules), await area.NotKeeper(stop));
+        var (lawyer, beyond) = (db.Caller.May(Duty.ConfirmRules), await area.NotKeeper(ct));
         var works = beyond is null && (lawyer || (db.Caller.May(Duty.DecideCases) && open?.State == CauseDraftState.Waiting));
         var shown =
             number is not null ? versions.Find(each => each.Number == number)
@@ -77,7 +77,7 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
             return null;
         return new(
             entry,
-            await reader.Of(entry, shown, stop),
+            await reader.Of(entry, shown, ct),
             shown?.Number ?? number,
             ListCauses.EditionOf(last, inForce, shipped),
             shipped is not null,
@@ -96,8 +96,8 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
             last is not null && book.Rules.All(rule => rule.Path != CauseDraft.PathOf(code, last.Number)),
             lawyer && beyond is null,
             lawyer ? beyond?.Message : null,
-            await db.Steps.AsNoTracking().Of(all.ConvertAll(each => each.Id)).ToListAsync(stop),
-            shown is null ? [] : await desk.Next(shown, stop),
+            await db.Steps.AsNoTracking().Of(all.ConvertAll(each => each.Id)).ToListAsync(ct),
+            shown is null ? [] : await desk.Next(shown, ct),
             new(CauseChanges.Elements, CauseChanges.Regimes, FurtherPenalty.Known)
         );
     }

@@ -28,10 +28,10 @@ internal static class TrialDecision
         Quotation quotation,
         IAgencies agencies,
         Clocks clocks,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await read.Of(code, number, stop) is not { } cause || cause.Entry.Bases.ElementAtOrDefault(basis ?? 0) is not { } row)
+        if (await read.Of(code, number, ct) is not { } cause || cause.Entry.Bases.ElementAtOrDefault(basis ?? 0) is not { } row)
             return Problems.NotFound();
         if (row.Tiers.ElementAtOrDefault(tier ?? 0) is not { } terms)
             return Problems.NotFound();
@@ -47,7 +47,7 @@ internal static class TrialDecision
                 : 1,
             Condition = terms.If is null ? null : "（此处写明认定这一情形的事实）",
         };
-        var agency = await agencies.For(db.Caller.DivisionCode, stop) ?? new("", "【机关名称】", "", "", "", "", "");
+        var agency = await agencies.For(db.Caller.DivisionCode, ct) ?? new("", "【机关名称】", "", "", "", "", "");
         var file = SampleDecision.Invented(agency, new(false, null, []), law, db);
         file.Put(new(1, code, cause.Entry.Name, chosen.Title ?? cause.Entry.Name, "某某路1号", day, day, day, HarmDone.None) { Law = choice });
         var penalty = OrderedPenalties.WithReferred(law, file, Least(file, choice, law, db.Today), db.Today);

@@ -19,7 +19,7 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
                 "nothing-owed",
                 "还有罚款没有缴纳",
                 "",
-                async it => !((await debts.Of(it.Case, it.Today, it.Stop))?.Principal.Yuan > 0),
+                async it => !((await debts.Of(it.Case, it.Today, it.Cancellation))?.Principal.Yuan > 0),
                 "本案没有未缴的罚款，无须申请。"
             )
             {
@@ -55,7 +55,7 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
     {
         var file = work.Case;
         var on = AppliedOn(work, request.AppliedOn);
-        if (await files.Lacking(request.FileIds, work.Stop) is { } why)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } why)
             return why;
         file.Execution = (file.Execution ?? new([])) with { Deferral = new(on, request.Hardship.Trim(), request.Wish.Trim(), request.FileIds) };
         await work.Attach(files, request.FileIds);
@@ -69,7 +69,7 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
 
     private Rule<(CaseWork Work, DateOnly On)> InTime =>
         new("deferral-late", "在缴纳期限届满以前申请", "生态环境行政处罚办法第七十四条", async it =>
-            Debts.PayClock(it.Work.Case, await debts.ClocksOf(it.Work.Case, it.Work.Stop))?.DueOn is { } due && it.On > due
+            Debts.PayClock(it.Work.Case, await debts.ClocksOf(it.Work.Case, it.Work.Cancellation))?.DueOn is { } due && it.On > due
                 ? $"缴纳期限已于{BeijingTime.InChinese(due)}届满，延期（分期）缴纳须在届满前书面申请。"
                 : null
         );

@@ -62,7 +62,7 @@ internal sealed class ApproveDeferral(CaseOffice office, Debts debts, CourtWindo
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, steps) = (work.Case, request.Instalments);
-        var (asked, debt) = (file.Execution!.Deferral!, (await debts.Of(file, work.Today, work.Stop))!);
+        var (asked, debt) = (file.Execution!.Deferral!, (await debts.Of(file, work.Today, work.Cancellation))!);
         if (await work.Check(PlanRules, new(steps, debt, asked)) is { } why)
             return why;
         var plan = steps

@@ -8,7 +8,7 @@ internal static class HandedIn
     /// <summary>Enters their digests in the evidence log with the act.</summary>
     public static async Task Attach(this CaseWork work, FileStore files, IReadOnlyList<string> ids)
     {
-        foreach (var file in await files.Find(ids, work.Stop))
+        foreach (var file in await files.Find(ids, work.Cancellation))
             work.Act.TakeIn(file.Id, file.Sha256, file.Size);
     }
 }

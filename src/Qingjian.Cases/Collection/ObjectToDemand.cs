@@ -45,7 +45,7 @@ internal sealed class ObjectToDemand(CaseOffice office, Debts debts, FileStore f
     {
         var (execution, fileIds) = (work.Case.Execution!, request.FileIds ?? []);
         var on = On(work, request);
-        if (await files.Lacking(fileIds, work.Stop) is { } why)
+        if (await files.Lacking(fileIds, work.Cancellation) is { } why)
             return why;
         work.Case.Execution = execution with { Objections = [.. execution.Objections, new(on, request.Text.Trim(), fileIds)] };
         await work.Attach(files, fileIds);

@@ -45,27 +45,27 @@ internal static class ReadAccount
         MattersDb db,
         Debts debts,
         Desk<Case> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var office = db.Caller.May(Duty.ReadCases);
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && (office || c.ToldParty), stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && (office || c.ToldParty), ct) is not { } file)
             return Problems.NotFound();
         if (!ReadFines.DayOf(on, db).Try(out var day, out var why))
             return why.ToProblem();
-        var open = (await desk.Next(file, stop)).Where(next => next.Blocked is null).Select(next => next.Act).ToHashSet();
-        return TypedResults.Ok(await Of(file, day, open.Contains("applyForDeferral"), debts, stop) with { MayObject = open.Contains("objectToDemand") });
+        var open = (await desk.Next(file, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToHashSet();
+        return TypedResults.Ok(await Of(file, day, open.Contains("applyForDeferral"), debts, ct) with { MayObject = open.Contains("objectToDemand") });
     }
 
     /// <summary>How it stands at the end of a Beijing day.</summary>
-    public static async Task<View> Of(Case file, DateOnly day, bool mayDefer, Debts debts, CancellationToken stop)
+    public static async Task<View> Of(Case file, DateOnly day, bool mayDefer, Debts debts, CancellationToken ct)
     {
-        var book = await debts.Book(file, stop);
+        var book = await debts.Book(file, ct);
         var standing = book.Accounts.LastOrDefault(account => account.EndedOn is null && account.From <= day);
         return new(
             day,
             book.On(day),
-            standing is null ? null : await debts.Of(file, day, stop),
+            standing is null ? null : await debts.Of(file, day, ct),
             standing?.Parts(day) ?? [],
             [.. book.Accounts.SelectMany(account => account.Payments.Where(each => each.On <= day).Select(each => new Paid(account.Number, each)))],
             [.. file.Refunds.Where(each => each.On <= day)],

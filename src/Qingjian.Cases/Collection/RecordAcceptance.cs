@@ -47,7 +47,7 @@ internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCa
         file.Execution = file.Execution! with { CourtAcceptedOn = request.On, CourtNumber = request.Number.Trim() };
         await work.End("court_accept", "已受理", request.On);
         await work.Start("court_ruling", request.On);
-        if (request.HearsOpinions && await work.Clocks.Extend(file.Id, "court_ruling", "人民法院", "法院听取意见", request.On, work.Stop) is { } why)
+        if (request.HearsOpinions && await work.Clocks.Extend(file.Id, "court_ruling", "人民法院", "法院听取意见", request.On, work.Cancellation) is { } why)
             return why;
         await debts.Settle(work);
         work.Say($"法院受理强制执行申请 {request.Number.Trim()}");

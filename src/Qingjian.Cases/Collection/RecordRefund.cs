@@ -16,7 +16,7 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
     protected override bool AfterArchive => true;
 
     protected override async Task<bool> Useful(CaseWork work) =>
-        (work.Case.Undone.Count > 0 || work.Case.Execution is not null) && (await debts.Book(work.Case, work.Stop)).On(work.Today).ToRefund > Money.Zero;
+        (work.Case.Undone.Count > 0 || work.Case.Execution is not null) && (await debts.Book(work.Case, work.Cancellation)).On(work.Today).ToRefund > Money.Zero;
 
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
@@ -24,14 +24,14 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
                 "nothing-to-refund",
                 "有应当退还的款项",
                 "",
-                async it => (await debts.Book(it.Case, it.Work.Stop)).On(it.Today).ToRefund == Money.Zero,
+                async it => (await debts.Book(it.Case, it.Work.Cancellation)).On(it.Today).ToRefund == Money.Zero,
                 "没有应当退还的款项。"
             ),
             new(
                 "refund-day",
                 "退款日期在应退之日以后",
                 "",
-                async it => await debts.Book(it.Case, it.Work.Stop) is var book && book.On(it.Ask.On).ToRefund < book.On(it.Today).ToRefund,
+                async it => await debts.Book(it.Case, it.Work.Cancellation) is var book && book.On(it.Ask.On).ToRefund < book.On(it.Today).ToRefund,
                 "退款日期应在应退之日以后、今天之前。"
             )
             {
@@ -41,7 +41,7 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        var amount = (await debts.Book(work.Case, work.Stop)).On(work.Today).ToRefund;
+        var amount = (await debts.Book(work.Case, work.Cancellation)).On(work.Today).ToRefund;
         var refund = new Refund(request.On, amount, request.VoucherNo.Trim(), work.Caller.Name);
         work.Case.Refunds = [.. work.Case.Refunds, refund];
         await debts.Settle(work);

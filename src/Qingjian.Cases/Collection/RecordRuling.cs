@@ -47,7 +47,7 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, execution) = (work.Case, work.Case.Execution!);
-        if (await files.Lacking(request.FileIds, work.Stop) is { } why)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } why)
             return why;
         file.Execution = execution with
         {
@@ -56,7 +56,7 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
         await work.Attach(files, request.FileIds);
         await work.End("court_ruling", request.Result.InChinese(), request.On);
         await debts.Settle(work);
-        var waived = (await debts.Book(file, work.Stop)).On(work.Today).WrittenOff;
+        var waived = (await debts.Book(file, work.Cancellation)).On(work.Today).WrittenOff;
         work.Say($"法院裁定{request.Result.InChinese()} {request.Number.Trim()}{(waived > Money.Zero ? $"，累计核销 {waived} 元" : "")}");
         return null;
     }

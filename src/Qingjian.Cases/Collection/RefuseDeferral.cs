@@ -26,7 +26,7 @@ internal sealed class RefuseDeferral(CaseOffice office, Debts debts) : ActOnCase
     {
         var file = work.Case;
         file.Execution = file.Execution! with { Deferral = file.Execution.Deferral! with { AnsweredOn = work.Today, Answer = request.Reason.Trim() } };
-        var debt = (await debts.Of(file, work.Today, work.Stop))!;
+        var debt = (await debts.Of(file, work.Today, work.Cancellation))!;
         var paper = await work.Issue("DOC38", _ => DeferralNotice.Blocks(file, debt, work.Limits, work.Today), title: DeferralNotice.Title(file));
         work.Say($"不同意延期（分期）缴纳 {paper.Number}");
         return null;

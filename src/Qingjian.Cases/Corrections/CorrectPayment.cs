@@ -31,7 +31,7 @@ internal static class CorrectPayment
         var changed = all.FindAll(each => each.Now != each.Was);
         if (changed.Count > 0)
             file.Execution = file.Execution! with { Payments = [.. all.Select(each => each.Now).OfType<Payment>()] };
-        if (await debts.Account(file, work.Stop) is not { } account)
+        if (await debts.Account(file, work.Cancellation) is not { } account)
             return null;
         if (account.Payments.FirstOrDefault(each => each.On < account.From) is { } early)
             return Refusal.Of("payment-day", $"{BeijingTime.InChinese(early.On)}的缴款早于收到决定书的日期。请核对；两个日期都记错的，一并更正。");
@@ -46,7 +46,7 @@ internal static class CorrectPayment
             var asked = now.LateFee == was.LateFee && now.Sum() > now.LateFee ? now with { LateFee = Money.Zero } : now;
             if (PaymentGuard.Fault(account with { Payments = [.. account.Payments.Where(each => !ReferenceEquals(each, now))] }, asked, work.Today) is { } why)
                 return why;
-            if (now.ReceiptNo != was.ReceiptNo && await slip.Get<IReceipts>().Claim(now.ReceiptNo, file.Id, "receiptNo", work.Stop) is { } twice)
+            if (now.ReceiptNo != was.ReceiptNo && await slip.Get<IReceipts>().Claim(now.ReceiptNo, file.Id, "receiptNo", work.Cancellation) is { } twice)
                 return twice;
         }
         return null;

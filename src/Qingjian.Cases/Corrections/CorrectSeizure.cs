@@ -8,12 +8,12 @@ namespace Qingjian.Cases.Corrections;
 /// <summary>The days and numbers that were entered on a seizure. Its term follows the day on which it was carried out.</summary>
 internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law)
 {
-    public async Task<IEnumerable<CorrectedPart>> Parts(Seizure track, CancellationToken stop)
+    public async Task<IEnumerable<CorrectedPart>> Parts(Seizure track, CancellationToken ct)
     {
         if (track.InEffectAt is not { } at)
             return [];
         List<CorrectedPart> parts = [new("seized.at", "实施", "开始时间", at)];
-        foreach (var clock in await ClocksOf(track).AsNoTracking().ToListAsync(stop))
+        foreach (var clock in await ClocksOf(track).AsNoTracking().ToListAsync(ct))
             if (clock.Key == Seizure.Check)
                 parts.Add(new($"applied.{clock.Id}", $"{BeijingTime.InChinese(clock.StartOn)}的解除申请", "收到日期", clock.StartOn));
             else if (clock is { Key: Seizure.Claim, DoneOn: { } fetched } && clock.Result?.StartsWith("已领回", StringComparison.Ordinal) == true)
@@ -36,7 +36,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         if (track.InEffectAt is not { } was)
             return null;
         slip.ReliedOn("查封扣押已经实施");
-        var (clocks, at) = (await ClocksOf(track).ToListAsync(slip.Work.Stop), slip.Part("seized.at", was).ToUniversalTime());
+        var (clocks, at) = (await ClocksOf(track).ToListAsync(slip.Work.Cancellation), slip.Part("seized.at", was).ToUniversalTime());
         if (at != was && await Begin(slip, was, at, clocks, days) is { } why)
             return why;
         foreach (var clock in clocks.Where(each => slip.HasPart($"applied.{each.Id}")))
@@ -95,7 +95,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
     private async Task<Refusal?> Begin(Correcting<Seizure> slip, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating days)
     {
         var (track, day, term) = (slip.Thing, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
-        var found = await db.Set<Case>().Where(file => file.Id == track.CaseId).Select(file => file.FoundOn).SingleAsync(slip.Work.Stop);
+        var found = await db.Set<Case>().Where(file => file.Id == track.CaseId).Select(file => file.FoundOn).SingleAsync(slip.Work.Cancellation);
         // Its clock was opened when the seizure was entered.
         if (day < found || at > term.OpenedAt || track.Tests.Exists(test => test.From < day))
             return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始的那天。");

@@ -23,7 +23,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
         Curb.Term,
     ];
 
-    public static async Task<List<CorrectedPart>> Parts(MattersDb db, Case file, CancellationToken stop)
+    public static async Task<List<CorrectedPart>> Parts(MattersDb db, Case file, CancellationToken ct)
     {
         var (owners, parts) = (file.Owners(), new List<CorrectedPart>());
         // A decision on the spot is handed over as it is made.
@@ -38,7 +38,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
                 paper.Number,
                 paper.Service,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         CorrectionChoice[] ways =
         [
             .. Enum.GetValues<ServiceMethod>().Except([ServiceMethod.PublicNotice]).Select(way => new CorrectionChoice($"{way}", ServiceProof.WordOf(way))),
@@ -66,9 +66,9 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
         where T : class, ILiving
     {
         var (file, owners) = (work.Case, work.Case.Owners());
-        var papers = await work.Db.Set<Paper>().Where(paper => owners.Contains(paper.OwnerId) && paper.CancelledReason == null).ToListAsync(work.Stop);
-        var clocks = await work.Db.Set<DeadlineInstance>().Where(clock => owners.Contains(clock.OwnerId)).ToListAsync(work.Stop);
-        var own = await debts.ClocksOf(file, work.Stop);
+        var papers = await work.Db.Set<Paper>().Where(paper => owners.Contains(paper.OwnerId) && paper.CancelledReason == null).ToListAsync(work.Cancellation);
+        var clocks = await work.Db.Set<DeadlineInstance>().Where(clock => owners.Contains(clock.OwnerId)).ToListAsync(work.Cancellation);
+        var own = await debts.ClocksOf(file, work.Cancellation);
         var early = EarlySteps.Of(file, papers, own, book);
         foreach (var paper in papers.Where(each => slip.HasPart(Key(each.Id))).OldestFirst())
         {
@@ -136,7 +136,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
         if (
             now.Method == ServiceMethod.Electronic
             && now.ReceivedOn != was.ReceivedOn
-            && await work.Db.LacksStamp(paper, now.ReceivedOn, work.Stop) is { } early
+            && await work.Db.LacksStamp(paper, now.ReceivedOn, work.Cancellation) is { } early
         )
             return early;
         if (now.ReceivedOn != was.ReceivedOn && (now.ReceivedOn < first || now.ReceivedOn > work.Today))
@@ -190,13 +190,13 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
         }
         if (file.Execution is { } execution && execution.DemandPaperId == paper.Id)
             file.Execution = execution with { DemandedOn = now };
-        foreach (var report in await work.Db.Set<CaseEvidence>().Where(each => each.CaseId == file.Id && each.NoticePaperId == paper.Id).ToListAsync(work.Stop))
+        foreach (var report in await work.Db.Set<CaseEvidence>().Where(each => each.CaseId == file.Id && each.NoticePaperId == paper.Id).ToListAsync(work.Cancellation))
             report.ResultToldOn = now;
         if (file.Orders().Exists(order => order.PaperId == paper.Id))
         {
             file.EarlierOrders = file.EarlierOrders.ConvertAll(Served);
             file.Rectification = Served(file.Rectification!);
-            if (await work.Db.Set<Case>().AnyAsync(each => each.OriginalId == file.Id, work.Stop))
+            if (await work.Db.Set<Case>().AnyAsync(each => each.OriginalId == file.Id, work.Cancellation))
                 slip.Unlawful("按日连续处罚", "计罚日数是按原来的日期算的。还没有决定的，请在该案“重新计罚”；已经决定的，请“变更决定”或者“撤销决定”");
         }
         slip.Stays("引用这个日期的其他文书", "不改写；已经发出的，请在案件里“补正文书”");
@@ -208,7 +208,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
     private async Task<Refusal?> OnTrack<T>(Correcting<T> slip, CaseWork work, Paper paper, DateOnly was, List<DeadlineInstance> clocks, Redating days)
         where T : class, ILiving
     {
-        var (track, now) = (await office.Tracks.Find(new(paper.OwnerType, paper.OwnerId), work.Stop), paper.Service!.ReceivedOn);
+        var (track, now) = (await office.Tracks.Find(new(paper.OwnerType, paper.OwnerId), work.Cancellation), paper.Service!.ReceivedOn);
         var (label, old, told) = ($"《{paper.Title}》的收到日期", BeijingTime.InChinese(was), BeijingTime.InChinese(now));
         if (track is Curb curb && curb.Number == paper.Number && curb.InEffectAt is not null)
         {
@@ -253,7 +253,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
         var (file, service) = (work.Case, paper.Service!);
         await work.Issue("DOC36", _ => [.. ServiceProof.Blocks(file, paper, service), ServiceProof.Correction(service, reason)], service.ProofPaperId);
         // The page in plain words tells the party its last days.
-        if (await work.Db.Set<PlainPage>().SingleOrDefaultAsync(each => each.Id == paper.Id, work.Stop) is { } page)
+        if (await work.Db.Set<PlainPage>().SingleOrDefaultAsync(each => each.Id == paper.Id, work.Cancellation) is { } page)
             if (PlainWords.Of(file, paper, clocks.FindAll(clock => clock.PaperId == paper.Id && Started.Contains(clock.Key))) is { } words)
                 work.Db.Entry(page).Property(each => each.Content).CurrentValue = words.ToJson();
     }

@@ -16,12 +16,12 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
 
     private static readonly string[] PermitLevels = ["登记管理", "简化管理", "重点管理"];
 
-    public async Task<IReadOnlyList<Known>> Of(Case file, Violation one, bool fromAct, CancellationToken stop)
+    public async Task<IReadOnlyList<Known>> Of(Case file, Violation one, bool fromAct, CancellationToken ct)
     {
         // What the clue measured tells of the violation that the case was filed for.
         var first = one.Number == 1;
-        var clue = first ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.ClueId, stop) : null;
-        var evidence = (await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == file.Id && each.Excluded == null).ToListAsync(stop)).ToLookup(
+        var clue = first ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.ClueId, ct) : null;
+        var evidence = (await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == file.Id && each.Excluded == null).ToListAsync(ct)).ToLookup(
             each => each.Origin
         );
         string[] measured = !first ? [] : [.. evidence["verdict"].Concat(evidence["file"].Where(each => each.MonitoringReport)).Select(each => each.Id)],
@@ -36,11 +36,11 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
             {
                 OnPaper = days == 1 ? "行为发生在一日之内" : $"行为持续{days}日",
             },
-            clue?.OutletId is { } outlet ? await Flow(file, one, outlet, clue.Element == "water", measured, stop) : null,
-            await Repeats(file, one, anchor, stop),
-            await Complaints(file, anchor, stop),
-            await Correction(file, seen, stop),
-            await Permit(file, one, stop),
+            clue?.OutletId is { } outlet ? await Flow(file, one, outlet, clue.Element == "water", measured, ct) : null,
+            await Repeats(file, one, anchor, ct),
+            await Complaints(file, anchor, ct),
+            await Correction(file, seen, ct),
+            await Permit(file, one, ct),
             one.Harm switch
             {
                 HarmDone.Pollution => new(KnownFact.Harm, 1, "案卷认定造成环境污染、生态破坏等危害后果", [], []),
@@ -54,7 +54,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
     private static string Plain(decimal number, int decimals) =>
         Typed.Trimmed(Math.Round(number, decimals, MidpointRounding.ToZero)).ToString(CultureInfo.InvariantCulture);
 
-    private async Task<Known?> Flow(Case file, Violation one, string outlet, bool water, string[] evidence, CancellationToken stop)
+    private async Task<Known?> Flow(Case file, Violation one, string outlet, bool water, string[] evidence, CancellationToken ct)
     {
         var first = one.ActTo.AddDays(-MostDaysRead) is var earliest && earliest > one.ActFrom ? earliest : one.ActFrom;
         var hours =
@@ -62,24 +62,24 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
             from reading in readings.Of(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(first), BeijingTime.StartOf(one.ActTo.AddDays(1)))
             where station.OutletOf(GreatestFlow.CodeOf(water), BeijingTime.DayOf(reading.Time)) is { Record: true } binding && binding.OutletId == outlet
             select reading;
-        if (GreatestFlow.Of(hours, water ? null : await bases.ConversionOf(outlet, stop)) is not { } most)
+        if (GreatestFlow.Of(hours, water ? null : await bases.ConversionOf(outlet, ct)) is not { } most)
             return null;
         KnownSource[] source = [new("企业档案", $"/sources/{file.EnterpriseId}")];
         var day = BeijingTime.InChinese(most.Day);
         if (!water)
             return new(KnownFact.GasFlow, most.Volume, $"自动监测的最大小时烟气量{Plain(most.Volume, 0)}立方米（{day}）", evidence, source);
-        var plant = file.EnterpriseId is { } id && (await sources.Enterprise(id, stop))?.Industry == SewagePlant;
+        var plant = file.EnterpriseId is { } id && (await sources.Enterprise(id, ct))?.Industry == SewagePlant;
         var said = $"自动监测的最大日排水量{Plain(most.Volume, 1)}吨（{day}，{most.Hours}个小时）";
         return new(plant ? KnownFact.PlantFlow : KnownFact.WaterFlow, most.Volume, plant ? $"{said}，按生活污水厂计" : said, evidence, source);
     }
 
     // A violation that was pardoned by an item of a list was one all the same; one that was not proven was none.
-    private async Task<Known?> Repeats(Case file, Violation one, DateOnly anchor, CancellationToken stop)
+    private async Task<Known?> Repeats(Case file, Violation one, DateOnly anchor, CancellationToken ct)
     {
         var (since, code) = (anchor.AddYears(-RepeatYears), file.Party.CreditCode);
         var (name, older) = (Typed.NameKey(file.Party.Name), code is { Length: 18 } ? code[8..17] : code);
         // The offender is the legal person, at whichever of its plants.
-        List<string> plants = code is null ? [] : [.. await sources.AllPlantIds(code, stop)];
+        List<string> plants = code is null ? [] : [.. await sources.AllPlantIds(code, ct)];
         if (file.EnterpriseId is { } source)
             plants.Add(source);
         // The party of an imported case need not be registered.
@@ -90,7 +90,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
             )
             .Where(each => each.Kind == PastKind.Decision || each.Kind == PastKind.OpenCase)
             .Select(each => each.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // A sealed case that was decided counts too, and is not named.
         var others = await db.Set<Case>()
             .IgnoreQueryFilters()
@@ -108,7 +108,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
                 Sealed = db.CaseSeals.Any(seal => seal.ObjectId == each.Id),
                 Pardoned = db.Set<CaseGround>().Any(ground => ground.CaseId == each.Id && ground.DecidedOn != null && ground.ItemId != CaseGround.Unlisted),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         List<KnownSource?> earlier =
         [
             .. others
@@ -133,7 +133,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         };
     }
 
-    private async Task<Known?> Complaints(Case file, DateOnly anchor, CancellationToken stop)
+    private async Task<Known?> Complaints(Case file, DateOnly anchor, CancellationToken ct)
     {
         if (file.EnterpriseId is null)
             return null;
@@ -147,7 +147,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
                 each.Proved == true || clues.Any(clue => clue.Id == each.ClueId && (clue.State == ClueState.Confirmed || clue.State == ClueState.Filed))
             )
             .Select(each => new KnownSource(each.Number, "/complaints/" + each.Id))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return new(
             KnownFact.Complaints,
             found.Count,
@@ -159,14 +159,14 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
 
     private static string Window(DateOnly since, DateOnly anchor) => $"{BeijingTime.InChinese(since)}至{BeijingTime.InChinese(anchor.AddDays(-1))}，";
 
-    private async Task<Known?> Correction(Case file, string[] seen, CancellationToken stop)
+    private async Task<Known?> Correction(Case file, string[] seen, CancellationToken ct)
     {
         if (file.Rectification is { ReinspectedOn: { } on, Finding: { } finding })
             return finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped
                 ? new(KnownFact.Correction, 1, $"{BeijingTime.InChinese(on)}复查时违法行为已经改正或者停止", [], [])
                 : new(KnownFact.Correction, 2, $"{BeijingTime.InChinese(on)}复查时没有改正或者拒绝复查", [], []);
         return
-            await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.InspectionId, stop) is { Content.PutRight: [_, ..] mended } record
+            await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.InspectionId, ct) is { Content.PutRight: [_, ..] mended } record
             ? new(
                 KnownFact.Correction,
                 0,
@@ -177,9 +177,9 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
             : null;
     }
 
-    private async Task<Known?> Permit(Case file, Violation one, CancellationToken stop) =>
+    private async Task<Known?> Permit(Case file, Violation one, CancellationToken ct) =>
         file.EnterpriseId is { } id
-        && await entries.Of("permit", null, id, one.ActTo, stop) is [var permit, ..]
+        && await entries.Of("permit", null, id, one.ActTo, ct) is [var permit, ..]
         && Array.IndexOf(PermitLevels, permit.Answers.GetValueOrDefault("level")) is >= 0 and var level
             ? new(KnownFact.Permit, level + 1, $"企业档案记载为{PermitLevels[level]}", [], [new("企业档案", $"/sources/{id}")])
             {

@@ -34,15 +34,15 @@ internal static class ReadWeighing
         MattersDb db,
         IWeighing weighing,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } file)
             return Problems.NotFound();
         if (!file.Violation(violation).Try(out var one, out var why))
             return why.ToProblem();
-        var (known, tables) = (await weighing.Known(file, one, false, stop), await weighing.Tables(file, one, stop));
-        var sinceAct = tables.Any(table => table.LooksBackFromAct) ? await weighing.Known(file, one, true, stop) : known;
+        var (known, tables) = (await weighing.Known(file, one, false, ct), await weighing.Tables(file, one, ct));
+        var sinceAct = tables.Any(table => table.LooksBackFromAct) ? await weighing.Known(file, one, true, ct) : known;
         var proposals =
             from table in tables
             from factor in table.Factors
@@ -53,9 +53,9 @@ internal static class ReadWeighing
             .AsNoTracking()
             .Where(each => each.CaseId == id && each.Violation == one.Number)
             .OrderBy(each => each.At)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var shown = grounds.ConvertAll(each => new Ground(each.Id, each.ItemId, each.Name, each.Kind, each.Article, each.Conditions));
-        var items = await ItemFit.Of(db, book, file, one, known, stop);
+        var items = await ItemFit.Of(db, book, file, one, known, ct);
         return TypedResults.Ok(new Aid(known, [.. proposals], items, shown) { Cut = CaseGround.CutOf(grounds) });
     }
 
@@ -64,11 +64,11 @@ internal static class ReadWeighing
         int? violation,
         MattersDb db,
         LikeCases like,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } file)
             return Problems.NotFound();
-        return file.Violation(violation).Try(out var one, out var why) ? TypedResults.Ok(await like.Of(file, one, stop)) : why.ToProblem();
+        return file.Violation(violation).Try(out var one, out var why) ? TypedResults.Ok(await like.Of(file, one, ct)) : why.ToProblem();
     }
 }

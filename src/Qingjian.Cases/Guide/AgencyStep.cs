@@ -8,13 +8,13 @@ internal sealed class AgencyStep(MattersDb db, IOfficers officers) : IOpeningSou
 {
     private const string Path = "/opening/agency";
 
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var all = await officers.Agencies(stop);
+        var all = await officers.Agencies(ct);
         var (lacks, ready, of) = (new List<OpeningLack>(), 0, 0);
         foreach (var agency in all.Where(each => each.Kind == OrganisationKind.Bureau).Select(each => each.AsAgency()))
         {
-            var missing = PaperHeading.Lacks(agency, await NumberBook.IsChecked(db, agency.Division, stop));
+            var missing = PaperHeading.Lacks(agency, await NumberBook.IsChecked(db, agency.Division, ct));
             var needed = PaperHeading.Fields(agency).Length + 1;
             (ready, of) = (ready + needed - missing.Count, of + needed);
             if (missing is [var first, ..])

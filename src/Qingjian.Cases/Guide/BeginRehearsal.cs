@@ -13,23 +13,23 @@ internal static class BeginRehearsal
         IDivisions divisions,
         IAgencies agencies,
         Desk<Rehearsal> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var division = request.Division;
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("rehearsal-division", "division", "请选择管辖范围内的一个区县。").ToProblem();
-        if (await agencies.For(division, stop) is null)
+        if (await agencies.For(division, ct) is null)
             return (
                 Refusal.Of("no-agency", "这个区域还没有登记生态环境局。请先完成开通向导的“机关信息和文号”。") with
                 {
                     Path = "/opening/agency",
                 }
             ).ToProblem();
-        await db.ClaimUnique(["rehearsal", division], stop);
+        await db.ClaimUnique(["rehearsal", division], ct);
         if (
             await db.Set<Rehearsal>()
-                .AnyAsync(each => each.Division == division && each.State != RehearsalState.Finished && each.State != RehearsalState.Abandoned, stop)
+                .AnyAsync(each => each.Division == division && each.State != RehearsalState.Finished && each.State != RehearsalState.Abandoned, ct)
         )
             return Refusal.OfField("rehearsal-open", "division", "这个区域已有一次演练没有走完。请接着办理，或者先中止它。").ToProblem();
         var rehearsal = new Rehearsal
@@ -41,7 +41,7 @@ internal static class BeginRehearsal
             BegunAt = db.Now,
             ActedAt = db.Now,
         };
-        await desk.Commit(rehearsal, desk.Begin(rehearsal, "begin", "开始演练", stop));
+        await desk.Commit(rehearsal, desk.Begin(rehearsal, "begin", "开始演练", ct));
         return TypedResults.Ok(new Begun(rehearsal.Id));
     }
 }

@@ -11,16 +11,16 @@ internal sealed class OpeningInbox(MattersDb db) : IInboxSource
     public IReadOnlyList<string> Kinds { get; } = ["开通"];
 
     /// <summary>When the opening began; null once it is over, and in an installation whose first administrator was not made on the page.</summary>
-    public static async Task<DateTimeOffset?> OpenSince(MattersDb db, CancellationToken stop) =>
-        await db.Set<OpeningMark>().AsNoTracking().SingleOrDefaultAsync(stop) is { } mark
-        && !await db.Set<Rehearsal>().IgnoreQueryFilters().AnyAsync(each => each.State == RehearsalState.Finished, stop)
-        && !await db.Set<PaperNumber>().AnyAsync(each => each.Kind == SampleDecision.Series, stop)
+    public static async Task<DateTimeOffset?> OpenSince(MattersDb db, CancellationToken ct) =>
+        await db.Set<OpeningMark>().AsNoTracking().SingleOrDefaultAsync(ct) is { } mark
+        && !await db.Set<Rehearsal>().IgnoreQueryFilters().AnyAsync(each => each.State == RehearsalState.Finished, ct)
+        && !await db.Set<PaperNumber>().AnyAsync(each => each.Kind == SampleDecision.Series, ct)
             ? mark.BegunAt
             : null;
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !Openers.Any(db.Caller.May) || await OpenSince(db, stop) is not { } since)
+        if (box != InboxBox.Todo || !Openers.Any(db.Caller.May) || await OpenSince(db, ct) is not { } since)
             return InboxSlice.Empty;
         var line = new InboxItem("开通", "opening", "开通向导：看第一个案件还差什么", "继续开通", "系统", since, null, "试运行", "/opening");
         return new(most > 0 ? [line] : [], 1);

@@ -7,15 +7,15 @@ internal sealed class OpeningParts(IServiceScopeFactory scopes)
 {
     private List<OpeningPart>? read;
 
-    public async Task<IReadOnlyList<OpeningPart>> All(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> All(CancellationToken ct)
     {
         if (read is not null)
             return read;
         await using var house = scopes.AsHouse();
         var parts = new List<OpeningPart>();
         foreach (var source in house.ServiceProvider.GetServices<IOpeningSource>())
-            parts.AddRange(await source.Read(stop));
-        if (await house.ServiceProvider.GetRequiredService<IOffice>().HasNoLoggers(stop))
+            parts.AddRange(await source.Read(ct));
+        if (await house.ServiceProvider.GetRequiredService<IOffice>().HasNoLoggers(ct))
             parts.RemoveAll(part => part.Step == OpeningStep.Outlets);
         return read = parts;
     }

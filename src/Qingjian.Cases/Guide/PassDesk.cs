@@ -15,14 +15,14 @@ internal sealed class PassDesk(CaseOffice office, IOfficers officers, OpeningPar
             return Refusal.Of("two-officers", "调查须由两名执法人员进行（行政处罚法第四十二条）。您已做了现场检查这一步，这一步请另一名执法人员办理。");
         if (thing.State == RehearsalState.Notice && !thing.Officers().Contains(person))
             return Refusal.Of("not-handler", "告知书由本案的承办人制作，请前面两名执法人员中的一人办理。");
-        if (desk.Role == CaseRoleKind.Investigator && await office.Uncertified(person, thing.Division, work.Stop) is { } uncertified)
+        if (desk.Role == CaseRoleKind.Investigator && await office.Uncertified(person, thing.Division, work.Cancellation) is { } uncertified)
             return uncertified;
-        if (desk.Role == CaseRoleKind.LegalReviewer && await officers.Person(person, work.Stop) is null or { LegalStanding: null or LegalStanding.Unqualified })
+        if (desk.Role == CaseRoleKind.LegalReviewer && await officers.Person(person, work.Cancellation) is null or { LegalStanding: null or LegalStanding.Unqualified })
             return Refusal.Of(
                 "legal-unregistered",
                 "人员档案没有登记您具有法制审核资格（行政处罚法第五十八条第二款）。请安全管理员在人员档案中登记“法制审核资格”。"
             );
-        return (await opening.All(work.Stop)).SelectMany(part => part.Lacks).FirstOrDefault(lack => lack.Stops == desk.Stage) is { } stops
+        return (await opening.All(work.Cancellation)).SelectMany(part => part.Lacks).FirstOrDefault(lack => lack.Stops == desk.Stage) is { } stops
             ? Refusal.Of("opening-incomplete", $"真实的案件会停在这一步：{stops.Title}。{stops.Detail.TrimEnd('。')}。") with
             {
                 Path = stops.Path,

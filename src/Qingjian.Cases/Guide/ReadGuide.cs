@@ -81,23 +81,23 @@ internal static class ReadGuide
         bool StopsLarge
     );
 
-    public static async Task<Ok<Guide>> Handle(OpeningParts opening, MattersDb db, IPostHolders holders, ICaseTeams teams, CancellationToken stop)
+    public static async Task<Ok<Guide>> Handle(OpeningParts opening, MattersDb db, IPostHolders holders, ICaseTeams teams, CancellationToken ct)
     {
-        var parts = await opening.All(stop);
+        var parts = await opening.All(ct);
         var names = new Dictionary<Duty, IReadOnlyList<string>>();
         foreach (var duty in parts.SelectMany(part => part.Lacks.Select(lack => lack.Duty).Append(part.Duty)).Distinct())
-            names[duty] = [.. (await holders.Names(duty, stop)).Take(MostNames)];
+            names[duty] = [.. (await holders.Names(duty, ct)).Take(MostNames)];
         List<StepLine> steps = [.. parts.GroupBy(part => part.Step).OrderBy(same => same.Key).Select(same => Line([.. same]))];
-        var begun = await OpeningInbox.OpenSince(db, stop);
+        var begun = await OpeningInbox.OpenSince(db, ct);
         return TypedResults.Ok(
             new Guide(
                 begun is { } at ? db.Today.DayNumber - BeijingTime.DayOf(at).DayNumber + 1 : null,
                 db.Now,
-                await db.Set<Rehearsal>().IgnoreQueryFilters().AnyAsync(each => each.State == RehearsalState.Finished, stop),
+                await db.Set<Rehearsal>().IgnoreQueryFilters().AnyAsync(each => each.State == RehearsalState.Finished, ct),
                 Trial(
                     [.. parts.SelectMany(part => part.Lacks).SelectMany(lack => lack.Stops is { } first ? [first, .. lack.AlsoStops] : lack.AlsoStops)],
                     [.. parts.SelectMany(part => part.Lacks).Select(lack => lack.StopsLarge).OfType<TrialStage>()],
-                    await teams.Best(stop)
+                    await teams.Best(ct)
                 ),
                 steps
             )

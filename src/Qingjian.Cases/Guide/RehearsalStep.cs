@@ -5,9 +5,9 @@ namespace Qingjian.Cases.Guide;
 /// <summary>How far the furthest rehearsal has come.</summary>
 internal sealed class RehearsalStep(MattersDb db) : IOpeningSource
 {
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var furthest = (await db.Set<Rehearsal>().AsNoTracking().Where(each => each.State != RehearsalState.Abandoned).ToListAsync(stop)).MaxBy(each =>
+        var furthest = (await db.Set<Rehearsal>().AsNoTracking().Where(each => each.State != RehearsalState.Abandoned).ToListAsync(ct)).MaxBy(each =>
             each.State
         );
         var summary = furthest switch

@@ -34,15 +34,15 @@ internal static class SampleDecision
         NumberBook numbers,
         CaseLaw law,
         Clocks clocks,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var all = await officers.Agencies(stop);
+        var all = await officers.Agencies(ct);
         var found = all.FirstOrDefault(each => each.Id == agency) is { } named
-            ? named.AsAgency(await agencies.For(named.Division, stop))
-            : await agencies.For(db.Caller.DivisionCode, stop) ?? all.FirstOrDefault(each => each.Kind == OrganisationKind.Bureau)?.AsAgency();
+            ? named.AsAgency(await agencies.For(named.Division, ct))
+            : await agencies.For(db.Caller.DivisionCode, ct) ?? all.FirstOrDefault(each => each.Kind == OrganisationKind.Bureau)?.AsAgency();
         var real = found ?? new("", "【机关名称】", "", "", "", "", "");
-        var isChecked = await NumberBook.IsChecked(db, real.Division, stop);
+        var isChecked = await NumberBook.IsChecked(db, real.Division, ct);
         List<Hole> holes = [.. PaperHeading.Lacks(real, isChecked).Select(each => new Hole(each.Word, PaperHeading.PathOf(real, each.Field)))];
         if (found is null)
             holes.Insert(0, new("机关名称", PaperHeading.PathOf(real, "name")));
@@ -53,7 +53,7 @@ internal static class SampleDecision
             Court = real.Court ?? "【管辖法院】",
             Bank = real.Bank ?? "【缴款银行】",
         };
-        var series = (await numbers.Of(db, marked, stop)).First(each => each.Kind == Series);
+        var series = (await numbers.Of(db, marked, ct)).First(each => each.Kind == Series);
         var penalty = new Penalty(false, new Money(Fine), []);
         var blocks = PenaltyDecision.Blocks(Invented(marked, penalty, law, db), [], penalty, "", [Heard], clocks.Limits(db.Today), db.Today);
         return TypedResults.Ok(

@@ -40,7 +40,7 @@ internal static class MeasuresModule
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Reason)
                     .While(x => x.State == SeizureState.Proposed)
-                    .Parts<CorrectSeizure>((finder, x, stop) => finder.Parts(x, stop))
+                    .Parts<CorrectSeizure>((finder, x, ct) => finder.Parts(x, ct))
                     .Then(slip => slip.Get<CorrectSeizure>().Correct(slip))
                     .NotCorrected("文书的送达日期在案件里更正。文书的文字有误的，请在案件里补正文书。")
                     .WithdrawnBy("refuse", "release")

@@ -36,10 +36,10 @@ internal static class PartyMeasures
         MattersDb db,
         Desk<Seizure> seizures,
         Desk<Curb> curbs,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!await db.Set<Case>().AnyAsync(file => file.Id == id && file.ToldParty, stop))
+        if (!await db.Set<Case>().AnyAsync(file => file.Id == id && file.ToldParty, ct))
             return Problems.NotFound();
         var held = new List<Held>();
         await Add(seizures, "seizures", one => $"{HeldThing.Line(one.Things)}{(one.Releases.Count > 0 ? $"。{SeizurePapers.Parts(one)}" : "")}");
@@ -49,14 +49,14 @@ internal static class PartyMeasures
         async Task Add<T>(Desk<T> desk, string path, Func<T, string> demands)
             where T : Restraint
         {
-            foreach (var one in await db.Set<T>().AsNoTracking().Where(each => each.CaseId == id && each.InEffectAt != null).ToListAsync(stop))
+            foreach (var one in await db.Set<T>().AsNoTracking().Where(each => each.CaseId == id && each.InEffectAt != null).ToListAsync(ct))
             {
                 var clocks = await db.Set<DeadlineInstance>()
                     .AsNoTracking()
                     .Where(clock => clock.OwnerId == one.Id && Own.Contains(clock.Key))
                     .OrderBy(clock => clock.Position)
                     .ThenBy(clock => clock.OpenedAt)
-                    .ToListAsync(stop);
+                    .ToListAsync(ct);
                 held.Add(
                     new(
                         PublicRestraints.View(one),
@@ -65,7 +65,7 @@ internal static class PartyMeasures
                         one.Version,
                         demands(one),
                         clocks.ConvertAll(View),
-                        await desk.Next(one, stop)
+                        await desk.Next(one, ct)
                     )
                 );
             }

@@ -29,7 +29,7 @@ internal static class PublicRestraints
     );
 
     // Strangers have no area: what is public is read past the filter.
-    public static async Task<Ok<Page<Row>>> List<T>([AsParameters] ListQuery query, MattersDb db, CancellationToken stop)
+    public static async Task<Ok<Page<Row>>> List<T>([AsParameters] ListQuery query, MattersDb db, CancellationToken ct)
         where T : Restraint
     {
         var page = await db.Set<T>()
@@ -39,7 +39,7 @@ internal static class PublicRestraints
             .Saying(query, one => one.PartyName, one => one.Number)
             .In(query.Division)
             .Between(query, one => one.InEffectAt)
-            .ToPage(query, new Orders<T>("-from") { ["from"] = one => one.InEffectAt }, stop);
+            .ToPage(query, new Orders<T>("-from") { ["from"] = one => one.InEffectAt }, ct);
         return TypedResults.Ok(page.As(View));
     }
 

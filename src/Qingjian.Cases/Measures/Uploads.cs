@@ -9,7 +9,7 @@ internal static class Uploads
     public static async Task<Outcome<IReadOnlyList<StoredFile>>> Uploaded(this FileStore files, IReadOnlyList<string>? ids, CaseWork work)
     {
         var asked = (ids ?? []).Distinct().ToList();
-        var found = (await files.Find(asked, work.Stop)).Where(file => !work.Caller.IsOutside || work.Caller.Is(file.By)).ToList();
+        var found = (await files.Find(asked, work.Cancellation)).Where(file => !work.Caller.IsOutside || work.Caller.Is(file.By)).ToList();
         if (found.Count < asked.Count)
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
         foreach (var file in found)

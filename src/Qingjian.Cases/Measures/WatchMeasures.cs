@@ -9,16 +9,16 @@ namespace Qingjian.Cases.Measures;
 [Job("查封扣押等措施到期")]
 internal sealed class WatchMeasures(MattersDb db, Desk<Preservation> preservations, Desk<Seizure> seizures, Desk<Curb> curbs) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        await Sweep<Preservation, LapsePreservation>(preservations, Preservation.Term, stop);
-        await Sweep<Seizure, OverrunSeizure>(seizures, Seizure.Term, stop);
-        await Sweep<Seizure, EndClaimNotice>(seizures, Seizure.Claim, stop);
-        await Sweep<Curb, ExpireCurb>(curbs, Curb.Term, stop);
+        await Sweep<Preservation, LapsePreservation>(preservations, Preservation.Term, ct);
+        await Sweep<Seizure, OverrunSeizure>(seizures, Seizure.Term, ct);
+        await Sweep<Seizure, EndClaimNotice>(seizures, Seizure.Claim, ct);
+        await Sweep<Curb, ExpireCurb>(curbs, Curb.Term, ct);
     }
 
     // By the clocks, whose last day moves when a year's calendar is loaded. The desk leaves out what is in another state by now.
-    private async Task Sweep<T, TAct>(Desk<T> desk, string key, CancellationToken stop)
+    private async Task Sweep<T, TAct>(Desk<T> desk, string key, CancellationToken ct)
         where T : Measure
         where TAct : ActOn<T, TimeUp>
     {
@@ -26,7 +26,7 @@ internal sealed class WatchMeasures(MattersDb db, Desk<Preservation> preservatio
         var over = await db.Set<DeadlineInstance>()
             .Where(clock => clock.Key == key && clock.DoneOn == null && clock.DueOn < today)
             .Select(clock => new { clock.OwnerId, clock.DueOn })
-            .ToDictionaryAsync(clock => clock.OwnerId, clock => clock.DueOn!.Value, stop);
-        await desk.Each<TAct, TimeUp>(over.Keys, measure => new(over[measure.Id]), stop);
+            .ToDictionaryAsync(clock => clock.OwnerId, clock => clock.DueOn!.Value, ct);
+        await desk.Each<TAct, TimeUp>(over.Keys, measure => new(over[measure.Id]), ct);
     }
 }

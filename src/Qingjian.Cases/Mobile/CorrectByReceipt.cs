@@ -18,7 +18,7 @@ internal sealed class CorrectByReceipt(MattersDb db)
     public async Task<Refusal?> Correct(Correcting<PhoneService> slip)
     {
         var (thing, work) = (slip.Thing, slip.Work);
-        var paper = await db.Set<Paper>().SingleAsync(each => each.Id == thing.PaperId, work.Stop);
+        var paper = await db.Set<Paper>().SingleAsync(each => each.Id == thing.PaperId, work.Cancellation);
         slip.Stays("签过名的回证", "不改写");
         if (slip.Part(Counts, Office) == Office)
             return !thing.IsOfCase() && paper.Service?.ProofFileId == thing.ReceiptId ? FileReceipt.WithoutClocks(thing, paper, work.Today) : null;
@@ -27,13 +27,13 @@ internal sealed class CorrectByReceipt(MattersDb db)
 
     private async Task<Refusal?> Replace(Correcting<PhoneService> slip, Paper paper)
     {
-        var (thing, signed, stop) = (slip.Thing, slip.Thing.AsService(), slip.Work.Stop);
+        var (thing, signed, ct) = (slip.Thing, slip.Thing.AsService(), slip.Work.Cancellation);
         if (!thing.IsOfCase())
             return FileReceipt.WithoutClocks(thing, paper, slip.Work.Today);
         var was = paper.Service!;
         paper.Service = was with { ProofFileId = thing.ReceiptId, ServedByNames = signed.ServedByNames };
-        if (await db.Set<Case>().FindAsync([thing.OwnerId], stop) is not { } file)
-            return await slip.Get<CorrectCase>().Correct(Entered(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == thing.OwnerId, stop)));
+        if (await db.Set<Case>().FindAsync([thing.OwnerId], ct) is not { } file)
+            return await slip.Get<CorrectCase>().Correct(Entered(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == thing.OwnerId, ct)));
         return file.Closing?.Archived is not null
             ? Refusal.Of("case-archived", "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。请写出说明，交档案人员记入备考表。")
             : await slip.Get<CorrectCase>().Correct(Entered(file));

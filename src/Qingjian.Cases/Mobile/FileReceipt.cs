@@ -13,7 +13,7 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneSe
 
     public override async Task<Refusal?> Do(PhoneService thing, Plain ask, Work work)
     {
-        if (await db.Set<Paper>().FindAsync([thing.PaperId], work.Stop) is not { } paper)
+        if (await db.Set<Paper>().FindAsync([thing.PaperId], work.Cancellation) is not { } paper)
             return Refusal.Of("no-paper", "您现在看不到这份文书，请交给承办人处理。");
         var signed = thing.AsService();
         (thing.Obstacle, thing.Differs) = (null, false);
@@ -61,7 +61,7 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneSe
 
     /// <summary>Puts the sheet into the file of the case, beside whatever proves the service there.</summary>
     public async Task<Refusal?> Keep(PhoneService thing, string line, Work work) =>
-        thing.IsOfCase() && await files.FindNamed([thing.ReceiptId], work.Stop) is [var sheet]
+        thing.IsOfCase() && await files.FindNamed([thing.ReceiptId], work.Cancellation) is [var sheet]
             ? await On<KeepReceipt, KeepSpotReceipt, KeepReceipt.Further>(thing, sheet, new(sheet, line), work)
             : null;
 
@@ -71,6 +71,6 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneSe
         where TOnCase : ActOn<Case, TAsk>
         where TOnSpot : ActOn<SpotPenalty, TAsk> =>
         thing.FileType == "case"
-            ? await work.Along<Case, TOnCase, TAsk>((await db.Set<Case>().FindAsync([thing.OwnerId], work.Stop))!, part, ask)
-            : await work.Along<SpotPenalty, TOnSpot, TAsk>((await db.Set<SpotPenalty>().FindAsync([thing.OwnerId], work.Stop))!, part, ask);
+            ? await work.Along<Case, TOnCase, TAsk>((await db.Set<Case>().FindAsync([thing.OwnerId], work.Cancellation))!, part, ask)
+            : await work.Along<SpotPenalty, TOnSpot, TAsk>((await db.Set<SpotPenalty>().FindAsync([thing.OwnerId], work.Cancellation))!, part, ask);
 }

@@ -12,48 +12,48 @@ namespace Qingjian.Cases.Mobile;
 [StoredName("FollowSighting", Title = "现场发现的责令改正和案件归入污染源档案")]
 internal sealed class FollowSighting(MattersDb db, ISources sources, SideTracks tracks, LiveSignals live) : IHear<SightingLinked>, ICasesOfClue
 {
-    public async Task<bool> AnyInFile(string clueId, CancellationToken stop) =>
-        await db.Set<Case>().IgnoreQueryFilters().AnyAsync(each => each.ClueId == clueId && each.EnterpriseId != null, stop)
-        || await db.Set<SpotPenalty>().IgnoreQueryFilters().AnyAsync(each => each.ClueId == clueId && each.EnterpriseId != null, stop);
+    public async Task<bool> AnyInFile(string clueId, CancellationToken ct) =>
+        await db.Set<Case>().IgnoreQueryFilters().AnyAsync(each => each.ClueId == clueId && each.EnterpriseId != null, ct)
+        || await db.Set<SpotPenalty>().IgnoreQueryFilters().AnyAsync(each => each.ClueId == clueId && each.EnterpriseId != null, ct);
 
-    public async Task Hear(SightingLinked fact, CancellationToken stop)
+    public async Task Hear(SightingLinked fact, CancellationToken ct)
     {
-        var seen = await db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == fact.SightingId, stop);
+        var seen = await db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == fact.SightingId, ct);
         var visits = db.Inspections.Where(record => record.ClueId != null && record.ClueId == seen.ClueId).Select(record => record.NotebookId);
-        var orders = await db.Set<SiteOrder>().Where(each => each.NotebookId == seen.NotebookId || visits.Contains(each.NotebookId)).ToListAsync(stop);
-        List<object> rows = [.. orders.Where(each => each.EnterpriseId != seen.EnterpriseId), .. await Penalties(seen, fact.Registered, stop)];
+        var orders = await db.Set<SiteOrder>().Where(each => each.NotebookId == seen.NotebookId || visits.Contains(each.NotebookId)).ToListAsync(ct);
+        List<object> rows = [.. orders.Where(each => each.EnterpriseId != seen.EnterpriseId), .. await Penalties(seen, fact.Registered, ct)];
         if (rows.Count == 0)
             return;
         foreach (var row in rows)
             db.Entry(row).Property(nameof(seen.EnterpriseId)).CurrentValue = seen.EnterpriseId;
-        await db.Commit(new Act("sighting.follow", "sighting", seen.Id, $"{seen.Target} 责令改正和案件随现场发现改变所属档案"), stop);
+        await db.Commit(new Act("sighting.follow", "sighting", seen.Id, $"{seen.Target} 责令改正和案件随现场发现改变所属档案"), ct);
         live.Raise("sources");
     }
 
-    private async Task<List<object>> Penalties(Sighting seen, bool registered, CancellationToken stop)
+    private async Task<List<object>> Penalties(Sighting seen, bool registered, CancellationToken ct)
     {
         if (seen is not { ClueId: { } clueId, EnterpriseId: { } sourceId })
             return [];
         // The register may hear of a new source later than this.
-        var source = await sources.Enterprise(sourceId, stop);
+        var source = await sources.Enterprise(sourceId, ct);
         var code = source is null ? seen.CreditCode : source.CreditCode;
         string?[] names = [seen.Target, source?.PartyName, registered ? seen.PartyName : null, code is null or "" ? source?.LegalRepresentative : null];
-        return await Penalties(clueId, code, names, stop);
+        return await Penalties(clueId, code, names, ct);
     }
 
     /// <summary>The cases and penalties of a clue that lie in no file, and whose party has this code, or else one of these names; with their rows.</summary>
-    public async Task<List<object>> Penalties(string clueId, string? code, string?[] names, CancellationToken stop)
+    public async Task<List<object>> Penalties(string clueId, string? code, string?[] names, CancellationToken ct)
     {
-        var cases = (await db.Set<Case>().Where(each => each.ClueId == clueId && each.EnterpriseId == null).ToListAsync(stop)).FindAll(each =>
+        var cases = (await db.Set<Case>().Where(each => each.ClueId == clueId && each.EnterpriseId == null).ToListAsync(ct)).FindAll(each =>
             Owns(each.Party)
         );
-        var spots = (await db.Set<SpotPenalty>().Where(each => each.ClueId == clueId && each.EnterpriseId == null).ToListAsync(stop)).FindAll(each =>
+        var spots = (await db.Set<SpotPenalty>().Where(each => each.ClueId == clueId && each.EnterpriseId == null).ToListAsync(ct)).FindAll(each =>
             Owns(each.Party)
         );
         List<string> ids = [.. cases.Select(each => each.Id), .. spots.Select(each => each.Id)];
-        List<object> rows = [.. cases, .. spots, .. await db.Set<FineStretch>().Where(row => ids.Contains(row.AccountId)).ToListAsync(stop)];
+        List<object> rows = [.. cases, .. spots, .. await db.Set<FineStretch>().Where(row => ids.Contains(row.AccountId)).ToListAsync(ct)];
         foreach (var file in cases)
-            rows.AddRange(await tracks.Of(file, stop));
+            rows.AddRange(await tracks.Of(file, ct));
         return rows;
 
         bool Owns(Party party) =>

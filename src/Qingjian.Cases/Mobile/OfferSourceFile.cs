@@ -35,31 +35,31 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
     {
         var offers = app.MapGroup("/api/source-offers").WithTags("cases");
         offers
-            .MapGet("/{id}", (string id, OfferSourceFile offer, CancellationToken stop) => offer.Read(id, stop))
+            .MapGet("/{id}", (string id, OfferSourceFile offer, CancellationToken ct) => offer.Read(id, ct))
             .Requires(Duty.ReadCases)
             .WithSummary("案件或者现场责令改正的当事人是否可以建立污染源档案");
         offers
-            .MapPost("/{id}", (string id, Request request, OfferSourceFile offer, CancellationToken stop) => offer.Handle(id, request, stop))
+            .MapPost("/{id}", (string id, Request request, OfferSourceFile offer, CancellationToken ct) => offer.Handle(id, request, ct))
             .Requires(Duty.ReadClues)
             .WithSummary("为案件或者现场责令改正的当事人建立污染源档案");
     }
 
-    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string id, CancellationToken stop)
+    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string id, CancellationToken ct)
     {
-        var (seen, it) = await Find(id, stop);
+        var (seen, it) = await Find(id, ct);
         if (!seen)
             return Problems.NotFound();
         if (it is null || !May(it))
             return TypedResults.Ok(new Answer(null));
-        var (party, known) = (it.Party, (await Known(it.Party, stop)).ConvertAll(each => new KnownFile(each.Id, each.Name)));
+        var (party, known) = (it.Party, (await Known(it.Party, ct)).ConvertAll(each => new KnownFile(each.Id, each.Name)));
         // A person's own address is where he lives.
         var address = party.Kind == PartyKind.Person || party.Address.Length == 0 ? it.Place : party.Address;
         return TypedResults.Ok(new Answer(new(party.Name, party.Name, address, CodeOf(party), HeadOf(party), known)));
     }
 
-    private async Task<Results<Ok<Filed>, ProblemHttpResult>> Handle(string id, Request request, CancellationToken stop)
+    private async Task<Results<Ok<Filed>, ProblemHttpResult>> Handle(string id, Request request, CancellationToken ct)
     {
-        var (seen, it) = await Find(id, stop);
+        var (seen, it) = await Find(id, ct);
         if (!seen)
             return Problems.NotFound();
         if (it is null)
@@ -69,7 +69,7 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         var sourceId = request.KnownId ?? NewId.Make();
-        if (await clues.Take<NameSource, NameSource.As>(it.Clue, new(work => Open(it, sourceId, request, work)), stop) is { } why)
+        if (await clues.Take<NameSource, NameSource.As>(it.Clue, new(work => Open(it, sourceId, request, work)), ct) is { } why)
             return why.ToProblem();
         live.Raise("sources");
         return TypedResults.Ok(new Filed(sourceId));
@@ -80,36 +80,36 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         var (clue, party, name) = (it.Clue, it.Party, Typed.Line(ask.Name));
         if (ask.KnownId is not null)
         {
-            if ((await Known(party, work.Stop)).Find(each => each.Id == sourceId) is not { } known)
+            if ((await Known(party, work.Cancellation)).Find(each => each.Id == sourceId) is not { } known)
                 return Refusal.Of("source-other", "这份档案的信用代码或者名称与当事人不同，不能归入。");
             work.Say($"归入{name = known.Name}的档案");
         }
-        else if ((await sources.AllEnterprises(work.Stop)).Any(each => Typed.NameKey(each.Name) == Typed.NameKey(name)))
+        else if ((await sources.AllEnterprises(work.Cancellation)).Any(each => Typed.NameKey(each.Name) == Typed.NameKey(name)))
             return Refusal.OfField("source-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
         else
-            work.Say($"建立{name}的档案").Tell(await Found(it, sourceId, name, ask, work.Stop));
+            work.Say($"建立{name}的档案").Tell(await Found(it, sourceId, name, ask, work.Cancellation));
 
         var visits = db.Inspections.Where(record => record.TaskId == clue.TaskId || record.ClueId == clue.Id).Select(record => record.NotebookId);
-        var orders = await db.Set<SiteOrder>().Where(each => each.EnterpriseId == null && visits.Contains(each.NotebookId)).ToListAsync(work.Stop);
+        var orders = await db.Set<SiteOrder>().Where(each => each.EnterpriseId == null && visits.Contains(each.NotebookId)).ToListAsync(work.Cancellation);
         // The accounts of a source read what lies in its file, so only what is against this party moves.
         var own = orders.Where(each => Typed.NameKey(each.PartyName) == Typed.NameKey(party.Name) || (each.CaseId is not null && each.CaseId == clue.CaseId));
-        foreach (var row in (object[])[.. own, .. await following.Penalties(clue.Id, CodeOf(party), [party.Name], work.Stop)])
+        foreach (var row in (object[])[.. own, .. await following.Penalties(clue.Id, CodeOf(party), [party.Name], work.Cancellation)])
             db.Entry(row).Property(nameof(clue.EnterpriseId)).CurrentValue = sourceId;
-        if (await db.Set<Sighting>().FirstOrDefaultAsync(each => each.ClueId == clue.Id, work.Stop) is { } sighting)
+        if (await db.Set<Sighting>().FirstOrDefaultAsync(each => each.ClueId == clue.Id, work.Cancellation) is { } sighting)
             (sighting.EnterpriseId, sighting.Target, sighting.NeedsNoFile) = (sourceId, name, false);
-        await LinkSighted.Move(db, clue, sourceId, name, work.Stop);
+        await LinkSighted.Move(db, clue, sourceId, name, work.Cancellation);
         work.At($"/sources/{sourceId}");
         return null;
     }
 
     // The firm's own accounts read the note, so it says nothing of a complaint or a case.
-    private async Task<SourceFound> Found(Subject it, string sourceId, string name, Request ask, CancellationToken stop)
+    private async Task<SourceFound> Found(Subject it, string sourceId, string name, Request ask, CancellationToken ct)
     {
         var (clue, party) = (it.Clue, it.Party);
         var records = db
             .Inspections.AsNoTracking()
             .Where(record => record.TaskId == clue.TaskId && record.State == Matters.Inquiry.Inspections.InspectionState.Sealed);
-        var there = (await records.OrderByDescending(record => record.SealedAt).FirstOrDefaultAsync(stop))?.Content;
+        var there = (await records.OrderByDescending(record => record.SealedAt).FirstOrDefaultAsync(ct))?.Content;
         return new(sourceId, DiscoverSource.CodeOf(ask.Kind), name, clue.Division, there?.Longitude, there?.Latitude, "执法检查中发现。")
         {
             Address = Typed.Line(ask.Address),
@@ -121,35 +121,35 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
     }
 
     /// <returns>Whether the caller sees a case or an order with this id, and what could get a file.</returns>
-    private async Task<(bool Seen, Subject? It)> Find(string id, CancellationToken stop)
+    private async Task<(bool Seen, Subject? It)> Find(string id, CancellationToken ct)
     {
         // The register is read by many who may not know of a case under seal.
         var free = db.Clues.Where(clue => clue.EnterpriseId == null && !db.CaseSeals.Any(seal => seal.ObjectId == clue.Id));
-        if (await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is { } file)
-            return file is { EnterpriseId: null, Party.Post: null } && await free.FirstOrDefaultAsync(each => each.Id == file.ClueId, stop) is { } filed
+        if (await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } file)
+            return file is { EnterpriseId: null, Party.Post: null } && await free.FirstOrDefaultAsync(each => each.Id == file.ClueId, ct) is { } filed
                 ? (true, new(filed, file.Party, file.Place, file.IsHandledBy(db.Caller.PersonId)))
                 : (true, null);
-        if (await db.Set<SiteOrder>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } order)
+        if (await db.Set<SiteOrder>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return (false, null);
-        var record = await db.Inspections.AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == order.NotebookId && each.SealedAt != null, stop);
+        var record = await db.Inspections.AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == order.NotebookId && each.SealedAt != null, ct);
         if (order is not { EnterpriseId: null, State: not SiteOrderState.Revoked } || record is null)
             return (true, null);
-        if (await free.OrderBy(each => each.RegisteredAt).FirstOrDefaultAsync(each => each.TaskId == record.TaskId, stop) is not { } found)
+        if (await free.OrderBy(each => each.RegisteredAt).FirstOrDefaultAsync(each => each.TaskId == record.TaskId, ct) is not { } found)
             return (true, null);
         // The party may have been corrected in the case since.
         if (found.CaseId is { } later)
-            return (true, (await Find(later, stop)).It);
-        var (party, _) = await origin.Entered(found, record, order, stop);
+            return (true, (await Find(later, ct)).It);
+        var (party, _) = await origin.Entered(found, record, order, ct);
         return (true, new(found, party, record.Content.Place, db.Caller.IsAmong(NameList.In(order.OfficerIds))));
     }
 
     private bool May(Subject it) =>
         db.Caller.May(Duty.ReadClues) && (db.Caller.May(Duty.TriageClues) || db.Caller.May(Duty.EditSources) || (it.Own && db.Caller.May(Duty.Inspect)));
 
-    private async Task<List<SourceEnterprise>> Known(Party party, CancellationToken stop) =>
-        CodeOf(party) is { } code && await sources.PlantsOf(code, stop) is [_, ..] plants
+    private async Task<List<SourceEnterprise>> Known(Party party, CancellationToken ct) =>
+        CodeOf(party) is { } code && await sources.PlantsOf(code, ct) is [_, ..] plants
             ? [.. plants]
-            : [.. (await sources.AllEnterprises(stop)).Where(each => Typed.NameKey(each.PartyName) == Typed.NameKey(party.Name) && party.Is(Party.Of(each)))];
+            : [.. (await sources.AllEnterprises(ct)).Where(each => Typed.NameKey(each.PartyName) == Typed.NameKey(party.Name) && party.Is(Party.Of(each)))];
 
     // An older case may hold an identity number where the code belongs.
     private static string? CodeOf(Party party) =>

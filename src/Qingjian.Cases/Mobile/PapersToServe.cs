@@ -27,7 +27,7 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
     internal sealed record Answer(IReadOnlyList<Due> Papers);
 
     /// <summary>The caller's own with the notices of his next visits, and the latest of his area.</summary>
-    public async Task<Ok<Answer>> List(CancellationToken stop)
+    public async Task<Ok<Answer>> List(CancellationToken ct)
     {
         var me = db.Caller.PersonId;
         TaskState[] open = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite];
@@ -37,74 +37,74 @@ internal sealed class PapersToServe(MattersDb db, SideTracks tracks, IStandIns s
             .ThenBy(task => task.Id)
             .Select(task => task.Id)
             .Take(MostVisits)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var waiting = db.Set<Paper>()
             .AsNoTracking()
             .Where(paper => paper.ForParty && paper.Service == null && paper.CancelledReason == null && !Transfers.Contains(paper.Code))
             .Where(paper => paper.OwnerType != "task" || visits.Contains(paper.OwnerId));
-        List<string> handled = [.. visits, .. await Handled(waiting.Select(paper => paper.OwnerId), stop)];
+        List<string> handled = [.. visits, .. await Handled(waiting.Select(paper => paper.OwnerId), ct)];
         var own = waiting.Where(paper => paper.IssuedBy == me || handled.Contains(paper.OwnerId));
-        List<Paper> papers = [.. await Latest(waiting, stop), .. await Latest(own, stop)];
+        List<Paper> papers = [.. await Latest(waiting, ct), .. await Latest(own, ct)];
         var due = new List<Due>();
         // Of a visit that was sent anew only the last notice holds.
         foreach (var paper in papers.DistinctBy(paper => paper.OwnerType == "task" ? paper.OwnerId : paper.Id))
-            if (await OwnerOf(paper, stop) is { } owner && await MayGo(paper, owner, stop))
+            if (await OwnerOf(paper, ct) is { } owner && await MayGo(paper, owner, ct))
                 due.Add(new(paper.Id, paper.Title, paper.Number, paper.PrintedOn, owner));
         return TypedResults.Ok(new Answer(due));
     }
 
     /// <summary>Null for a paper that is served on no party, or whose file the caller does not see.</summary>
-    public async Task<PaperOwner?> OwnerOf(Paper paper, CancellationToken stop)
+    public async Task<PaperOwner?> OwnerOf(Paper paper, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
         if (!paper.ForParty || Transfers.Contains(paper.Code))
             return null;
         if (paper.OwnerType == "task")
-            return await db.Tasks.FindAsync([paper.OwnerId], stop) is { } task
+            return await db.Tasks.FindAsync([paper.OwnerId], ct) is { } task
                 ? new("task", task.Id, "行政检查", task.Target, null, null, "", task.LeadPersonId == me || task.SecondPersonId == me)
                 : null;
         if (paper.OwnerType == "site-order")
-            return paper.Code != "DOC15" && await db.Set<SiteOrder>().FindAsync([paper.OwnerId], stop) is { } order
+            return paper.Code != "DOC15" && await db.Set<SiteOrder>().FindAsync([paper.OwnerId], ct) is { } order
                 ? new("site-order", order.Id, order.Cause, order.PartyName, null, null, "", NameList.In(order.OfficerIds).Contains(me))
                 : null;
-        var id = (await tracks.Find(new(paper.OwnerType, paper.OwnerId), stop))?.CaseId ?? paper.OwnerId;
-        if ((await db.Set<Case>().FindAsync([id], stop) ?? await standIns.Find(id, stop)) is not { Party: var party } file)
+        var id = (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
+        if ((await db.Set<Case>().FindAsync([id], ct) ?? await standIns.Find(id, ct)) is not { Party: var party } file)
             return null;
         var mine = paper.IssuedBy == me || file.IsHandledBy(me);
         var (form, signer) = party.Kind == PartyKind.Person ? (PartyForm.NaturalPerson, party.Name) : (party.Form, party.LegalRepresentative);
         return new(file.OnTheSpot ? "spot-penalty" : "case", id, file.Heading(), party.Name, form, signer, party.Address, mine);
     }
 
-    private static Task<List<Paper>> Latest(IQueryable<Paper> papers, CancellationToken stop) =>
-        papers.OrderByDescending(paper => paper.IssuedAt).ThenBy(paper => paper.Id).Take(Most).ToListAsync(stop);
+    private static Task<List<Paper>> Latest(IQueryable<Paper> papers, CancellationToken ct) =>
+        papers.OrderByDescending(paper => paper.IssuedAt).ThenBy(paper => paper.Id).Take(Most).ToListAsync(ct);
 
     // Ids of those owners whose officer the caller is, and of his side tracks.
-    private async Task<List<string>> Handled(IQueryable<string> owners, CancellationToken stop)
+    private async Task<List<string>> Handled(IQueryable<string> owners, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
         var named = $"%\"{me}\"%";
         var files = await db.Set<Case>()
             .Where(file => owners.Contains(file.Id) && EF.Functions.Like((string)(object)file.Roles, named))
             .Select(file => new { file.Id, file.Roles })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var penalties = db.Set<SpotPenalty>().Where(spot => owners.Contains(spot.Id) && EF.Functions.Like((string)(object)spot.Officers, named));
         var orders = db.Set<SiteOrder>().Where(order => owners.Contains(order.Id) && order.OfficerIds.Contains(me));
         return
         [
             .. files.Where(file => file.Roles.Exists(role => role.PersonId == me && role.Role == CaseRoleKind.Investigator)).Select(file => file.Id),
-            .. await penalties.Select(spot => spot.Id).ToListAsync(stop),
-            .. await orders.Select(order => order.Id).ToListAsync(stop),
-            .. await tracks.HandledBy(me, stop),
+            .. await penalties.Select(spot => spot.Id).ToListAsync(ct),
+            .. await orders.Select(order => order.Id).ToListAsync(ct),
+            .. await tracks.HandledBy(me, ct),
         ];
     }
 
     // As the page of its case would offer it: a superseded notice must not reach the party.
-    private async Task<bool> MayGo(Paper paper, PaperOwner owner, CancellationToken stop)
+    private async Task<bool> MayGo(Paper paper, PaperOwner owner, CancellationToken ct)
     {
         var next = owner.Type switch
         {
-            "case" => await cases.Next((await db.Set<Case>().FindAsync([owner.Id], stop))!, paper, stop),
-            "spot-penalty" => await spots.Next((await db.Set<SpotPenalty>().FindAsync([owner.Id], stop))!, paper, stop),
+            "case" => await cases.Next((await db.Set<Case>().FindAsync([owner.Id], ct))!, paper, ct),
+            "spot-penalty" => await spots.Next((await db.Set<SpotPenalty>().FindAsync([owner.Id], ct))!, paper, ct),
             _ => null,
         };
         return next?.Any(act => act.Blocked is null && act.Act.StartsWith("serve", StringComparison.Ordinal)) ?? true;

@@ -72,19 +72,19 @@ internal static class PhoneServicesModule
 
     public static void MapPhoneServices(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/field/papers", (PapersToServe papers, CancellationToken stop) => papers.List(stop))
+        app.MapGet("/api/field/papers", (PapersToServe papers, CancellationToken ct) => papers.List(ct))
             .WithTags("field")
             .Requires(Duty.ServeDocuments)
             .WithSummary("可以带到现场送达的文书");
         var services = app.MapGroup("/api/phone-services").WithTags("cases");
         services
-            .MapPost("/", (ReceiveReceipt.Request request, ReceiveReceipt receive, MattersDb db, CancellationToken stop) =>
-                receive.Handle(request, db.Caller.PersonId, stop)
+            .MapPost("/", (ReceiveReceipt.Request request, ReceiveReceipt receive, MattersDb db, CancellationToken ct) =>
+                receive.Handle(request, db.Caller.PersonId, ct)
             )
             .Requires(Duty.ServeDocuments)
             .WithSummary("收下在手机上签收的送达回证");
         services
-            .MapPost("/exported", (ReceiveExported.Request request, ReceiveExported receive, CancellationToken stop) => receive.Handle(request, stop))
+            .MapPost("/exported", (ReceiveExported.Request request, ReceiveExported receive, CancellationToken ct) => receive.Handle(request, ct))
             .Requires(Duty.ServeDocuments)
             .WithSummary("收入手机导出文件里的送达回证或者责令改正决定书");
         services.MapLife(Table, Register);

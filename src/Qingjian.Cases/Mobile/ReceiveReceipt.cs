@@ -13,14 +13,14 @@ internal sealed class ReceiveReceipt(MattersDb db, Desk<PhoneService> desk, Pape
     internal sealed record Taken(string Id, string? Obstacle);
 
     /// <param name="officerId">On whose phone it was signed.</param>
-    public async Task<Results<Ok<Taken>, ProblemHttpResult>> Handle(Request request, string officerId, CancellationToken stop)
+    public async Task<Results<Ok<Taken>, ProblemHttpResult>> Handle(Request request, string officerId, CancellationToken ct)
     {
         var (id, signed) = (SignedReceipt.RowId(officerId, request.Id), request.Receipt);
-        if (await db.Set<PhoneService>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is { } known)
+        if (await db.Set<PhoneService>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } known)
             return TypedResults.Ok(new Taken(id, known.Obstacle));
-        if (await db.Set<Paper>().FindAsync([request.PaperId], stop) is not { } paper || await papers.OwnerOf(paper, stop) is not { } owner)
+        if (await db.Set<Paper>().FindAsync([request.PaperId], ct) is not { } paper || await papers.OwnerOf(paper, ct) is not { } owner)
             return Refusal.Of("paper-unknown", "您现在看不到这份文书。请打印回证，交给承办人登记。").ToProblem(StatusCodes.Status404NotFound);
-        if (!(await signed.Store(files, paper.Number, paper.Division, stop)).Try(out var sheet, out var unfit))
+        if (!(await signed.Store(files, paper.Number, paper.Division, ct)).Try(out var sheet, out var unfit))
             return unfit.ToProblem();
 
         var service = new PhoneService
@@ -46,12 +46,12 @@ internal sealed class ReceiveReceipt(MattersDb db, Desk<PhoneService> desk, Pape
             ArrivedAt = db.Now,
         };
         var line = $"手机传来《{paper.Title}》的送达回证，{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.AsService().Method)}";
-        var work = desk.Begin(service, "receive", line, stop);
+        var work = desk.Begin(service, "receive", line, ct);
         if (await filing.Do(service, new(0), work) is { } why)
         {
             await db.Forget();
             (service.State, service.Obstacle, service.Differs) = (PhoneServiceState.Waiting, why.Message, why.Code == FileReceipt.Differs);
-            work = desk.Begin(service, "receive", line, stop).Because(why.Message);
+            work = desk.Begin(service, "receive", line, ct).Because(why.Message);
             // An archived file takes nothing more; the receipt then lies here alone.
             _ = await filing.Keep(service, $"{line}，有待核对：{why.Message}", work);
         }

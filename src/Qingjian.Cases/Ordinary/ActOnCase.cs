@@ -91,7 +91,7 @@ internal abstract class ActOnCase<TAsk>(CaseOffice office) : ActOn<Case, TAsk>, 
                 ticks = onCase.Approval?.Items,
             }
         );
-        thing.Acted(work.Now, await office.Clocks.Running(thing.Id, work.Stop));
+        thing.Acted(work.Now, await office.Clocks.Running(thing.Id, work.Cancellation));
         return null;
     }
 }

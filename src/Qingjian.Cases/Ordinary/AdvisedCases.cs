@@ -6,8 +6,8 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Cases, for whoever invites an expert.</summary>
 internal sealed class AdvisedCases(MattersDb db) : IAdvisable
 {
-    public async Task<AdvisedMatter?> Find(string id, CancellationToken stop) =>
-        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } file
+    public async Task<AdvisedMatter?> Find(string id, CancellationToken ct) =>
+        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } file
             ? new(
                 id,
                 file.Division,
@@ -15,21 +15,21 @@ internal sealed class AdvisedCases(MattersDb db) : IAdvisable
                 $"/cases/{id}",
                 file.State == CaseState.Filing || CaseLife.Underway.Contains(file.State),
                 [.. file.Roles.Select(role => role.PersonId)],
-                [.. (await db.Recused(file.EnterpriseId, stop)).Keys]
+                [.. (await db.Recused(file.EnterpriseId, ct)).Keys]
             )
             : null;
 
     // An opinion on a visit is bound into the cases that rest on that visit.
-    public async Task<bool> IsArchived(string id, CancellationToken stop)
+    public async Task<bool> IsArchived(string id, CancellationToken ct)
     {
-        var visits = await db.Inspections.IgnoreQueryFilters().Where(each => each.TaskId == id).Select(each => each.Id).ToListAsync(stop);
+        var visits = await db.Inspections.IgnoreQueryFilters().Where(each => each.TaskId == id).Select(each => each.Id).ToListAsync(ct);
         var further = db.Set<CaseEvidence>().Where(each => each.Origin == "inspection" && visits.Contains(each.OriginId!)).Select(each => each.CaseId);
         var closings = await db.Set<Case>()
             .IgnoreQueryFilters()
             .AsNoTracking()
             .Where(each => each.Id == id || visits.Contains(each.InspectionId!) || further.Contains(each.Id))
             .Select(each => each.Closing)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return closings.Exists(closing => closing?.Archived is not null);
     }
 }

@@ -50,23 +50,23 @@ internal sealed class CaseOffice(
     public void Name(Case file) => file.Name(law, db.Today);
 
     /// <summary>Before a paper is made: articles and remedies as they are registered now, not as they stood when the case began.</summary>
-    public async Task Refresh(Case file, CancellationToken stop)
+    public async Task Refresh(Case file, CancellationToken ct)
     {
         foreach (var one in file.Violations())
             file.Put(one with { Law = law.BasisOn(file, one, db.Today) });
         Name(file);
-        file.Agency = await Present(file.Agency, stop);
+        file.Agency = await Present(file.Agency, ct);
     }
 
     /// <summary>What party and agency of a case lack before a notice or decision can go out.</summary>
-    public async Task<IReadOnlyList<Refusal>> Incomplete(Case file, CancellationToken stop) =>
-        file.OnTheSpot ? [] : [.. new[] { await Unnamed(file, stop), await Unfit(file.Agency, stop) }.OfType<Refusal>()];
+    public async Task<IReadOnlyList<Refusal>> Incomplete(Case file, CancellationToken ct) =>
+        file.OnTheSpot ? [] : [.. new[] { await Unnamed(file, ct), await Unfit(file.Agency, ct) }.OfType<Refusal>()];
 
     /// <summary>Why no notice or decision can name the party of a case.</summary>
-    public async Task<Refusal?> Unnamed(Case file, CancellationToken stop) =>
+    public async Task<Refusal?> Unnamed(Case file, CancellationToken ct) =>
         PaperHeading.Of(file.Party, Correct, $"/cases/{file.Id}#correct-party")
         ?? Unconfirmed(file)
-        ?? (file is { Decision: null, Daily: null } ? await OnlyPlant(file.Party, file.EnterpriseId, Correct, $"/cases/{file.Id}#correct-party", stop) : null);
+        ?? (file is { Decision: null, Daily: null } ? await OnlyPlant(file.Party, file.EnterpriseId, Correct, $"/cases/{file.Id}#correct-party", ct) : null);
 
     private static Refusal? Unconfirmed(Case file) =>
         file is { Decision: null, Daily: null } && file.Party.Doubtful()
@@ -79,8 +79,8 @@ internal sealed class CaseOffice(
     /// <summary>Refuses a party that bears the name of a plant: a penalty is imposed on whoever holds the business licence.</summary>
     /// <param name="remedy">What to do, as a sentence.</param>
     /// <param name="path">Console address of the form in which it is done.</param>
-    public async Task<Refusal?> OnlyPlant(Party party, string? enterpriseId, string remedy, string path, CancellationToken stop) =>
-        enterpriseId is not null && (await sources.Enterprise(enterpriseId, stop))?.Name == party.Name && await sources.HasPlantName(enterpriseId, stop)
+    public async Task<Refusal?> OnlyPlant(Party party, string? enterpriseId, string remedy, string path, CancellationToken ct) =>
+        enterpriseId is not null && (await sources.Enterprise(enterpriseId, ct))?.Name == party.Name && await sources.HasPlantName(enterpriseId, ct)
             ? Refusal.Of(
                 "party-incomplete",
                 $"“{party.Name}”可能是厂区的名称，文书须写营业执照上的名称（行政处罚法第五十九条）。{remedy}与营业执照相同的，请监控中心在企业档案中填写“营业执照名称”。"
@@ -91,18 +91,18 @@ internal sealed class CaseOffice(
             : null;
 
     /// <summary>Why no notice or decision can go out in the name of an agency. Looked up once, for the page asks it for several buttons.</summary>
-    public async Task<Refusal?> Unfit(Agency agency, CancellationToken stop)
+    public async Task<Refusal?> Unfit(Agency agency, CancellationToken ct)
     {
         if (!unfitAgencies.TryGetValue(agency.Id, out var why))
-            unfitAgencies[agency.Id] = why = await NumberBook.HeldSinceRestore(db, agency, stop)
-                ?? PaperHeading.Of(await Present(agency, stop), await NumberBook.IsChecked(db, agency.Division, stop));
+            unfitAgencies[agency.Id] = why = await NumberBook.HeldSinceRestore(db, agency, ct)
+                ?? PaperHeading.Of(await Present(agency, ct), await NumberBook.IsChecked(db, agency.Division, ct));
         return why;
     }
 
     // The case stays with the name under which it was filed. An organisation that has closed keeps what the case knew of it.
-    private async Task<Agency> Present(Agency agency, CancellationToken stop) =>
-        (await officers.Agencies(stop)).FirstOrDefault(each => each.Id == agency.Id) is { } now
-            ? now.AsAgency(now.Kind == OrganisationKind.Branch ? await agencies.For(now.Division, stop) : null) with
+    private async Task<Agency> Present(Agency agency, CancellationToken ct) =>
+        (await officers.Agencies(ct)).FirstOrDefault(each => each.Id == agency.Id) is { } now
+            ? now.AsAgency(now.Kind == OrganisationKind.Branch ? await agencies.For(now.Division, ct) : null) with
             {
                 Name = agency.Name,
                 ShortName = agency.ShortName,
@@ -111,15 +111,15 @@ internal sealed class CaseOffice(
             : agency;
 
     /// <summary>Whether a person has left the bureau, or leaves so soon that the heads are asked to hand his work over.</summary>
-    public async Task<bool> Leaves(string personId, string division, CancellationToken stop) =>
-        !(await officers.MayEnforceAt(personId, db.Now.AddDays(IOfficers.DaysOfNotice + 1), division, stop)).Try(out _, out var why)
+    public async Task<bool> Leaves(string personId, string division, CancellationToken ct) =>
+        !(await officers.MayEnforceAt(personId, db.Now.AddDays(IOfficers.DaysOfNotice + 1), division, ct)).Try(out _, out var why)
         && why.Code == "officer-left";
 
     /// <summary>Why a person may not enforce in a division now. Looked up once, for the page asks it for each of its buttons.</summary>
-    public async Task<Refusal?> Uncertified(string personId, string division, CancellationToken stop)
+    public async Task<Refusal?> Uncertified(string personId, string division, CancellationToken ct)
     {
         if (!certified.TryGetValue(personId, out var why))
-            certified[personId] = why = (await officers.MayEnforceAt(personId, db.Now, division, stop)).Try(out _, out var refused) ? null : refused;
+            certified[personId] = why = (await officers.MayEnforceAt(personId, db.Now, division, ct)).Try(out _, out var refused) ? null : refused;
         return why;
     }
 }

@@ -188,7 +188,7 @@ internal static class CaseRules
     /// <summary>No penalty takes the place of a criminal one, and no case ends while it points to a crime.</summary>
     public static Rule<CaseWork> NoOpenHint(ICrimeHints hints) =>
         new("crime-hint-open", "有涉嫌犯罪提示的，已经提请移送，或者不移送的理由已经负责人批准", "行政处罚法第二十七条", async it =>
-            (await hints.Open(it.Case, it.Stop))?.Why
+            (await hints.Open(it.Case, it.Cancellation))?.Why
         );
 
     /// <summary>Refuses answers to the party that lack their argument or their reason.</summary>

@@ -128,12 +128,12 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
     }
 
     /// <summary>The lasting rules of the steps taken that the case breaks now, and the others that were skipped when a step was last taken.</summary>
-    public async Task<List<BrokenRule>> Broken(Case file, IEnumerable<Step> history, CancellationToken stop)
+    public async Task<List<BrokenRule>> Broken(Case file, IEnumerable<Step> history, CancellationToken ct)
     {
-        var work = new CaseWork(office, file, desk.BeginChange(file, "check", "案卷核查", stop));
+        var work = new CaseWork(office, file, desk.BeginChange(file, "check", "案卷核查", ct));
         var taken = history.Where(step => step.ObjectId == file.Id).OrderByDescending(step => step.Position).DistinctBy(step => step.Kind).ToList();
         var ids = taken.ConvertAll(step => step.Id);
-        var skipped = (await work.Db.Set<SkippedRule>().Where(each => ids.Contains(each.StepId)).ToListAsync(stop)).ToLookup(
+        var skipped = (await work.Db.Set<SkippedRule>().Where(each => ids.Contains(each.StepId)).ToListAsync(ct)).ToLookup(
             each => each.StepId,
             each => each.Code
         );

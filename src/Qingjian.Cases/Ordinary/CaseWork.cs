@@ -31,7 +31,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
 
     /// <summary>The statutory limits of today, as a paper made now tells them.</summary>
     public DeadlineTable Limits => Clocks.Limits(Today);
-    public CancellationToken Stop => work.Stop;
+    public CancellationToken Cancellation => work.Cancellation;
     public Act Act => work.Act;
 
     /// <summary>The paper or piece of evidence that is acted on; null for the case itself.</summary>
@@ -67,9 +67,9 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     /// <summary>Tells that what came of the supervision orders behind its clues is settled; nothing for a case that no order began.</summary>
     public async Task Ends(string result)
     {
-        var orders = await Db.Clues.Where(clue => clue.CaseId == file.Id).Select(clue => clue.OrderId).ToListAsync(Stop);
+        var orders = await Db.Clues.Where(clue => clue.CaseId == file.Id).Select(clue => clue.OrderId).ToListAsync(Cancellation);
         var established = file.Decision is { } decision
-            ? !decision.NoPenalty || (await CaseGround.Pardoned(Db, file.Id, Stop)).Count > 0
+            ? !decision.NoPenalty || (await CaseGround.Pardoned(Db, file.Id, Cancellation)).Count > 0
             : file.Closing?.Ground == ClosingGrounds.Transferred;
         foreach (var order in orders.Prepend(file.OrderId).OfType<string>().Distinct())
             work.Tell(new MatterEnded(order, result, $"/cases/{file.Id}", established));
@@ -99,7 +99,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
 
     /// <summary>The evidence on the file in its order, without what was excluded.</summary>
     public async Task<IReadOnlyList<CaseEvidence>> Evidence() =>
-        await Once(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == file.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Stop));
+        await Once(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == file.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Cancellation));
 
     /// <summary>Keeps the ticks of a request that has some, or says which item stands in the way.</summary>
     public async Task<Refusal?> Tick(object? ask)
@@ -115,7 +115,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     /// <summary>Issues a paper of this case, in the name of its agency; under a title of its own where the name of its kind says either-or.</summary>
     public async Task<Paper> Issue(string code, Func<PaperHead, IReadOnlyList<Block>> words, string? correctsId = null, string? title = null)
     {
-        await office.Refresh(file, Stop);
+        await office.Refresh(file, Cancellation);
         foreach (var (name, word) in CaseOutlines.Words)
             work.Names[name] = word(file);
         var ticks = await office.Approvals.Printed(code, file.Id, work);
@@ -137,13 +137,13 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public Task AskToSign(Paper paper, string capacity, IEnumerable<string>? people) => work.AskToSign(paper, capacity, people);
 
     /// <summary>Starts a clock of what is acted on, the case or its side track, on a Beijing day, by the law of the paper that begins it.</summary>
-    public Task Start(string key, DateOnly on, Paper? paper = null) => Clocks.Start(Owner, key, on, paper?.Id, paper?.PrintedOn, Stop);
+    public Task Start(string key, DateOnly on, Paper? paper = null) => Clocks.Start(Owner, key, on, paper?.Id, paper?.PrintedOn, Cancellation);
 
     /// <summary>The same for a limit in hours, from an instant.</summary>
-    public Task Start(string key, DateTimeOffset at) => Clocks.Start(Owner, key, at, Stop);
+    public Task Start(string key, DateTimeOffset at) => Clocks.Start(Owner, key, at, Cancellation);
 
     /// <summary>What a clock of the case or track waited for has happened, today unless a Beijing day is given.</summary>
-    public Task End(string key, string result, DateOnly? on = null) => Clocks.End(Owner.Id, key, on ?? Today, result, Stop);
+    public Task End(string key, string result, DateOnly? on = null) => Clocks.End(Owner.Id, key, on ?? Today, result, Cancellation);
 
     /// <summary>A side track begins with this act on the case. Papers and clocks come with an act of its own: see <see cref="Along"/>.</summary>
     /// <param name="track">In its first state.</param>
@@ -163,7 +163,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public void Opens(Case other, string title) => work.Begins(other, "propose-filing", title, new { from = file.Id }).At($"/cases/{other.Id}");
 
     /// <summary>The side tracks of the case, in the order in which they began.</summary>
-    public Task<IReadOnlyList<SideTrack>> Tracks() => office.Tracks.Of(file, Stop);
+    public Task<IReadOnlyList<SideTrack>> Tracks() => office.Tracks.Of(file, Cancellation);
 
     /// <summary>Why a side track stands in the way of deciding on this penalty, or on none.</summary>
     public async Task<Refusal?> HeldBack(Penalty? penalty) =>
@@ -181,7 +181,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public async Task EndWindow(string result)
     {
         foreach (var key in new[] { "statement", "hearing_request" })
-            await Clocks.End(file.Id, key, Today, result, Stop);
+            await Clocks.End(file.Id, key, Today, result, Cancellation);
     }
 
     /// <summary>Enters the caller in a role, unless separation of duties says no.</summary>
@@ -204,7 +204,7 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public async Task<Refusal?> UnfitOfficer()
     {
         foreach (var officer in file.Investigators)
-            if (await office.Uncertified(officer.PersonId, file.Division, Stop) is { } why)
+            if (await office.Uncertified(officer.PersonId, file.Division, Cancellation) is { } why)
                 return why with { Message = why.Message.Replace("请另选人员", "请局领导“更换承办人”", StringComparison.Ordinal) };
         return null;
     }

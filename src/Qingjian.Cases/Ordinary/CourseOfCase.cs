@@ -6,8 +6,8 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Answers the page of a complaint.</summary>
 internal sealed class CourseOfCase(MattersDb db) : ICaseCourse
 {
-    public async Task<CaseCourse?> Of(string caseId, CancellationToken stop) =>
-        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, stop) is { } file
+    public async Task<CaseCourse?> Of(string caseId, CancellationToken ct) =>
+        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } file
             ? new(
                 file.Id,
                 file.State.InChinese(),
@@ -26,10 +26,10 @@ internal sealed class CourseOfCase(MattersDb db) : ICaseCourse
             )
             : null;
 
-    public async Task<ServedOrder?> OrderOnSite(string notebookId, CancellationToken stop)
+    public async Task<ServedOrder?> OrderOnSite(string notebookId, CancellationToken ct)
     {
         var orders = db.Set<SiteOrder>().AsNoTracking().Where(each => each.NotebookId == notebookId && each.State != SiteOrderState.Revoked);
-        if (await orders.OrderByDescending(each => each.MadeAt).ThenBy(each => each.Id).FirstOrDefaultAsync(stop) is not { } order)
+        if (await orders.OrderByDescending(each => each.MadeAt).ThenBy(each => each.Id).FirstOrDefaultAsync(ct) is not { } order)
             return null;
         bool? corrected = order.Finding is { } found ? found == ReinspectionFinding.Corrected : null;
         return new(order.PaperId, order.Demand, order.ServedOn, order.MendBy, order.ReinspectedOn, corrected);

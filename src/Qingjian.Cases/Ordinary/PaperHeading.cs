@@ -18,8 +18,8 @@ internal static class PaperHeading
 
     public static readonly Rule<CaseWork>[] Rules =
     [
-        new("party-incomplete", PartyNamed, Article, async it => it.Case.OnTheSpot ? null : await it.Office.Unnamed(it.Case, it.Stop)),
-        new("agency-incomplete", AgencyNamed, Article, async it => it.Case.OnTheSpot ? null : await it.Office.Unfit(it.Case.Agency, it.Stop)),
+        new("party-incomplete", PartyNamed, Article, async it => it.Case.OnTheSpot ? null : await it.Office.Unnamed(it.Case, it.Cancellation)),
+        new("agency-incomplete", AgencyNamed, Article, async it => it.Case.OnTheSpot ? null : await it.Office.Unfit(it.Case.Agency, it.Cancellation)),
     ];
 
     /// <summary>The rules for an act that issues a notice or decision; none for another.</summary>

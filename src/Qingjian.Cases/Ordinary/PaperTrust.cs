@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class PaperTrust(Rulebook book, CaseLaw law, IRuleConfirmations confirmations, IOrders orders)
 {
     /// <summary>Before a notice or decision.</summary>
-    public Rule<Case>[] Rules(CancellationToken stop = default) =>
+    public Rule<Case>[] Rules(CancellationToken ct = default) =>
         [
             new(
                 "no-duty",
@@ -15,20 +15,20 @@ internal sealed class PaperTrust(Rulebook book, CaseLaw law, IRuleConfirmations 
                 "所选依据没有写明违反的条款，不能制作文书。请退回调查，重新选定法律依据并填写违反的条款。"
             ),
             new("rule-unconfirmed", "待核对原文或者默认设定的规则已经法制人员确认", "", async it =>
-                await Missing(it, stop) is [_, ..] missing
+                await Missing(it, ct) is [_, ..] missing
                     ? $"本文书依据的规则{string.Join("、", missing.Select(rule => $"“{rule.Title}”（{rule.Document}）"))}待核对原文或者属于默认设定，尚未经法制人员确认，不能制作文书。请法制审核人员在“法规和规则”中确认。"
                     : null
             ),
         ];
 
     /// <summary>The rules under this case that nobody has confirmed.</summary>
-    public async Task<IReadOnlyList<UnconfirmedRule>> Missing(Case file, CancellationToken stop)
+    public async Task<IReadOnlyList<UnconfirmedRule>> Missing(Case file, CancellationToken ct)
     {
         var digests = file.Violations().SelectMany(OwnRules).ToHashSet(StringComparer.Ordinal);
         // A case that came from a supervision order rests on the rules of its verdicts: limits, validity.
-        if (file.OrderId is { Length: > 0 } order && await orders.Find(order, stop) is { } found)
+        if (file.OrderId is { Length: > 0 } order && await orders.Find(order, ct) is { } found)
             digests.UnionWith(found.RuleDigests);
-        return await confirmations.Missing(digests, stop);
+        return await confirmations.Missing(digests, ct);
     }
 
     // The table of the amount (an example table is never a basis) and the catalogue of causes.

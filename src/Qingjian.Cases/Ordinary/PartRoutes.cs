@@ -33,8 +33,8 @@ internal static class PartRoutes
         string id,
         ConfirmOnline.Request request,
         Desk<Case> desk,
-        CancellationToken stop
-    ) => Done(await desk.Ask<ConfirmOnline, ConfirmOnline.Request>(id, request, stop));
+        CancellationToken ct
+    ) => Done(await desk.Ask<ConfirmOnline, ConfirmOnline.Request>(id, request, ct));
 
     private static Task<Results<Ok<CaseDone>, ProblemHttpResult>> Deliver(
         string id,
@@ -42,7 +42,7 @@ internal static class PartRoutes
         Plain request,
         MattersDb db,
         Desk<Case> desk,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         Serve(
             id,
@@ -50,7 +50,7 @@ internal static class PartRoutes
             new(ServiceMethod.Electronic, "当事人", null, "企业端", db.Today, null, null, null, request.Version) { ByPortal = true },
             db,
             desk,
-            stop
+            ct
         );
 
     private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Serve(
@@ -59,15 +59,15 @@ internal static class PartRoutes
         ServePaper.Request request,
         MattersDb db,
         Desk<Case> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(db, id, paper, stop) is not { } served)
+        if (await Find(db, id, paper, ct) is not { } served)
             return Problems.NotFound();
         return Done(
-            served.IsNotice() ? await desk.Ask<ServeNotice, ServePaper.Request>(id, served, request, stop)
-            : served.IsDecision() ? await desk.Ask<ServeDecision, ServePaper.Request>(id, served, request, stop)
-            : await desk.Ask<ServePaper, ServePaper.Request>(id, served, request, stop)
+            served.IsNotice() ? await desk.Ask<ServeNotice, ServePaper.Request>(id, served, request, ct)
+            : served.IsDecision() ? await desk.Ask<ServeDecision, ServePaper.Request>(id, served, request, ct)
+            : await desk.Ask<ServePaper, ServePaper.Request>(id, served, request, ct)
         );
     }
 
@@ -77,30 +77,30 @@ internal static class PartRoutes
         TAsk request,
         MattersDb db,
         Desk<Case> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
         where TAct : ActOnPaper<TAsk>
-        where TAsk : IAsk => Done(await desk.Ask<TAct, TAsk>(id, await Find(db, id, paper, stop), request, stop));
+        where TAsk : IAsk => Done(await desk.Ask<TAct, TAsk>(id, await Find(db, id, paper, ct), request, ct));
 
     private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Tell(
         string id,
         TellResult.Request request,
         MattersDb db,
         Desk<Case> desk,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         Done(
             await desk.Ask<TellResult, TellResult.Request>(
                 id,
-                await db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.Id == request.EvidenceId && e.CaseId == id, stop),
+                await db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.Id == request.EvidenceId && e.CaseId == id, ct),
                 request,
-                stop
+                ct
             )
         );
 
-    private static async Task<Paper?> Find(MattersDb db, string id, string paper, CancellationToken stop) =>
-        await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == id, stop) is { } file
-        && await db.Set<Paper>().SingleOrDefaultAsync(p => p.Id == paper, stop) is { } found
+    private static async Task<Paper?> Find(MattersDb db, string id, string paper, CancellationToken ct) =>
+        await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == id, ct) is { } file
+        && await db.Set<Paper>().SingleOrDefaultAsync(p => p.Id == paper, ct) is { } found
         && file.Owners().Contains(found.OwnerId)
             ? found
             : null;

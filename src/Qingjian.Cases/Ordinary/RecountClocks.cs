@@ -8,19 +8,19 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
 {
     private IQueryable<DeadlineInstance> Running => db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(c => c.DoneOn == null);
 
-    public Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken stop) => Recount(Running, book, because, stop);
+    public Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken ct) => Recount(Running, book, because, ct);
 
     // All that move are written in one commit, which holds up every other writer on SQLite.
-    public Task<IReadOnlyList<MovedDeadline>> RecountWaiting(Rulebook book, string because, CancellationToken stop)
+    public Task<IReadOnlyList<MovedDeadline>> RecountWaiting(Rulebook book, string because, CancellationToken ct)
     {
         var waiting = Running.Where(c => c.Provisional || c.DueOn == null).Select(c => c.OwnerId);
-        return Recount(Running.Where(c => waiting.Contains(c.OwnerId)), book, because, stop);
+        return Recount(Running.Where(c => waiting.Contains(c.OwnerId)), book, because, ct);
     }
 
-    private async Task<IReadOnlyList<MovedDeadline>> Recount(IQueryable<DeadlineInstance> running, Rulebook book, string because, CancellationToken stop)
+    private async Task<IReadOnlyList<MovedDeadline>> Recount(IQueryable<DeadlineInstance> running, Rulebook book, string because, CancellationToken ct)
     {
         var today = db.Today;
-        var clocks = await running.OrderBy(c => c.Position).ThenBy(c => c.OpenedAt).ToListAsync(stop);
+        var clocks = await running.OrderBy(c => c.Position).ThenBy(c => c.OpenedAt).ToListAsync(ct);
         var moved = new List<(DeadlineInstance Clock, string Was)>();
         // One that is paused is worked out when it goes on, unless it had run out before the pause.
         foreach (var clock in clocks.Where(clock => clock.DueOn is not null || clock.Pauses.All(p => p.Until is not null || p.From > clock.NotBefore)))
@@ -31,7 +31,7 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
                 moved.Add((clock, was));
         }
         var ids = moved.Select(each => each.Clock.OwnerId).Distinct().ToList();
-        var owners = await db.Set<Case>().IgnoreQueryFilters().Where(c => ids.Contains(c.Id)).ToDictionaryAsync(c => c.Id, stop);
+        var owners = await db.Set<Case>().IgnoreQueryFilters().Where(c => ids.Contains(c.Id)).ToDictionaryAsync(c => c.Id, ct);
         var ofOwner = clocks.ToLookup(clock => clock.OwnerId);
         foreach (var file in owners.Values)
             file.Watch([.. ofOwner[file.Id]]);
@@ -39,7 +39,7 @@ internal sealed class RecountClocks(MattersDb db, SideTracks tracks) : IRunningD
         foreach (
             var name in moved.Where(each => each.Clock.OwnerType != "case").Select(each => new TrackName(each.Clock.OwnerType, each.Clock.OwnerId)).Distinct()
         )
-            if (await tracks.Find(name, stop) is { } track)
+            if (await tracks.Find(name, ct) is { } track)
             {
                 track.Acted(track.ActedAt, ofOwner[track.Id]);
                 names[track.Id] = track.CaseNumber;

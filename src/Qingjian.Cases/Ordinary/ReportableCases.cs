@@ -119,14 +119,14 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
     public IEnumerable<string> Fields => Table.Keys;
     public IEnumerable<string> Days => ["决定日期", "立案日期", "送达日期", "结案日期"];
 
-    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken ct)
     {
         var first = since ?? DateOnly.MinValue;
         var filed = db.Set<Case>().AsNoTracking().Where(file => file.FiledOn >= first);
         filed = (only is null ? filed : filed.Where(file => only.Contains(file.Id))).OrderBy(file => file.FiledOn).ThenBy(file => file.Id);
-        var firms = only is null ? null : await filed.Where(file => file.EnterpriseId != null).Select(file => file.EnterpriseId!).ToListAsync(stop);
-        var known = (await sources.Wanted(firms, stop)).ToDictionary(source => source.Id);
-        await foreach (var file in filed.AsAsyncEnumerable().WithCancellation(stop))
+        var firms = only is null ? null : await filed.Where(file => file.EnterpriseId != null).Select(file => file.EnterpriseId!).ToListAsync(ct);
+        var known = (await sources.Wanted(firms, ct)).ToDictionary(source => source.Id);
+        await foreach (var file in filed.AsAsyncEnumerable().WithCancellation(ct))
         {
             // What happened before the import was reported by the system of that time.
             if (file.ImportedOn is not null && file.Decision is null or { PaperId: Elsewhere.Id })

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Earlier builds kept the party's last day as that of the case, and gave open cases other inbox items.</summary>
 internal sealed class RewriteCaseDeadlines(MattersDb db, Desk<Case> desk) : IDataMigration
 {
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
         var finished = await desk.RecountDue(
             "待办的期限",
@@ -13,9 +13,9 @@ internal sealed class RewriteCaseDeadlines(MattersDb db, Desk<Case> desk) : IDat
             file => file.DueOn is { } day ? BeijingTime.EndOf(day) : null,
             file => file.Watch([.. db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == file.Id && clock.DoneOn == null)]),
             caveat: null,
-            stop
+            ct
         );
-        await OutdatedTurns.Rewrite<Case>(db, file => file.State != CaseState.Closed, stop);
+        await OutdatedTurns.Rewrite<Case>(db, file => file.State != CaseState.Closed, ct);
         return finished;
     }
 }

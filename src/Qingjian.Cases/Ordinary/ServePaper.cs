@@ -132,7 +132,7 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
         var through = await WaysOfService.Through(work, paper, request);
         if (request.ProofFileId is { } proof)
         {
-            if (await files.Find([proof], work.Stop) is not [var stored])
+            if (await files.Find([proof], work.Cancellation) is not [var stored])
                 return Refusal.OfField("no-file", "proofFileId", "没有找到上传的送达凭证，请重新上传。");
             work.Act.TakeIn(stored.Id, stored.Sha256, stored.Size);
         }
@@ -171,7 +171,7 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
         switch (paper.Code)
         {
             case "DOC08":
-                if (await work.Db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.CaseId == file.Id && e.NoticePaperId == paper.Id, work.Stop) is { } report)
+                if (await work.Db.Set<CaseEvidence>().SingleOrDefaultAsync(e => e.CaseId == file.Id && e.NoticePaperId == paper.Id, work.Cancellation) is { } report)
                     report.ResultToldOn = received;
                 break;
             case "DOC15" when file.Rectification?.PaperId == paper.Id:

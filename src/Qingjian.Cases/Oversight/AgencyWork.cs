@@ -12,7 +12,7 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
     private readonly Dictionary<string, string?> employers = [];
 
     /// <summary>Cases decided and inspections begun in its period, as objects of a draw whose classes are their kinds.</summary>
-    public async Task<List<DrawObject>> Listed(OversightRound round, CancellationToken stop)
+    public async Task<List<DrawObject>> Listed(OversightRound round, CancellationToken ct)
     {
         var (word, since, until) = (round.Keyword, BeijingTime.StartOf(round.PeriodFrom), BeijingTime.EndOf(round.PeriodTo));
         var decided = db.Set<CaseTally>().Where(tally => tally.DecidedOn >= round.PeriodFrom && tally.DecidedOn <= round.PeriodTo);
@@ -34,9 +34,9 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
                     each.Number,
                     each.Roles,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
-            if (await IsOf(round, Handlers(file.Roles), stop))
+            if (await IsOf(round, Handlers(file.Roles), ct))
                 listed.Add(new(ClassOf(OversightSampleKind.Case), file.Id, file.Division, file.Number));
         foreach (
             var record in await records
@@ -48,36 +48,36 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
                     each.LeadPersonId,
                     each.SecondPersonId,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
-            if (await IsOf(round, [record.LeadPersonId, record.SecondPersonId], stop))
+            if (await IsOf(round, [record.LeadPersonId, record.SecondPersonId], ct))
                 listed.Add(new(ClassOf(OversightSampleKind.Inspection), record.Id, record.Division, record.Number));
         return listed;
     }
 
     /// <summary>A case in any state or a sealed record, by its number as people type it; null where the agency has none.</summary>
-    public async Task<(OversightSampleKind Kind, string Id)?> Named(OversightRound round, string typed, CancellationToken stop)
+    public async Task<(OversightSampleKind Kind, string Id)?> Named(OversightRound round, string typed, CancellationToken ct)
     {
         var pattern = Platform.Edge.Listing.Pattern(Typed.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
-        foreach (var file in await Cases(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(stop))
-            if (await IsOf(round, Handlers(file.Roles), stop))
+        foreach (var file in await Cases(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(ct))
+            if (await IsOf(round, Handlers(file.Roles), ct))
                 return (OversightSampleKind.Case, file.Id);
-        foreach (var record in await Records(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(stop))
-            if (await IsOf(round, [record.LeadPersonId, record.SecondPersonId], stop))
+        foreach (var record in await Records(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(ct))
+            if (await IsOf(round, [record.LeadPersonId, record.SecondPersonId], ct))
                 return (OversightSampleKind.Inspection, record.Id);
         return null;
     }
 
     /// <summary>Lays one before the team, whoever asks: the list was sealed before.</summary>
-    public async Task<OversightSample> Take(OversightRound round, OversightSampleKind kind, string id, int place, bool drawn, CancellationToken stop)
+    public async Task<OversightSample> Take(OversightRound round, OversightSampleKind kind, string id, int place, bool drawn, CancellationToken ct)
     {
-        var (number, title, owners, named) = kind == OversightSampleKind.Case ? await OfCase(id, stop) : await OfRecord(id, stop);
+        var (number, title, owners, named) = kind == OversightSampleKind.Case ? await OfCase(id, ct) : await OfRecord(id, ct);
         var acted = await db
             .Steps.IgnoreQueryFilters()
             .Where(step => owners.Contains(step.ObjectId))
             .Select(step => step.PersonId)
             .Distinct()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var sample = new OversightSample
         {
             Id = NewId.Make(),
@@ -97,15 +97,15 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
 
     public static string ClassOf(OversightSampleKind kind) => kind.ToString().ToLowerInvariant();
 
-    private async Task<(string, string, List<string>, IEnumerable<string>)> OfCase(string id, CancellationToken stop)
+    private async Task<(string, string, List<string>, IEnumerable<string>)> OfCase(string id, CancellationToken ct)
     {
-        var file = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var file = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         return (file.Number, file.Title, file.Owners(), file.Roles.Select(role => role.PersonId));
     }
 
-    private async Task<(string, string, List<string>, IEnumerable<string>)> OfRecord(string id, CancellationToken stop)
+    private async Task<(string, string, List<string>, IEnumerable<string>)> OfRecord(string id, CancellationToken ct)
     {
-        var record = await db.Inspections.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var record = await db.Inspections.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         return (record.Number, record.Target, [id, record.TaskId], record.Crew.Select(member => member.PersonId));
     }
 
@@ -127,12 +127,12 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
     private static IEnumerable<string> Handlers(List<CaseRole> roles) =>
         roles.Where(role => role.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator).Select(role => role.PersonId);
 
-    private async Task<bool> IsOf(OversightRound round, IEnumerable<string> people, CancellationToken stop)
+    private async Task<bool> IsOf(OversightRound round, IEnumerable<string> people, CancellationToken ct)
     {
         foreach (var person in people)
         {
             if (!employers.TryGetValue(person, out var employer))
-                employers[person] = employer = (await officers.Person(person, stop))?.Organisation.Id;
+                employers[person] = employer = (await officers.Person(person, ct))?.Organisation.Id;
             if (round.Units.Contains(employer))
                 return true;
         }

@@ -14,7 +14,7 @@ internal sealed class AssignFinding(IPersonnel personnel) : ActOn<OversightFindi
 
     public override async Task<Refusal?> Do(OversightFinding thing, Request ask, Work work)
     {
-        if (await personnel.Find(ask.OwnerId, work.Stop) is not { Left: false } owner || !thing.Units.Contains(owner.OrganisationId))
+        if (await personnel.Find(ask.OwnerId, work.Cancellation) is not { Left: false } owner || !thing.Units.Contains(owner.OrganisationId))
             return Refusal.OfField("oversight-owner", "ownerId", "责任人须是本单位的在岗人员，请重新选择。");
         var last = thing.MendBy!.Value;
         if (last >= work.Today && (ask.DueOn < work.Today || ask.DueOn > last))

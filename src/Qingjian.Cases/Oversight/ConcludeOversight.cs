@@ -13,7 +13,7 @@ internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOver
     {
         if (await base.Not(thing, work) is { } refused)
             return refused;
-        var left = await db.Set<OversightSample>().CountAsync(each => each.RoundId == thing.Id && each.ExaminedBy == null, work.Stop);
+        var left = await db.Set<OversightSample>().CountAsync(each => each.RoundId == thing.Id && each.ExaminedBy == null, work.Cancellation);
         return left > 0 ? Refusal.Of("oversight-unexamined", $"还有{left}件没有查毕。组内的人都参与过办理的，请增加成员。") : null;
     }
 

@@ -21,9 +21,9 @@ internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox
     {
         var value = EnterValue.Plain(ask.Value);
         round.Draw = round.Draw! with { Value = value };
-        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == round.Id, work.Stop);
+        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == round.Id, work.Cancellation);
         foreach (var (place, pick) in pool.Draw(value, secrets).Index())
-            await agencyWork.Take(round, Enum.Parse<OversightSampleKind>(pick.Class, ignoreCase: true), pick.Id, place, drawn: true, work.Stop);
+            await agencyWork.Take(round, Enum.Parse<OversightSampleKind>(pick.Class, ignoreCase: true), pick.Id, place, drawn: true, work.Cancellation);
         work.Say($"以{round.Draw.ValueName}（{value}）抽取{round.Draw.Picked}件");
         return null;
     }

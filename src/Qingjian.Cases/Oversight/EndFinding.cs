@@ -7,7 +7,7 @@ internal sealed class EndFinding(MattersDb db) : ActOn<OversightFinding, Reasone
 
     public override async Task<Refusal?> Do(OversightFinding thing, Reasoned ask, Work work)
     {
-        var round = await db.Set<OversightRound>().SingleAsync(each => each.Id == thing.RoundId, work.Stop);
+        var round = await db.Set<OversightRound>().SingleAsync(each => each.Id == thing.RoundId, work.Cancellation);
         (thing.ActedAt, round.Unmended) = (work.Now, round.Unmended - 1);
         return round is { State: OversightState.Mending, Unmended: 0 }
             ? await work.Along<OversightRound, Moves<OversightRound, Plain>, Plain>(round, new(round.Version))

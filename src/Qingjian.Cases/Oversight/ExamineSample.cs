@@ -8,7 +8,7 @@ internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Re
     /// <summary>A file of this oversight in which the caller had no hand.</summary>
     public static async Task<Outcome<OversightSample>> Open(MattersDb db, OversightRound round, string id, Work work)
     {
-        if (await db.Set<OversightSample>().SingleOrDefaultAsync(each => each.Id == id && each.RoundId == round.Id, work.Stop) is not { } sample)
+        if (await db.Set<OversightSample>().SingleOrDefaultAsync(each => each.Id == id && each.RoundId == round.Id, work.Cancellation) is not { } sample)
             return Refusal.Of("oversight-sample-unknown", "这次稽查没有这一件，请刷新页面。");
         return work.Caller.IsAmong(sample.Involved) ? OversightSides.OwnWork : sample;
     }

@@ -14,14 +14,14 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 
     protected override async Task<Refusal?> Change(OversightRound round, Plain ask, Work work)
     {
-        if (await db.Noted(round).AnyAsync(finding => db.Set<CaseSeal>().Any(seal => seal.ObjectId == finding.ObjectId), work.Stop))
+        if (await db.Noted(round).AnyAsync(finding => db.Set<CaseSeal>().Any(seal => seal.ObjectId == finding.ObjectId), work.Cancellation))
             return Refusal.Of("oversight-sealed", "有问题涉及已设为保密的案件，不能写入意见书。请在解除保密后签发，或者退回稽查组作废这次稽查。");
-        var findings = await db.Noted(round).ToListAsync(work.Stop);
-        if (findings.Count > 0 && await PlanOversight.Headless(holders, round.Units, round.OrganisationName, work.Stop) is { } headless)
+        var findings = await db.Noted(round).ToListAsync(work.Cancellation);
+        if (findings.Count > 0 && await PlanOversight.Headless(holders, round.Units, round.OrganisationName, work.Cancellation) is { } headless)
             return headless;
-        var examined = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == round.Id && each.ExaminedBy != null).ToListAsync(work.Stop);
-        var addressee = (await officers.Organisation(round.OrganisationId, work.Stop))?.Name ?? round.OrganisationName;
-        var bureau = await agencies.For(round.ByDivision, work.Stop);
+        var examined = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == round.Id && each.ExaminedBy != null).ToListAsync(work.Cancellation);
+        var addressee = (await officers.Organisation(round.OrganisationId, work.Cancellation))?.Name ?? round.OrganisationName;
+        var bureau = await agencies.For(round.ByDivision, work.Cancellation);
         await work.Issue("OVERSIGHT-OPINION", head => OversightOpinion.Blocks(head, addressee, round, examined, findings), bureau);
         foreach (var finding in findings)
             if (await work.Along<OversightFinding, HandOverFinding, DateOnly>(finding, round.MendBy!.Value) is { } refused)

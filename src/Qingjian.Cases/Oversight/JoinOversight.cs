@@ -5,9 +5,9 @@ internal sealed class JoinOversight(IPersonnel personnel) : ByInspector<JoinOver
 {
     internal sealed record Request(long Version, [Asks("稽查人员")] string MemberId) : IAsk;
 
-    public async Task<Refusal?> Add(OversightRound round, string personId, CancellationToken stop)
+    public async Task<Refusal?> Add(OversightRound round, string personId, CancellationToken ct)
     {
-        if (await personnel.Find(personId, stop) is not { Left: false } person)
+        if (await personnel.Find(personId, ct) is not { Left: false } person)
             return Refusal.OfField("oversight-member-unknown", "memberId", "没有这名在岗人员，请重新选择。");
         if (round.Units.Contains(person.OrganisationId))
             return Refusal.OfField("oversight-own-agency", "memberId", $"{person.Name}是被稽查单位的人员，不能参加稽查，请另选一人。");
@@ -21,7 +21,7 @@ internal sealed class JoinOversight(IPersonnel personnel) : ByInspector<JoinOver
 
     protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
     {
-        if (await Add(round, ask.MemberId, work.Stop) is { } refused)
+        if (await Add(round, ask.MemberId, work.Cancellation) is { } refused)
             return refused;
         work.Say($"增加成员{round.Team[^1].Name}");
         return null;

@@ -122,9 +122,9 @@ internal static class ListFindings
 
     private static Tabbed<OversightFinding> WithTabs(MattersDb db, ListQuery query, Filter filter) => new(Found(db, query, filter), TabsOf(db));
 
-    private static async Task<Ok<Spread>> Count(string? division, MattersDb db, CancellationToken stop)
+    private static async Task<Ok<Spread>> Count(string? division, MattersDb db, CancellationToken ct)
     {
-        var (rows, isLate) = (await db.Set<OversightFinding>().AsNoTracking().In(division).Where(Upheld).ToListAsync(stop), Late(db.Now).Compile());
+        var (rows, isLate) = (await db.Set<OversightFinding>().AsNoTracking().In(division).Where(Upheld).ToListAsync(ct), Late(db.Now).Compile());
         var area = string.IsNullOrEmpty(division) ? "" : $"&division={Uri.EscapeDataString(division)}";
         return TypedResults.Ok(
             new Spread(

@@ -7,16 +7,16 @@ internal sealed class NameSample(MattersDb db, AgencyWork agencyWork) : ByInspec
 
     protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
     {
-        if (await agencyWork.Named(round, ask.Number, work.Stop) is not var (kind, id))
+        if (await agencyWork.Named(round, ask.Number, work.Cancellation) is not var (kind, id))
             return Refusal.OfField("oversight-sample-unknown", "number", $"{round.OrganisationName}没有这个编号的案件或者已封存的笔录，请核对编号。");
         var taken = await db.Set<OversightSample>()
             .IgnoreQueryFilters()
             .Where(each => each.RoundId == round.Id)
             .Select(each => each.ObjectId)
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         if (taken.Contains(id))
             return Refusal.OfField("oversight-sample-twice", "number", "这一件已经在稽查范围里。");
-        var sample = await agencyWork.Take(round, kind, id, taken.Count, drawn: false, work.Stop);
+        var sample = await agencyWork.Take(round, kind, id, taken.Count, drawn: false, work.Cancellation);
         work.Say($"指定第{sample.Place + 1}件：{kind.InChinese()}");
         return null;
     }

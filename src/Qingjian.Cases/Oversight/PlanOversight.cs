@@ -36,19 +36,19 @@ internal static class PlanOversight
         JoinOversight joining,
         AgencyWork agencyWork,
         SecretBox secrets,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (caller, today) = (db.Caller, db.Today);
         if ((AskedFields.Fault(request) ?? Unfit(request, today) ?? UnfitDraw(request, today)) is { } fault)
             return fault.ToProblem();
-        var all = (await personnel.Employers(stop)).Select(each => each.Card).ToList();
+        var all = (await personnel.Employers(ct)).Select(each => each.Card).ToList();
         if (all.Find(card => card.Id == request.OrganisationId) is not { } agency)
             return Refusal.OfField("oversight-agency-unknown", "organisationId", "辖区内没有这个单位，请重新选择。").ToProblem();
         var units = UnitsOf(agency, all);
-        if (units.Contains(caller.OrganisationId!) || units.Contains((await personnel.Find(caller.PersonId, stop))?.OrganisationId!))
+        if (units.Contains(caller.OrganisationId!) || units.Contains((await personnel.Find(caller.PersonId, ct))?.OrganisationId!))
             return Refusal.OfField("oversight-own-agency", "organisationId", "不能稽查自己所在的单位，请由上级机关组织。").ToProblem();
-        if (await Headless(holders, units, agency.ShortName, stop) is { } headless)
+        if (await Headless(holders, units, agency.ShortName, ct) is { } headless)
             return Refusal.OfField(headless.Code, "organisationId", headless.Message).ToProblem();
         var round = new OversightRound
         {
@@ -69,11 +69,11 @@ internal static class PlanOversight
             PlannedAt = db.Now,
             ActedAt = db.Now,
         };
-        if ((await joining.Add(round, request.MemberId, stop) ?? await Seal(round, request, db, agencyWork, secrets, stop)) is { } refused)
+        if ((await joining.Add(round, request.MemberId, ct) ?? await Seal(round, request, db, agencyWork, secrets, ct)) is { } refused)
             return refused.ToProblem();
         // Last: whoever else wants a number waits from here on.
-        round.Number = $"稽查〔{today.Year}〕{await db.NextNumber("oversight", caller.DivisionCode, today.Year, stop)}号";
-        var work = desk.Begin(round, "plan", $"制定计划：{round.Kind.InChinese()}", stop);
+        round.Number = $"稽查〔{today.Year}〕{await db.NextNumber("oversight", caller.DivisionCode, today.Year, ct)}号";
+        var work = desk.Begin(round, "plan", $"制定计划：{round.Kind.InChinese()}", ct);
         if (round.Draw is { } draw)
             work.Say($"{work.Act.Title}，封存名单：{draw.Cases + draw.Inspections}件中抽取{draw.Picked}件")
                 .Fixed(draw.PoolDigest)
@@ -89,19 +89,19 @@ internal static class PlanOversight
             : [agency.Id];
 
     /// <summary>Why findings would lie before nobody of an agency, or null.</summary>
-    public static async Task<Refusal?> Headless(IPostHolders holders, IEnumerable<string> units, string name, CancellationToken stop) =>
-        (await holders.Staffed(Duty.DispatchTasks, stop)).Overlaps(units)
+    public static async Task<Refusal?> Headless(IPostHolders holders, IEnumerable<string> units, string name, CancellationToken ct) =>
+        (await holders.Staffed(Duty.DispatchTasks, ct)).Overlaps(units)
             ? null
             : Refusal.Of(
                 "oversight-no-head",
                 $"{name}没有能登录的执法负责人，稽查问题无人接收。请安全管理员先为该单位设置负责人岗位，或者改为稽查它的上级单位。"
             );
 
-    private static async Task<Refusal?> Seal(OversightRound round, Request request, MattersDb db, AgencyWork work, SecretBox secrets, CancellationToken stop)
+    private static async Task<Refusal?> Seal(OversightRound round, Request request, MattersDb db, AgencyWork work, SecretBox secrets, CancellationToken ct)
     {
         if (round.Kind == OversightKind.Directed)
             return null;
-        var objects = await work.Listed(round, stop);
+        var objects = await work.Listed(round, ct);
         var (cases, inspections) = (Class(OversightSampleKind.Case, request.Cases), Class(OversightSampleKind.Inspection, request.Inspections));
         var picked = cases.Drawn.Count + inspections.Drawn.Count;
         if (picked == 0)

@@ -39,10 +39,10 @@ internal static class ReadOversight
         oversights.MapGet("/{id}/file", Download).Requires(Duty.ReadCases).WithSummary("下载稽查抽样的核验文件");
     }
 
-    private static async Task<Ok<Choices>> Offer(IPersonnel personnel, IPostHolders holders, CallerContext context, CancellationToken stop)
+    private static async Task<Ok<Choices>> Offer(IPersonnel personnel, IPostHolders holders, CallerContext context, CancellationToken ct)
     {
-        var (caller, all) = (context.Current, (await personnel.Employers(stop)).Select(each => each.Card).ToList());
-        var readers = await holders.Holding(Duty.ReadCases, stop);
+        var (caller, all) = (context.Current, (await personnel.Employers(ct)).Select(each => each.Card).ToList());
+        var readers = await holders.Holding(Duty.ReadCases, ct);
         return TypedResults.Ok(
             new Choices(
                 [
@@ -51,7 +51,7 @@ internal static class ReadOversight
                     select new Unit(card.Id, card.ShortName),
                 ],
                 [
-                    .. from person in await personnel.Present(stop)
+                    .. from person in await personnel.Present(ct)
                     let above = person.Division == caller.DivisionCode && !caller.Is(person.Id) && readers.ContainsKey(person.Id)
                     select new Colleague(person.Id, $"{person.Name}（{person.Organisation}）", person.OrganisationId, above),
                 ]
@@ -59,12 +59,12 @@ internal static class ReadOversight
         );
     }
 
-    private static async Task<Results<Ok<Papers>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Papers>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<OversightRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } round)
+        if (await db.Set<OversightRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } round)
             return Problems.NotFound();
-        var samples = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(stop);
-        var findings = await db.Set<OversightFinding>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(stop);
+        var samples = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(ct);
+        var findings = await db.Set<OversightFinding>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(ct);
         var examines = round.State == OversightState.Examining && round.NotMember(db.Caller) is null;
         return TypedResults.Ok(new Papers(round.Version, examines, samples.ConvertAll(Show), findings.ConvertAll(ListFindings.Row.Of)));
 
@@ -73,13 +73,13 @@ internal static class ReadOversight
     }
 
     // The picks are those that lie before the team, not what the method would give: that is what a reader compares them with.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
-        if (await db.Set<OversightRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { Draw: { Value: { } value } draw } round)
+        if (await db.Set<OversightRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { Draw: { Value: { } value } draw } round)
             return Problems.NotFound();
-        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         var drawn = db.Set<OversightSample>().IgnoreQueryFilters().AsNoTracking().Where(each => each.RoundId == id && each.Drawn).OrderBy(each => each.Place);
-        var picks = (await drawn.ToListAsync(stop)).ConvertAll(each => new DrawPick(AgencyWork.ClassOf(each.Kind), each.ObjectId, []));
+        var picks = (await drawn.ToListAsync(ct)).ConvertAll(each => new DrawPick(AgencyWork.ClassOf(each.Kind), each.ObjectId, []));
         var file = new DrawFile(pool.Text, draw.PoolDigest, draw.SecretDigest, secrets.Open(pool.SealedSecret), value, picks);
         return TypedResults.File(Encoding.UTF8.GetBytes(file.Write()), "text/plain; charset=utf-8", $"{round.Number}.txt");
     }

@@ -19,7 +19,7 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
     public override async Task<Refusal?> Do(OversightFinding thing, Request ask, Work work)
     {
         List<string> files = [.. (ask.Files ?? []).Distinct()];
-        var proofs = await store.Find(files, work.Stop);
+        var proofs = await store.Find(files, work.Cancellation);
         if (proofs.Count < files.Count)
             return Refusal.OfField("oversight-file-unknown", "files", "有文件没有找到，请重新上传。");
         foreach (var proof in proofs)

@@ -6,10 +6,10 @@ namespace Qingjian.Cases.Oversight;
 [Job("稽查整改逾期催办")]
 internal sealed class WatchFindings(MattersDb db, Desk<OversightFinding> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        var late = await db.Set<OversightFinding>().Where(ListFindings.Late(db.Now)).Where(each => !each.Reminded).Select(each => each.Id).ToListAsync(stop);
-        await desk.Each<RemindOfFinding, Plain>(late, each => each.Reminded || each.DueAt >= db.Now ? null : new(each.Version), stop);
+        var late = await db.Set<OversightFinding>().Where(ListFindings.Late(db.Now)).Where(each => !each.Reminded).Select(each => each.Id).ToListAsync(ct);
+        await desk.Each<RemindOfFinding, Plain>(late, each => each.Reminded || each.DueAt >= db.Now ? null : new(each.Version), ct);
     }
 }
 

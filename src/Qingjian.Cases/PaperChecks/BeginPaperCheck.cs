@@ -13,25 +13,25 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
     /// <param name="Unread">Why a file of a batch could not be read.</param>
     internal sealed record Begun(string Id, string? Unread);
 
-    public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfPaste(Pasted ask, CancellationToken stop) =>
-        AskedFields.Fault(ask, db.Today) is { } fault ? fault.ToProblem() : await Keep("粘贴的文书", null, ask.Text, stop);
+    public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfPaste(Pasted ask, CancellationToken ct) =>
+        AskedFields.Fault(ask, db.Today) is { } fault ? fault.ToProblem() : await Keep("粘贴的文书", null, ask.Text, ct);
 
     /// <param name="batch">Where it is given, a file that cannot be read gets a row that says why, instead of a refusal.</param>
-    public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfFile(IFormFile file, string? batch, CancellationToken stop)
+    public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfFile(IFormFile file, string? batch, CancellationToken ct)
     {
         batch = Typed.Optional(batch) is { } named ? SentName.Kept(named, LongestBatchName) : null;
-        if (batch is not null && await PaperCheck.Open(db).CountAsync(check => check.Batch == batch, stop) >= MostInBatch)
+        if (batch is not null && await PaperCheck.Open(db).CountAsync(check => check.Batch == batch, ct) >= MostInBatch)
             return Refusal.Of("paper-batch-full", $"一批最多核查{MostInBatch}份文书。请把其余的另作一批上传。").ToProblem();
         var name = SecondReader.Masked(SentName.Kept(file.FileName));
         if (file.Length > PaperFileText.Largest)
-            return await Keep(name, batch, PaperFileText.TooLarge, stop);
+            return await Keep(name, batch, PaperFileText.TooLarge, ct);
         var bytes = new byte[file.Length];
         await using (var content = file.OpenReadStream())
-            await content.ReadExactlyAsync(bytes, stop);
-        return await Keep(name, batch, PaperFileText.Read(bytes), stop);
+            await content.ReadExactlyAsync(bytes, ct);
+        return await Keep(name, batch, PaperFileText.Read(bytes), ct);
     }
 
-    private async Task<Results<Ok<Begun>, ProblemHttpResult>> Keep(string name, string? batch, Outcome<string> content, CancellationToken stop)
+    private async Task<Results<Ok<Begun>, ProblemHttpResult>> Keep(string name, string? batch, Outcome<string> content, CancellationToken ct)
     {
         var text = content.Fault() is null ? Storable(content.Result()) : "";
         var read = content.Fault() ?? reader.Read(text);
@@ -52,7 +52,7 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
         if (why is null)
             check.Take(reading, reader.Check(text, reading, check.Division, db.Today));
         db.Add(check);
-        await db.Commit(new Act("paper-check.begin", PaperCheck.Type, check.Id, $"核查文书 {check.Number}".TrimEnd()), stop);
+        await db.Commit(new Act("paper-check.begin", PaperCheck.Type, check.Id, $"核查文书 {check.Number}".TrimEnd()), ct);
         live.Raise("paper-checks");
         return TypedResults.Ok(new Begun(check.Id, check.Unread));
     }

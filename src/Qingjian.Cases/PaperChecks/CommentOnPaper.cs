@@ -5,9 +5,9 @@ namespace Qingjian.Cases.PaperChecks;
 /// <summary>带批注的 Word: the text of a paper with a comment for each finding that nobody has rejected, to be handed back to its writer.</summary>
 internal static class CommentOnPaper
 {
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Handle(string id, MattersDb db, CancellationToken stop)
+    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Handle(string id, MattersDb db, CancellationToken ct)
     {
-        if (await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } check)
+        if (await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Problems.NotFound();
         if (check.Report is not { } report)
             return Refusal.Of("paper-unread", check.Unread!).ToProblem();

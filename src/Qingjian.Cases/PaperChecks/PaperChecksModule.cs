@@ -25,11 +25,11 @@ internal static class PaperChecksModule
         var checks = app.MapGroup("/api/paper-checks").WithTags("文书核查");
         ListPaperChecks.Map(checks);
         checks
-            .MapPost("/", (BeginPaperCheck.Pasted request, BeginPaperCheck begin, CancellationToken stop) => begin.OfPaste(request, stop))
+            .MapPost("/", (BeginPaperCheck.Pasted request, BeginPaperCheck begin, CancellationToken ct) => begin.OfPaste(request, ct))
             .Requires(Duty.CheckPapers)
             .WithSummary("核查一份粘贴的告知书或者决定书");
         checks
-            .MapPost("/files", (IFormFile file, [FromForm] string? batch, BeginPaperCheck begin, CancellationToken stop) => begin.OfFile(file, batch, stop))
+            .MapPost("/files", (IFormFile file, [FromForm] string? batch, BeginPaperCheck begin, CancellationToken ct) => begin.OfFile(file, batch, ct))
             .Requires(Duty.CheckPapers)
             .DisableAntiforgery()
             .WithMetadata(new FileSizeLimit(PaperFileText.Largest, Margin: PaperFileText.Largest))

@@ -24,8 +24,8 @@ internal static class ReadPaperCheck
         IReadOnlyList<string> Kinds
     );
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, CancellationToken stop) =>
-        await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } check
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, CancellationToken ct) =>
+        await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } check
             ? TypedResults.Ok(Of(check))
             : Problems.NotFound();
 

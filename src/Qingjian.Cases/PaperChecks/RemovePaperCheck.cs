@@ -5,15 +5,15 @@ internal static class RemovePaperCheck
 {
     internal sealed record OfBatch([Asks("批次", Most = 80)] string Batch);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> One(string id, MattersDb db, LiveSignals live, CancellationToken stop) =>
-        await Remove(await PaperCheck.Open(db).Where(each => each.Id == id).ToListAsync(stop), db, live, stop);
+    public static async Task<Results<NoContent, ProblemHttpResult>> One(string id, MattersDb db, LiveSignals live, CancellationToken ct) =>
+        await Remove(await PaperCheck.Open(db).Where(each => each.Id == id).ToListAsync(ct), db, live, ct);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> All(OfBatch request, MattersDb db, LiveSignals live, CancellationToken stop) =>
+    public static async Task<Results<NoContent, ProblemHttpResult>> All(OfBatch request, MattersDb db, LiveSignals live, CancellationToken ct) =>
         AskedFields.Fault(request, db.Today) is { } fault
             ? fault.ToProblem()
-            : await Remove(await PaperCheck.Open(db).Where(each => each.Batch == request.Batch).ToListAsync(stop), db, live, stop);
+            : await Remove(await PaperCheck.Open(db).Where(each => each.Batch == request.Batch).ToListAsync(ct), db, live, ct);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(List<PaperCheck> checks, MattersDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(List<PaperCheck> checks, MattersDb db, LiveSignals live, CancellationToken ct)
     {
         if (checks is not [var first, ..])
             return Problems.NotFound();
@@ -21,7 +21,7 @@ internal static class RemovePaperCheck
             return Refusal.OfCaller("paper-check-foreign", $"这是{foreign.UploaderName}上传的文书，请由本人或者负责案卷评查的人员删除。").ToProblem();
         db.RemoveRange(checks);
         var title = checks.Count == 1 ? $"删除文书核查 {first.Number}".TrimEnd() : $"删除一批文书核查，共{checks.Count}份";
-        await db.Commit(new Act("paper-check.remove", PaperCheck.Type, first.Id, title), stop);
+        await db.Commit(new Act("paper-check.remove", PaperCheck.Type, first.Id, title), ct);
         live.Raise("paper-checks");
         return TypedResults.NoContent();
     }

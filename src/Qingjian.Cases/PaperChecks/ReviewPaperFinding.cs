@@ -12,10 +12,10 @@ internal static class ReviewPaperFinding
         Request request,
         MattersDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await PaperCheck.Open(db).SingleOrDefaultAsync(each => each.Id == id, stop) is not { } check)
+        if (await PaperCheck.Open(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
             return Problems.NotFound();
         db.Expect(check, request.Version);
         if (AskedFields.Fault(request, db.Today) is { } fault)
@@ -32,7 +32,7 @@ internal static class ReviewPaperFinding
             false => "排除",
             null => "重新考虑",
         };
-        await db.Commit(new Act("paper-check.review", PaperCheck.Type, id, $"{verb}文书核查的问题：{finding.Title}"), stop);
+        await db.Commit(new Act("paper-check.review", PaperCheck.Type, id, $"{verb}文书核查的问题：{finding.Title}"), ct);
         live.Raise("paper-checks");
         return TypedResults.Ok(ReadPaperCheck.Of(check));
     }

@@ -29,7 +29,7 @@ internal sealed class ImportOldDecisions(
     protected override (string Key, string Party) Titles => (Number, Party);
     protected override IQueryable<string> ListedNumbers => Db.Set<BroughtIn>().Where(each => each.Kind == PastKind.Decision).Select(each => each.Number);
 
-    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Number, "照原件填写，方括号、圆括号都能读。还没有执行完的案件请用“在办案件”导入。", Required: true, Example: "渝环罚〔2024〕10号", Width: 28)
             {
@@ -69,41 +69,41 @@ internal sealed class ImportOldDecisions(
 
     /// <summary>Makes cases of the rows that earlier releases kept in a table of their own, under the same ids. A row that cannot become one stays
     /// there with its reason, and is tried again at the next start.</summary>
-    async Task<bool> IDataMigration.Run(CancellationToken stop)
+    async Task<bool> IDataMigration.Run(CancellationToken ct)
     {
-        if (await Db.Set<OldDecision>().OrderBy(each => each.ImportedAt).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(stop) is not [_, ..] all)
+        if (await Db.Set<OldDecision>().OrderBy(each => each.ImportedAt).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct) is not [_, ..] all)
             return true;
         Reader.Lenient = true;
-        var prepared = await Prepare(stop);
+        var prepared = await Prepare(ct);
         foreach (var ids in all.Chunk(200))
             if (await Commit(ids) is not null)
             {
                 // One row has spoilt the others, or another process of the installation has done them: each goes by itself.
                 foreach (var id in ids)
-                    if (await Commit([id]) is { } fault && await Db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, stop) is { } old)
+                    if (await Commit([id]) is { } fault && await Db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, ct) is { } old)
                         await Leave(
                             old,
-                            await IsDouble(old, stop) ? "已经有同一文号的处罚决定，请核对是否重复。" : "保存时出错，原因已记入运行日志，请告诉系统管理员。",
+                            await IsDouble(old, ct) ? "已经有同一文号的处罚决定，请核对是否重复。" : "保存时出错，原因已记入运行日志，请告诉系统管理员。",
                             fault,
-                            stop
+                            ct
                         );
             }
-        await Db.Set<OldDecisionFault>().Where(fault => !Db.Set<OldDecision>().Any(old => old.Id == fault.Id)).ExecuteDeleteAsync(stop);
-        return !await Db.Set<OldDecision>().AnyAsync(stop);
+        await Db.Set<OldDecisionFault>().Where(fault => !Db.Set<OldDecision>().Any(old => old.Id == fault.Id)).ExecuteDeleteAsync(ct);
+        return !await Db.Set<OldDecision>().AnyAsync(ct);
 
         async Task<DbUpdateException?> Commit(string[] ids)
         {
-            var rows = await Db.Set<OldDecision>().Where(each => ids.Contains(each.Id)).ToListAsync(stop);
+            var rows = await Db.Set<OldDecision>().Where(each => ids.Contains(each.Id)).ToListAsync(ct);
             List<(OldDecision Old, string Why)> refused = [];
             try
             {
                 foreach (var old in rows)
-                    if (await Bring(New(old.Id, old.ImportedByName, old.ImportedAt), CellsOf(old), prepared, null, stop) is { } why)
+                    if (await Bring(New(old.Id, old.ImportedByName, old.ImportedAt), CellsOf(old), prepared, null, ct) is { } why)
                         refused.Add((old, why.Message));
                     else
                         Db.Remove(old);
                 if (rows.Count - refused.Count is > 0 and var made)
-                    await Db.Commit(new Act("past.adopt", "list", "old-decisions", $"把此前导入的历史处罚决定{made}件归入案件"), stop);
+                    await Db.Commit(new Act("past.adopt", "list", "old-decisions", $"把此前导入的历史处罚决定{made}件归入案件"), ct);
             }
             catch (DbUpdateException fault)
             {
@@ -114,28 +114,28 @@ internal sealed class ImportOldDecisions(
                 await Db.Forget();
             }
             foreach (var (old, why) in refused)
-                await Leave(old, why, null, stop);
+                await Leave(old, why, null, ct);
             return null;
         }
     }
 
-    private Task<bool> IsDouble(OldDecision old, CancellationToken stop)
+    private Task<bool> IsDouble(OldDecision old, CancellationToken ct)
     {
         var key = PastNumbers.KeyOf(old.Number);
-        return Db.Set<BroughtIn>().AnyAsync(each => each.Kind == PastKind.Decision && each.RowKey == key, stop);
+        return Db.Set<BroughtIn>().AnyAsync(each => each.Kind == PastKind.Decision && each.RowKey == key, ct);
     }
 
-    private async Task Leave(OldDecision old, string why, Exception? fault, CancellationToken stop)
+    private async Task Leave(OldDecision old, string why, Exception? fault, CancellationToken ct)
     {
         log.LogWarning(fault, "The imported decision {Number} ({Id}) did not become a case: {Why}", old.Number, old.Id, why);
         await Db.Database.ExecuteSqlAsync(
             $"INSERT INTO matters_old_decision_fault (id, why) VALUES ({old.Id}, {why}) ON CONFLICT (id) DO UPDATE SET why = excluded.why",
-            stop
+            ct
         );
     }
 
-    protected override Task<Func<Cells, Task<PastRow<Case>>>> Read(CancellationToken stop) =>
-        Task.FromResult<Func<Cells, Task<PastRow<Case>>>>(cells => Row(cells, stop));
+    protected override Task<Func<Cells, Task<PastRow<Case>>>> Read(CancellationToken ct) =>
+        Task.FromResult<Func<Cells, Task<PastRow<Case>>>>(cells => Row(cells, ct));
 
     private static Dictionary<string, string> CellsOf(OldDecision old) =>
         new()
@@ -151,7 +151,7 @@ internal sealed class ImportOldDecisions(
             [TenThousands] = (old.Fine?.Yuan / 10_000)?.ToString(CultureInfo.InvariantCulture) ?? "",
         };
 
-    private async Task<PastRow<Case>> Row(Cells cells, CancellationToken stop)
+    private async Task<PastRow<Case>> Row(Cells cells, CancellationToken ct)
     {
         var (party, facts) = (Reader.Party(cells, Party), FactsOf(cells));
         PastReader.NoteUnregistered(cells, Party, party);
@@ -178,7 +178,7 @@ internal sealed class ImportOldDecisions(
         if (cause is null)
             cells.Stores(Cause, "其他");
         cells.ReadLine(Basis, 2000);
-        var officers = await Reader.Officers(cells, Officers, party.Division, stop);
+        var officers = await Reader.Officers(cells, Officers, party.Division, ct);
         return new(number is null ? null : PastNumbers.KeyOf(number.Written), party, decided ?? default, async (id, _) =>
         {
             var at = BeijingTime.StartOf(decided!.Value);
@@ -192,7 +192,7 @@ internal sealed class ImportOldDecisions(
                 ImportedOn = Db.Today,
                 Division = party.Division,
                 EnterpriseId = party.Source?.Id,
-                Agency = await AgencyOf(party.Division, stop) ?? new("", "未登记的机关", "未登记", party.Division, "", "", ""),
+                Agency = await AgencyOf(party.Division, ct) ?? new("", "未登记的机关", "未登记", party.Division, "", "", ""),
                 // Address and representative of today need not be those of that time.
                 Party = new(kind, party.Name, kind == PartyKind.Person ? null : party.Code ?? party.Source?.CreditCode, null, "未记载", null),
                 ClueId = id,

@@ -252,20 +252,20 @@ internal sealed partial class ImportOpenCases
         {
             await work.Start("decision", file.FiledOn!.Value);
             foreach (var day in course.Extensions)
-                await work.Clocks.Extend(file.Id, "decision", "历史导入", "理由见原案卷", day, work.Stop);
+                await work.Clocks.Extend(file.Id, "decision", "历史导入", "理由见原案卷", day, work.Cancellation);
             if (course.Suspension is { } halted)
-                await work.Clocks.Pause(file.Id, "decision", halted.From, "suspension", "中止", work.Stop);
+                await work.Clocks.Pause(file.Id, "decision", halted.From, "suspension", "中止", work.Cancellation);
             if (course.Notice is { ReceivedOn: { } told } notice)
                 foreach (var key in notice.HearingOffered ? new[] { "statement", "hearing_request" } : ["statement"])
                     await Start(key, told);
         }
-        var running = await work.Clocks.Running(file.Id, work.Stop);
+        var running = await work.Clocks.Running(file.Id, work.Cancellation);
         // What was late before the import is shown as late, and is no news to send out.
         foreach (var clock in running.Where(clock => clock.DueOn < work.Today))
             clock.WarnedOn = work.Today;
         file.Acted(work.Now, running);
         Tally(file, [.. running.Where(clock => clock.Key == "decision")]);
 
-        Task Start(string key, DateOnly on) => work.Clocks.Start(file.ClockOwner(), key, on, Elsewhere.Id, null, work.Stop);
+        Task Start(string key, DateOnly on) => work.Clocks.Start(file.ClockOwner(), key, on, Elsewhere.Id, null, work.Cancellation);
     }
 }

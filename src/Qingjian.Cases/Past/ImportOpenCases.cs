@@ -36,7 +36,7 @@ internal sealed partial class ImportOpenCases(
     protected override (string Key, string Party) Titles => (FilingNumber, Party);
     protected override IQueryable<string> ListedNumbers => Db.Set<Case>().Where(each => each.Number != "").Select(each => each.Number);
 
-    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(FilingNumber, "照立案审批表填写。还没有立案的请登记为线索。", Required: true, Example: "渝环立〔2026〕31号", Width: 24)
             {
@@ -64,10 +64,10 @@ internal sealed partial class ImportOpenCases(
             .. UnitlessFineColumns,
         ]);
 
-    protected override Task<Func<Cells, Task<PastRow<Case>>>> Read(CancellationToken stop) =>
-        Task.FromResult<Func<Cells, Task<PastRow<Case>>>>(cells => Row(cells, stop));
+    protected override Task<Func<Cells, Task<PastRow<Case>>>> Read(CancellationToken ct) =>
+        Task.FromResult<Func<Cells, Task<PastRow<Case>>>>(cells => Row(cells, ct));
 
-    private async Task<PastRow<Case>> Row(Cells cells, CancellationToken stop)
+    private async Task<PastRow<Case>> Row(Cells cells, CancellationToken ct)
     {
         var (named, facts, number) = (Reader.Party(cells, Party), FactsOf(cells), Written(cells, FilingNumber));
         if (number.Length == 0)
@@ -88,10 +88,10 @@ internal sealed partial class ImportOpenCases(
         var cause = CauseOf(cells, facts, last ?? Db.Today) is { } listed ? law.Cause(listed.Code, last ?? Db.Today) : null;
         if (cause is null)
             cells.Fault(Cause, "在办案件要按目录中的案由选定法律依据，请从下拉列表中选择。目录中没有的，请在原渠道办结后按“历史处罚决定”导入。");
-        var agency = await AgencyOf(named.Division, stop);
+        var agency = await AgencyOf(named.Division, ct);
         if (agency is null)
             cells.Fault(PastReader.Division, "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
-        var (roles, course) = (await Investigators(cells, named.Division, filed, stop), CourseOf(cells, filed));
+        var (roles, course) = (await Investigators(cells, named.Division, filed, ct), CourseOf(cells, filed));
         (string Title, string Number)[] papers = [(FilingNumber, number), (NoticeNumber, course.Notice?.Number ?? ""), (Number, course.Decision?.Number ?? "")];
         return new(number.Length == 0 || filed is null ? null : PastNumbers.KeyOf(number, filed.Value), named, filed ?? default, async (id, _) =>
         {
@@ -106,7 +106,7 @@ internal sealed partial class ImportOpenCases(
                 Agency = agency!,
                 Party = party,
                 ClueId = NewId.Make(),
-                ClueNumber = await Numbers.Take("", "线索", found!.Value, named.Division, null, stop),
+                ClueNumber = await Numbers.Take("", "线索", found!.Value, named.Division, null, ct),
                 ThreadId = id,
                 SourceCode = source,
                 FoundOn = found.Value,
@@ -124,7 +124,7 @@ internal sealed partial class ImportOpenCases(
             file.Name(law, Db.Today);
             file.Retitle();
             clues.AddNew(ClueOf(file), "bring-in", $"随在办案件{number}导入");
-            await Resume(new CaseWork(caseOffice, file, desk.BeginChange(file, "bring-in", "", stop)), course);
+            await Resume(new CaseWork(caseOffice, file, desk.BeginChange(file, "bring-in", "", ct)), course);
             return (file, number);
         }) { Papers = [.. papers.Where(paper => paper.Number.Length > 0)] };
     }
@@ -184,9 +184,9 @@ internal sealed partial class ImportOpenCases(
     }
 
     // 处罚法 art 42: two officers whose certificates hold today.
-    private async Task<List<CaseRole>> Investigators(Cells cells, string division, DateOnly? filed, CancellationToken stop)
+    private async Task<List<CaseRole>> Investigators(Cells cells, string division, DateOnly? filed, CancellationToken ct)
     {
-        var (named, roles) = (await Reader.Officers(cells, Officers, division, stop), new List<CaseRole>());
+        var (named, roles) = (await Reader.Officers(cells, Officers, division, ct), new List<CaseRole>());
         if (named.DistinctBy(each => each.Id).Count() != 2)
             cells.Fault(Officers, "请填写现在承办的两名执法人员，用顿号隔开（行政处罚法第四十二条）。");
         foreach (var one in named)
@@ -195,7 +195,7 @@ internal sealed partial class ImportOpenCases(
                     Officers,
                     $"人员名录中没有在岗的“{one.Name}”，或者不止一位。请先登记人员；同名的写成“姓名（机构简称）”；已经调离的请改填接手的人。"
                 );
-            else if ((await people.MayEnforceAt(one.Id, Db.Now, division, stop)).Try(out var officer, out var why))
+            else if ((await people.MayEnforceAt(one.Id, Db.Now, division, ct)).Try(out var officer, out var why))
                 roles.Add(new(officer.PersonId, officer.Name, CaseRoleKind.Investigator, officer.CertificateNumber, officer.JobTitle, filed ?? Db.Today));
             else
                 cells.Fault(Officers, why.Message);

@@ -12,19 +12,19 @@ internal static class ListDoubtfulFines
     /// <param name="Why">What the row says instead.</param>
     internal sealed record Row(string Id, string Number, string Party, Money? Fine, string Why);
 
-    public static async Task<Ok<List<Row>>> Handle(MattersDb db, CancellationToken stop)
+    public static async Task<Ok<List<Row>>> Handle(MattersDb db, CancellationToken ct)
     {
         var decisions = db.Set<BroughtIn>().AsNoTracking().Where(each => each.Kind == PastKind.Decision);
         List<Row> doubtful = [];
         foreach (
-            var ids in (await decisions.OrderByDescending(each => each.Day).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(stop)).Chunk(AtOnce)
+            var ids in (await decisions.OrderByDescending(each => each.Day).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct)).Chunk(AtOnce)
         )
         {
-            var rows = await decisions.Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, stop);
+            var rows = await decisions.Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
             var files = await db.Set<Case>()
                 .Where(file => ids.Contains(file.Id))
                 .Select(file => new { file.Id, file.Decision })
-                .ToDictionaryAsync(file => file.Id, stop);
+                .ToDictionaryAsync(file => file.Id, ct);
             foreach (var row in ids.Select(id => rows.GetValueOrDefault(id)).OfType<BroughtIn>())
                 if (files.GetValueOrDefault(row.Id)?.Decision is { NoPenalty: false, Penalty.Fine: var fine } && ImportOldDecisions.Doubt(row, fine) is { } why)
                     doubtful.Add(new(row.Id, row.Number, row.Name, fine, why));

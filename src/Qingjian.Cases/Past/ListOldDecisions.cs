@@ -16,7 +16,7 @@ internal static class ListOldDecisions
         old.MapPost("/{id}/remove", Remove).Requires(Duty.Publish).WithSummary("删除没有归入案件的历史处罚决定");
     }
 
-    private static async Task<Ok<List<Left>>> ListLeft(MattersDb db, CancellationToken stop)
+    private static async Task<Ok<List<Left>>> ListLeft(MattersDb db, CancellationToken ct)
     {
         var left =
             from old in db.Set<OldDecision>().AsNoTracking()
@@ -24,7 +24,7 @@ internal static class ListOldDecisions
             orderby old.DecidedOn, old.Id
             select new { Old = old, fault.Why };
         return TypedResults.Ok(
-            (await left.ToListAsync(stop)).ConvertAll(each => new Left(
+            (await left.ToListAsync(ct)).ConvertAll(each => new Left(
                 each.Old.Id,
                 each.Old.Number,
                 each.Old.Party,
@@ -37,15 +37,15 @@ internal static class ListOldDecisions
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, Removal removal, MattersDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, Removal removal, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } left)
+        if (await db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } left)
             return Problems.NotFound();
         if (AskedFields.Fault(removal) is { } unfit)
             return unfit.ToProblem();
         db.Remove(left);
-        db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == id).ToListAsync(stop));
-        await db.Commit(new Act("past.remove", "case", id, $"删除没有归入案件的历史处罚决定 {left.Number}") { Reason = removal.Reason.Trim() }, stop);
+        db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == id).ToListAsync(ct));
+        await db.Commit(new Act("past.remove", "case", id, $"删除没有归入案件的历史处罚决定 {left.Number}") { Reason = removal.Reason.Trim() }, ct);
         return TypedResults.NoContent();
     }
 }

@@ -280,8 +280,8 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
     [GeneratedRegex(@"^[0-9]{1,3}\.[0-9]{4,6}$")]
     private static partial Regex SmallWithDecimals();
 
-    protected async Task<Agency?> AgencyOf(string division, CancellationToken stop) =>
-        bureaux.TryGetValue(division, out var known) ? known : bureaux[division] = await agencies.For(division, stop);
+    protected async Task<Agency?> AgencyOf(string division, CancellationToken ct) =>
+        bureaux.TryGetValue(division, out var known) ? known : bureaux[division] = await agencies.For(division, ct);
 
     /// <summary>A filing of which no more is known than that it took place: nobody is named as having proposed or approved it.</summary>
     protected static Filing FilingElsewhere(DateOnly day) => new("历史导入，立案材料见原案卷", new(true, true, true, true), "", "", BeijingTime.StartOf(day));
@@ -290,16 +290,16 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
     protected void Tally(Case file, IReadOnlyList<DeadlineInstance> clocks) =>
         Db.Add(new CaseTally { Id = file.Id, Division = file.Division }).Entity.Follow(file, clocks, []);
 
-    protected override async Task Clear(Case thing, bool forGood, CancellationToken stop)
+    protected override async Task Clear(Case thing, bool forGood, CancellationToken ct)
     {
         var id = thing.Id;
-        await Db.BeginAct(stop);
-        await Db.Set<CaseTally>().IgnoreQueryFilters().Where(each => each.Id == id).ExecuteDeleteAsync(stop);
-        await Db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(each => each.OwnerId == id).ExecuteDeleteAsync(stop);
-        await Db.Set<FineStretch>().IgnoreQueryFilters().Where(each => each.AccountId == id).ExecuteDeleteAsync(stop);
-        await Db.Set<FineReceipt>().IgnoreQueryFilters().Where(each => each.AccountId == id).ExecuteDeleteAsync(stop);
+        await Db.BeginAct(ct);
+        await Db.Set<CaseTally>().IgnoreQueryFilters().Where(each => each.Id == id).ExecuteDeleteAsync(ct);
+        await Db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(each => each.OwnerId == id).ExecuteDeleteAsync(ct);
+        await Db.Set<FineStretch>().IgnoreQueryFilters().Where(each => each.AccountId == id).ExecuteDeleteAsync(ct);
+        await Db.Set<FineReceipt>().IgnoreQueryFilters().Where(each => each.AccountId == id).ExecuteDeleteAsync(ct);
         if (forGood)
-            await Db.Set<CaseLabelled>().IgnoreQueryFilters().Where(each => each.CaseId == id).ExecuteDeleteAsync(stop);
-        Db.RemoveRange(await Db.Clues.Where(each => each.Id == thing.ClueId).ToListAsync(stop));
+            await Db.Set<CaseLabelled>().IgnoreQueryFilters().Where(each => each.CaseId == id).ExecuteDeleteAsync(ct);
+        Db.RemoveRange(await Db.Clues.Where(each => each.Id == thing.ClueId).ToListAsync(ct));
     }
 }

@@ -22,15 +22,15 @@ internal static class ReadQuality
 
     public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/quality", Handle).Requires(Duty.ReadCases).WithSummary("案件的案卷质量");
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, FileReader reader, MattersDb db, CancellationToken stop)
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, FileReader reader, MattersDb db, CancellationToken ct)
     {
-        if (await reader.Read(id, stop) is not { } file)
+        if (await reader.Read(id, ct) is not { } file)
             return Problems.NotFound();
         var reviews = await db.Set<FileReview>()
             .AsNoTracking()
             .Where(review => review.CaseId == id)
             .OrderByDescending(review => review.DrawnAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             new View(Completeness.Of(file), file.Elements, FatalDefects.Of(file), ThreeSystems.Of(file), reviews.ConvertAll(ListFileReviews.Row.Of))
         );

@@ -64,7 +64,7 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
                 Field = "copyReceivedOn",
             },
             new("remedy-late", "逾期申请而被受理的，写明理由", "", async it =>
-                LastDay(it.Case, await debts.ClocksOf(it.Case, it.Work.Stop)) is var (last, article)
+                LastDay(it.Case, await debts.ClocksOf(it.Case, it.Work.Cancellation)) is var (last, article)
                 && it.Ask.AppliedOn > last
                 && string.IsNullOrWhiteSpace(it.Ask.LateReason)
                     ? $"{Kind.InChinese()}的期限已于{BeijingTime.InChinese(last!.Value)}届满（{article}）。请核对日期；确已受理的，写明逾期受理的理由，答复时可以提出异议。"
@@ -78,8 +78,8 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
     protected sealed override async Task<Refusal?> Do(CaseWork work, TAsk request)
     {
         var (file, decision) = (work.Case, work.Case.Decision!);
-        var late = request.AppliedOn > LastDay(file, await debts.ClocksOf(file, work.Stop)).Day;
-        if (await files.Lacking(request.FileIds ?? [], work.Stop) is { } why)
+        var late = request.AppliedOn > LastDay(file, await debts.ClocksOf(file, work.Cancellation)).Day;
+        if (await files.Lacking(request.FileIds ?? [], work.Cancellation) is { } why)
             return why;
         var remedy = new Remedy
         {

@@ -26,7 +26,7 @@ internal sealed class ConcludeRemedy(CaseOffice office, Debts debts, FileStore f
     {
         var file = work.Case;
         var undoes = request.Outcome is not (RemedyOutcome.Upheld or RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible);
-        if ((Unfit(track, request, undoes, work.Today) ?? await files.Lacking(request.FileIds, work.Stop)) is { } why)
+        if ((Unfit(track, request, undoes, work.Today) ?? await files.Lacking(request.FileIds, work.Cancellation)) is { } why)
             return why;
         (track.EndedOn, track.Outcome, track.Ground) = (request.On, request.Outcome, undoes ? request.Ground : null);
         (track.OutcomeNumber, track.Reason, track.FileIds) = (request.Number.Trim(), request.Reason.Trim(), [.. track.FileIds, .. request.FileIds]);
@@ -36,7 +36,7 @@ internal sealed class ConcludeRemedy(CaseOffice office, Debts debts, FileStore f
         // The agency may have revoked or changed the decision itself meanwhile.
         var stands = file.Decision?.PaperId == track.DecisionPaperId;
         var heard = stands && (undoes || request.Outcome == RemedyOutcome.Upheld);
-        foreach (var clock in await debts.ClocksOf(file, work.Stop))
+        foreach (var clock in await debts.ClocksOf(file, work.Cancellation))
             if (heard && clock.DoneOn is null && DeadlineInstance.Remedies.Contains(clock.Key))
                 clock.End(request.On, $"已经{track.Kind.InChinese()}", work.Now);
         DateOnly? final = heard ? await FinalOn(track, request.On, work) : null;
@@ -65,8 +65,8 @@ internal sealed class ConcludeRemedy(CaseOffice office, Debts debts, FileStore f
     {
         if (track is not { Kind: RemedyKind.Review, Outcome: RemedyOutcome.Upheld or RemedyOutcome.Changed or RemedyOutcome.HeldUnlawful })
             return on;
-        await work.Clocks.Start(work.Case.ClockOwner(), Remedy.SuitAfterReview, on, track.DecisionPaperId, null, work.Stop);
-        var clock = (await work.Clocks.Running(work.Case.Id, Remedy.SuitAfterReview, work.Stop))!;
+        await work.Clocks.Start(work.Case.ClockOwner(), Remedy.SuitAfterReview, on, track.DecisionPaperId, null, work.Cancellation);
+        var clock = (await work.Clocks.Running(work.Case.Id, Remedy.SuitAfterReview, work.Cancellation))!;
         return clock.DueOn ?? clock.NotBefore ?? on;
     }
 }

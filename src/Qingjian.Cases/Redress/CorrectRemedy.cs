@@ -20,20 +20,20 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
 
     public async Task<Refusal?> Correct(Correcting<Remedy> slip)
     {
-        var (track, stop) = (slip.Thing, slip.Work.Stop);
+        var (track, ct) = (slip.Thing, slip.Work.Cancellation);
         if (slip.Part(Withdrawn, false))
             return await Reopen(slip);
-        var file = await office.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == track.CaseId, stop)
-            ?? (await office.StandIns.Find(track.CaseId, stop))!;
+        var file = await office.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == track.CaseId, ct)
+            ?? (await office.StandIns.Find(track.CaseId, ct))!;
         if (Unfit(slip, file) is { } why)
             return why;
-        if (slip.Changed(nameof(track.CopyReceivedOn)) && await office.Clocks.Latest(track.Id, track.AnswerKey(), stop) is { } answer)
+        if (slip.Changed(nameof(track.CopyReceivedOn)) && await office.Clocks.Latest(track.Id, track.AnswerKey(), ct) is { } answer)
         {
             if (office.Clocks.Limits(track.CopyReceivedOn).Find(track.AnswerKey()) is null)
                 return Refusal.OfField("remedy-day", "copyReceivedOn", "期限表中没有这一天适用的答复期限，请核对日期。");
             if (Restart(slip, answer, track.CopyReceivedOn) is { } refused)
                 return refused;
-            track.Acted(track.ActedAt, await office.Clocks.Running(track.Id, stop));
+            track.Acted(track.ActedAt, await office.Clocks.Running(track.Id, ct));
         }
         var moved = slip.Changed(nameof(track.AppliedOn), nameof(track.EndedOn));
         if (!moved && (track.EndedOn is null || !slip.Changed(nameof(track.Outcome), nameof(track.Body), nameof(track.OutcomeNumber))))
@@ -48,7 +48,7 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
             slip.ReliedOn("这个日期决定加处罚款和案件的期限");
         }
         if (file.OnTheSpot)
-            await office.StandIns.Keep(file, stop);
+            await office.StandIns.Keep(file, ct);
         return null;
     }
 
@@ -100,7 +100,7 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
     private async Task<Refusal?> Follow(Correcting<Remedy> slip, Case file)
     {
         var (track, applied) = (slip.Thing, slip.Was(each => each.AppliedOn));
-        var clocks = await debts.ClocksOf(file, slip.Work.Stop);
+        var clocks = await debts.ClocksOf(file, slip.Work.Cancellation);
         foreach (var clock in clocks.Where(each => each.DoneOn == applied && each.Result == "当事人已提出"))
             clock.DoneOn = track.AppliedOn;
         if (!slip.Changed(nameof(track.EndedOn)) || track is not { Outcome: RemedyOutcome.Upheld, EndedOn: { } ended })

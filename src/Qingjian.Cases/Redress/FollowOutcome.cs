@@ -29,7 +29,7 @@ internal sealed class FollowOutcome(CaseOffice office, Undoing undoing) : ActOnC
         var undone = new UndoneDecision(on, how, by, remedy.Body, ground, remedy.OutcomeNumber!, remedy.Reason!, file.Decision!);
         if (!file.OnTheSpot && remedy.Outcome != RemedyOutcome.Remanded)
         {
-            List<string> running = [.. (await work.Clocks.Running(file.Id, work.Stop)).Select(clock => clock.Id)];
+            List<string> running = [.. (await work.Clocks.Running(file.Id, work.Cancellation)).Select(clock => clock.Id)];
             undone = undone with
             {
                 Before = new(remedy.Id, file.State, file.Execution, file.Closing, file.PublishedOn, file.Unpublished, file.Refunds.Count, running),

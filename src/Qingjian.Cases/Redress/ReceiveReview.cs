@@ -41,7 +41,7 @@ internal sealed class ReceiveReview(CaseOffice office) : ActOnCase<ReceiveReview
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var decision = work.Case.Decision!;
-        if (await work.Files.Lacking(request.FileIds ?? [], work.Stop) is { } why)
+        if (await work.Files.Lacking(request.FileIds ?? [], work.Cancellation) is { } why)
             return why;
         var application = new ReviewApplication
         {

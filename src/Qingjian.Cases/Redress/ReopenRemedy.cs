@@ -14,12 +14,12 @@ internal sealed class ReopenRemedy(CaseOffice office, Debts debts) : ActOnTrack<
             return Refusal.Of("correction-barred", why);
         if (!CorrectRemedy.LeftStanding(track) && await work.Along<Case, RestoreDecision, Plain>(file, new(file.Version)) is { } refused)
             return refused;
-        foreach (var clock in (await debts.ClocksOf(file, work.Stop)).Where(each => DeadlineInstance.Remedies.Contains(each.Key)))
+        foreach (var clock in (await debts.ClocksOf(file, work.Cancellation)).Where(each => DeadlineInstance.Remedies.Contains(each.Key)))
             if (track.Kind == RemedyKind.Review && clock.Key == Remedy.SuitAfterReview && clock.StartOn == track.EndedOn)
                 work.Db.Remove(clock);
             else if (clock.DoneOn == track.EndedOn && clock.Result == $"已经{track.Kind.InChinese()}")
                 (clock.DoneOn, clock.Result) = (null, null);
-        if (track.AnsweredOn is null && await work.Clocks.Latest(track.Id, track.AnswerKey(), work.Stop) is { } answer)
+        if (track.AnsweredOn is null && await work.Clocks.Latest(track.Id, track.AnswerKey(), work.Cancellation) is { } answer)
             (answer.DoneOn, answer.Result) = (null, null);
         work.Say(
             $"撤回登记错的结果：{track.Outcome!.Value.InChinese()}（{track.OutcomeNumber}，{BeijingTime.InChinese(track.EndedOn!.Value)}生效）",

@@ -58,14 +58,14 @@ internal sealed class RestoreDecision(CaseOffice office, Debts debts) : ActOnCas
         var (file, voided) = (work.Case, Undoing.VoidedFor(undone));
         (file.State, file.Decision, file.Execution, file.Closing) = (before.State, undone.Decision, before.Execution, before.Closing);
         (file.PublishedOn, file.Unpublished) = (before.PublishedOn, before.Unpublished);
-        foreach (var clock in await debts.ClocksOf(file, work.Stop))
+        foreach (var clock in await debts.ClocksOf(file, work.Cancellation))
             if (before.ClockIds.Contains(clock.Id) && clock.Result?.StartsWith(Undoing.EndedFor(undone), StringComparison.Ordinal) == true)
                 (clock.DoneOn, clock.Result) = (null, null);
-        var papers = await work.Db.Set<Paper>().Where(paper => paper.OwnerId == file.Id).ToListAsync(work.Stop);
+        var papers = await work.Db.Set<Paper>().Where(paper => paper.OwnerId == file.Id).ToListAsync(work.Cancellation);
         foreach (var paper in papers.Where(each => each.CancelledReason == voided))
         {
             paper.CancelledReason = null;
-            if (await work.Db.Set<PaperNumber>().SingleOrDefaultAsync(number => number.PaperId == paper.Id, work.Stop) is { } taken)
+            if (await work.Db.Set<PaperNumber>().SingleOrDefaultAsync(number => number.PaperId == paper.Id, work.Cancellation) is { } taken)
                 taken.CancelledReason = null;
         }
         // The day on which the demand was served may have been corrected meanwhile.
@@ -74,7 +74,7 @@ internal sealed class RestoreDecision(CaseOffice office, Debts debts) : ActOnCas
         if (papers.Find(each => each.Id == undone.PaperId) is not { } notice)
             return null;
         await CaseGround.Decided(work, undone.Decision);
-        await work.Clocks.End(file.Id, "service", work.Today, "文书作废", work.Stop);
+        await work.Clocks.End(file.Id, "service", work.Today, "文书作废", work.Cancellation);
         return await work.Void(notice, Slip);
     }
 }

@@ -57,7 +57,7 @@ internal sealed class Undoing(Debts debts)
     public static string VoidedFor(UndoneDecision undone) => $"{undone.Decision.Number}已{undone.How.InChinese()}";
 
     /// <summary>Yuan that the party has paid under the decision that stands.</summary>
-    public async Task<Money> Paid(CaseWork work) => (await debts.Book(work.Case, work.Stop)).On(work.Today).Paid;
+    public async Task<Money> Paid(CaseWork work) => (await debts.Book(work.Case, work.Cancellation)).On(work.Today).Paid;
 
     /// <summary>It stays in force and is still owed; only its publication goes.</summary>
     public async Task HoldUnlawful(CaseWork work, UndoneDecision undone)
@@ -117,7 +117,7 @@ internal sealed class Undoing(Debts debts)
     private async Task<FineAccount?> End(CaseWork work, UndoneDecision undone, Money remains)
     {
         var file = work.Case;
-        var account = await debts.Account(file, work.Stop);
+        var account = await debts.Account(file, work.Cancellation);
         if (account is not null)
         {
             // Money may have moved before the agency heard of it: the account ends with the last that did.
@@ -126,7 +126,7 @@ internal sealed class Undoing(Debts debts)
         }
         await Keep(work, undone with { Account = account, ClosedOn = file.Closing?.On, Archived = file.Closing?.Archived });
         (file.Closing, file.PublishedOn) = (null, null);
-        foreach (var clock in await debts.ClocksOf(file, work.Stop))
+        foreach (var clock in await debts.ClocksOf(file, work.Cancellation))
             if (clock.DoneOn is null && (clock.Key == Remedy.SuitAfterReview ? undone.By != UndoneBy.ReviewBody : ClocksOfDecision.Contains(clock.Key)))
                 clock.End(undone.On, EndedFor(undone), work.Now);
         await work.VoidUnserved(VoidedFor(undone), PapersOfDecision);

@@ -19,7 +19,7 @@ internal sealed class AddSpecialMember(CaseOffice office, IOfficers officers) : 
     {
         if (track.Has(request.PersonId))
             return Refusal.OfField("member-twice", "personId", "这位人员已在专案组中。");
-        if ((await officers.Colleagues(track.Division, work.Stop)).FirstOrDefault(each => each.PersonId == request.PersonId) is not { } person)
+        if ((await officers.Colleagues(track.Division, work.Cancellation)).FirstOrDefault(each => each.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("member-unknown", "personId", "请从本市在岗的人员中选择。");
         track.Members = [.. track.Members, new(person.PersonId, person.Name, request.Part.Trim())];
         await work.Reseal(track);
@@ -31,11 +31,11 @@ internal sealed class AddSpecialMember(CaseOffice office, IOfficers officers) : 
         string id,
         MattersDb db,
         IOfficers officers,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<SpecialCase>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } special
+        await db.Set<SpecialCase>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } special
             ? TypedResults.Ok(
-                (await officers.Colleagues(special.Division, stop))
+                (await officers.Colleagues(special.Division, ct))
                     .Where(person => !special.Has(person.PersonId))
                     .Select(person => new Candidate(person.PersonId, person.Name, $"{person.Organisation.ShortName} {person.JobTitle}"))
                     .ToList()

@@ -20,25 +20,25 @@ internal sealed record CaseVisits(IReadOnlyList<object> Rows, IReadOnlyList<Crew
     /// <param name="family">The case and those that are sealed with it.</param>
     public static async Task<CaseVisits> Of(CaseWork work, List<Case> family)
     {
-        var (file, stop) = (work.Case, work.Stop);
+        var (file, ct) = (work.Case, work.Cancellation);
         var ids = await Tasks(work, family);
-        var tasks = await All<FieldTask>(work).Where(task => ids.Contains(task.Id)).ToListAsync(stop);
-        var records = await All<Inspection>(work).Where(record => ids.Contains(record.TaskId)).ToListAsync(stop);
-        var books = await All<Notebook>(work).Where(book => ids.Contains(book.TaskId)).ToListAsync(stop);
+        var tasks = await All<FieldTask>(work).Where(task => ids.Contains(task.Id)).ToListAsync(ct);
+        var records = await All<Inspection>(work).Where(record => ids.Contains(record.TaskId)).ToListAsync(ct);
+        var books = await All<Notebook>(work).Where(book => ids.Contains(book.TaskId)).ToListAsync(ct);
         var (recordIds, bookIds) = (records.ConvertAll(record => record.Id), books.ConvertAll(book => book.Id));
         List<object> rows =
         [
             .. tasks,
             .. records,
             .. books,
-            .. await All<Clue>(work).Where(clue => clue.Id == file.ClueId || ids.Contains(clue.TaskId!)).ToListAsync(stop),
-            .. await All<RemoteCheck>(work).Where(check => ids.Contains(check.TaskId)).ToListAsync(stop),
-            .. await All<JointSession>(work).Where(session => ids.Contains(session.AboutId)).ToListAsync(stop),
-            .. await All<Resolution>(work).Where(decision => ids.Contains(decision.AboutId)).ToListAsync(stop),
-            .. await All<InspectionPhoto>(work).Where(photo => recordIds.Contains(photo.InspectionId)).ToListAsync(stop),
-            .. await All<Recording>(work).Where(film => recordIds.Contains(film.InspectionId)).ToListAsync(stop),
-            .. await All<FieldSample>(work).Where(sample => recordIds.Contains(sample.InspectionId)).ToListAsync(stop),
-            .. await All<NotebookFile>(work).Where(sent => bookIds.Contains(sent.NotebookId)).ToListAsync(stop),
+            .. await All<Clue>(work).Where(clue => clue.Id == file.ClueId || ids.Contains(clue.TaskId!)).ToListAsync(ct),
+            .. await All<RemoteCheck>(work).Where(check => ids.Contains(check.TaskId)).ToListAsync(ct),
+            .. await All<JointSession>(work).Where(session => ids.Contains(session.AboutId)).ToListAsync(ct),
+            .. await All<Resolution>(work).Where(decision => ids.Contains(decision.AboutId)).ToListAsync(ct),
+            .. await All<InspectionPhoto>(work).Where(photo => recordIds.Contains(photo.InspectionId)).ToListAsync(ct),
+            .. await All<Recording>(work).Where(film => recordIds.Contains(film.InspectionId)).ToListAsync(ct),
+            .. await All<FieldSample>(work).Where(sample => recordIds.Contains(sample.InspectionId)).ToListAsync(ct),
+            .. await All<NotebookFile>(work).Where(sent => bookIds.Contains(sent.NotebookId)).ToListAsync(ct),
         ];
         return new(rows, [.. tasks.Where(task => Sent.Contains(task.State)).SelectMany(task => task.Crew)]);
     }
@@ -46,26 +46,26 @@ internal sealed record CaseVisits(IReadOnlyList<object> Rows, IReadOnlyList<Crew
     // A visit on which another penalty rests too is left out: whoever reviews that one has to read its record.
     private static async Task<List<string>> Tasks(CaseWork work, List<Case> family)
     {
-        var (file, stop) = (work.Case, work.Stop);
+        var (file, ct) = (work.Case, work.Cancellation);
         var (cases, visits) = (family.ConvertAll(each => each.Id), family.SelectMany(each => each.Visits).ToList());
         List<string> records = [.. visits.Select(visit => visit.InspectionId).Append(file.InspectionId).OfType<string>()];
         List<string> own =
         [
             .. visits.Select(visit => visit.TaskId),
-            .. await All<Clue>(work).Where(clue => clue.Id == file.ClueId && clue.TaskId != null).Select(clue => clue.TaskId!).ToListAsync(stop),
-            .. await All<Inspection>(work).Where(record => records.Contains(record.Id)).Select(record => record.TaskId).ToListAsync(stop),
+            .. await All<Clue>(work).Where(clue => clue.Id == file.ClueId && clue.TaskId != null).Select(clue => clue.TaskId!).ToListAsync(ct),
+            .. await All<Inspection>(work).Where(record => records.Contains(record.Id)).Select(record => record.TaskId).ToListAsync(ct),
         ];
         var first = file.OriginalId ?? file.Id;
         var theirs = All<Case>(work).Where(other => other.ThreadId == file.ThreadId && !cases.Contains(other.Id)).Select(other => other.InspectionId);
         List<string> shared =
         [
-            .. await All<Inspection>(work).Where(record => theirs.Contains(record.Id)).Select(record => record.TaskId).ToListAsync(stop),
+            .. await All<Inspection>(work).Where(record => theirs.Contains(record.Id)).Select(record => record.TaskId).ToListAsync(ct),
             .. await All<Clue>(work)
                 .Where(clue =>
                     own.Contains(clue.TaskId!) && clue.Id != file.ClueId && clue.CaseId != first && (clue.CaseId != null || clue.State == ClueState.Punished)
                 )
                 .Select(clue => clue.TaskId!)
-                .ToListAsync(stop),
+                .ToListAsync(ct),
         ];
         return [.. own.Except(shared)];
     }

@@ -12,7 +12,7 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
     /// <summary>Those that the caller may take over, the oldest first.</summary>
-    public async Task<List<SpecialCase>> ForCaller(CancellationToken stop)
+    public async Task<List<SpecialCase>> ForCaller(CancellationToken ct)
     {
         var (area, found) = (db.Caller.Division, new List<SpecialCase>());
         var teams = await db.Set<SpecialCase>()
@@ -20,7 +20,7 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
             .AsNoTracking()
             .Where(team => team.IsSealed && team.Division.StartsWith(area))
             .OrderBy(team => team.BegunAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var team in teams)
         {
             var file = await db.Set<Case>()
@@ -28,19 +28,19 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
                 .AsNoTracking()
                 .Where(each => each.Id == team.CaseId)
                 .Select(each => new Stake.Ties(each.EnterpriseId, each.Roles, each.Recusal))
-                .SingleAsync(stop);
-            var (heads, bound) = (await holders.HoldingIn(Duty.DecideCases, team.Division, stop), await Stake.Holders(file, db, stop));
+                .SingleAsync(ct);
+            var (heads, bound) = (await holders.HoldingIn(Duty.DecideCases, team.Division, ct), await Stake.Holders(file, db, ct));
             if (!db.Caller.IsAmong(bound) && !team.Members.Any(member => heads.Contains(member.PersonId) && !bound.Contains(member.PersonId)))
                 found.Add(team);
         }
         return found;
     }
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.DecideCases))
             return InboxSlice.Empty;
-        var lines = (await ForCaller(stop)).ConvertAll(team => new InboxItem(
+        var lines = (await ForCaller(ct)).ConvertAll(team => new InboxItem(
             Kind,
             team.Id,
             "一件保密专案没有在任的负责人",

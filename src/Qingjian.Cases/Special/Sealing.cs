@@ -19,10 +19,10 @@ internal static class Sealing
     public static async Task Reseal(this CaseWork work, SpecialCase special)
     {
         var file = work.Case;
-        var laid = await work.Db.CaseSeals.Where(seal => seal.CaseId == file.Id).ToListAsync(work.Stop);
+        var laid = await work.Db.CaseSeals.Where(seal => seal.CaseId == file.Id).ToListAsync(work.Cancellation);
         // Whoever adds to the case at the same moment is told to look again, so that nothing slips past the seal.
         work.Db.Entry(file).Property(each => each.ActedAt).IsModified = true;
-        if (await work.Db.HasOfficialSeal(file.Agency.Name, file.Division, work.Stop))
+        if (await work.Db.HasOfficialSeal(file.Agency.Name, file.Division, work.Cancellation))
             work.Act.Tell(new StampingChanged(file.Id));
         if (!special.IsSealed)
         {
@@ -30,7 +30,7 @@ internal static class Sealing
             return;
         }
         // The cases against its responsible persons tell the same facts.
-        var linked = await work.Db.Set<Case>().AsNoTracking().Where(each => each.FirmCaseId == file.Id).ToListAsync(work.Stop);
+        var linked = await work.Db.Set<Case>().AsNoTracking().Where(each => each.FirmCaseId == file.Id).ToListAsync(work.Cancellation);
         List<Case> family = [file, .. linked.Where(each => each.State == CaseState.Filing || Open.Contains(each.State))];
         var cases = family.ConvertAll(each => each.Id);
         var visits = await CaseVisits.Of(work, family);
@@ -38,18 +38,18 @@ internal static class Sealing
         special.Members = [.. special.Members.UnionBy(crews, member => member.PersonId)];
         var readers = NameList.Of(special.Members.Select(member => member.PersonId));
         laid.ForEach(seal => seal.Readers = readers);
-        var evidence = await work.Db.Set<CaseEvidence>().AsNoTracking().Where(piece => cases.Contains(piece.CaseId)).ToListAsync(work.Stop);
+        var evidence = await work.Db.Set<CaseEvidence>().AsNoTracking().Where(piece => cases.Contains(piece.CaseId)).ToListAsync(work.Cancellation);
         List<object> rows = [.. evidence, .. await work.Tracks(), .. visits.Rows];
         var ids = rows.OfType<ILiving>().Select(thing => thing.Id).Concat(rows.OfType<IHoldsFiles>().SelectMany(holder => holder.Files()));
-        var advice = await work.Advice.On([.. cases, .. rows.OfType<FieldTask>().Select(task => task.Id)], work.Stop);
+        var advice = await work.Advice.On([.. cases, .. rows.OfType<FieldTask>().Select(task => task.Id)], work.Cancellation);
         var advised = advice.SelectMany(each => each.MaterialIds.Concat(each.EnclosureIds).Append(each.Id));
-        var analysed = await work.Laboratory.Of([.. rows.OfType<Inspection>().Select(record => record.Id)], work.Stop);
+        var analysed = await work.Laboratory.Of([.. rows.OfType<Inspection>().Select(record => record.Id)], work.Cancellation);
         var tracks = family.SelectMany(each => each.Companions()).Select(track => (track.Type, track.Id));
-        var handedIn = await work.Files.HandedTo([.. cases.Select(id => ("case", id)), .. tracks], work.Stop);
+        var handedIn = await work.Files.HandedTo([.. cases.Select(id => ("case", id)), .. tracks], work.Cancellation);
         var owners = family.SelectMany(each => each.Owners());
         List<string> things = [.. owners.Concat(ids).Concat(advised).Concat(analysed).Concat(handedIn)];
-        var corrections = await work.Db.CorrectionIds(things, work.Stop);
-        things.AddRange(await work.Db.RequestIdsOnPapers(things, work.Stop));
+        var corrections = await work.Db.CorrectionIds(things, work.Cancellation);
+        things.AddRange(await work.Db.RequestIdsOnPapers(things, work.Cancellation));
         foreach (var id in things.Concat(corrections).Except(laid.Select(seal => seal.ObjectId)))
             work.Db.Add(
                 new CaseSeal

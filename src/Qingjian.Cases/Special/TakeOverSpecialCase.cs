@@ -27,8 +27,8 @@ internal static class TakeOverSpecialCase
         leaderless.MapPost("/{id}/take-over", Handle).Requires(Duty.DecideCases).WithSummary("接任保密专案的负责人");
     }
 
-    private static async Task<List<Row>> Rows(LeaderlessCases leaderless, CancellationToken stop) =>
-        (await leaderless.ForCaller(stop)).ConvertAll(team => new Row(team.Id, team.Members[0].Name, team.BegunAt, team.ActedAt));
+    private static async Task<List<Row>> Rows(LeaderlessCases leaderless, CancellationToken ct) =>
+        (await leaderless.ForCaller(ct)).ConvertAll(team => new Row(team.Id, team.Members[0].Name, team.BegunAt, team.ActedAt));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,
@@ -36,10 +36,10 @@ internal static class TakeOverSpecialCase
         LeaderlessCases leaderless,
         MattersDb db,
         Desk<SpecialCase> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if ((await leaderless.ForCaller(stop)).Find(each => each.Id == id) is not { } team)
+        if ((await leaderless.ForCaller(ct)).Find(each => each.Id == id) is not { } team)
             return Problems.NotFound();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
@@ -47,12 +47,12 @@ internal static class TakeOverSpecialCase
         db.Attach(team);
         team.Members = [.. team.Members.UnionBy([new(db.Caller.PersonId, db.Caller.Name, "负责人")], member => member.PersonId)];
         var readers = NameList.Of(team.Members.Select(member => member.PersonId));
-        foreach (var seal in await db.CaseSeals.Where(seal => seal.CaseId == team.CaseId).ToListAsync(stop))
+        foreach (var seal in await db.CaseSeals.Where(seal => seal.CaseId == team.CaseId).ToListAsync(ct))
             seal.Readers = readers;
         // Whoever adds to the case at the same moment is told to look again, as when the seal is laid.
-        var file = await db.Set<Case>().IgnoreQueryFilters().SingleAsync(each => each.Id == team.CaseId, stop);
+        var file = await db.Set<Case>().IgnoreQueryFilters().SingleAsync(each => each.Id == team.CaseId, ct);
         db.Entry(file).Property(each => each.ActedAt).IsModified = true;
-        await desk.Commit(team, desk.BeginChange(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", stop).Because(request.Reason));
+        await desk.Commit(team, desk.BeginChange(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", ct).Because(request.Reason));
         return TypedResults.NoContent();
     }
 }

@@ -13,7 +13,7 @@ internal abstract class ActOnSpotPenalty<TAsk>(Clocks clocks) : ActOn<SpotPenalt
             return why;
         if (clocks.LateNow(thing.Id) is { } late)
             work.Say($"{work.Act.Title}（{late}）");
-        thing.Acted(work.Now, await clocks.Running(thing.Id, work.Stop));
+        thing.Acted(work.Now, await clocks.Running(thing.Id, work.Cancellation));
         return null;
     }
 

@@ -7,17 +7,17 @@ namespace Qingjian.Cases.Summary;
 /// <typeparam name="TCaseAsk">What the act of cases asks.</typeparam>
 internal abstract class AsOnCase<TAsk, TCaseAsk>(SpotCases cases, ActOnCase<TCaseAsk> act) : ActOn<SpotPenalty, TAsk>
 {
-    public override async Task<bool> Useful(SpotPenalty thing, Work work) => await cases.Of(thing, work.Stop) is { } file && await act.Useful(file, work);
+    public override async Task<bool> Useful(SpotPenalty thing, Work work) => await cases.Of(thing, work.Cancellation) is { } file && await act.Useful(file, work);
 
     public override async Task<Refusal?> Not(SpotPenalty thing, Work work) =>
-        await cases.Of(thing, work.Stop) is { } file ? await act.Not(file, work) : SpotCases.NoAgency;
+        await cases.Of(thing, work.Cancellation) is { } file ? await act.Not(file, work) : SpotCases.NoAgency;
 
     public override async Task<Refusal?> Do(SpotPenalty thing, TAsk ask, Work work)
     {
-        var file = (await cases.Of(thing, work.Stop))!;
+        var file = (await cases.Of(thing, work.Cancellation))!;
         if (await act.Do(file, Asked(ask), work) is { } why)
             return why;
-        await cases.Keep(file, work.Stop);
+        await cases.Keep(file, work.Cancellation);
         return null;
     }
 

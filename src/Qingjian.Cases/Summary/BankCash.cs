@@ -25,7 +25,7 @@ internal sealed class BankCash(Clocks clocks) : ActOnSpotPenalty<BankCash.Reques
         if (ask.On < spot.Cash!.HandedInOn)
             return Refusal.OfField("cash-day", "on", "日期应在交到机关之后、今天之前。");
         spot.Cash = spot.Cash with { BankedOn = ask.On };
-        await Clocks.End(spot.Id, "cash_bank", ask.On, "已缴付银行", work.Stop);
+        await Clocks.End(spot.Id, "cash_bank", ask.On, "已缴付银行", work.Cancellation);
         work.Say($"罚款缴付银行，凭证 {ask.VoucherNo.Trim()}");
         return null;
     }

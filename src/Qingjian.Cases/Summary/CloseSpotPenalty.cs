@@ -28,12 +28,12 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
     /// <summary>What the clues came from ends with the penalty: their visit, and their supervision orders.</summary>
     public static async Task<Refusal?> EndOrigin(MattersDb db, SpotPenalty spot, string result, bool stands, Work work)
     {
-        var clue = await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == spot.ClueId, work.Stop);
+        var clue = await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == spot.ClueId, work.Cancellation);
         var settled = db.Clues.IgnoreQueryFilters().Where(each => each.ThreadId == clue.ThreadId && each.SpotPenaltyId == spot.Id);
-        foreach (var order in (await settled.Select(each => each.OrderId).ToListAsync(work.Stop)).Prepend(clue.OrderId).OfType<string>().Distinct())
+        foreach (var order in (await settled.Select(each => each.OrderId).ToListAsync(work.Cancellation)).Prepend(clue.OrderId).OfType<string>().Distinct())
             work.Tell(new MatterEnded(order, $"当场处罚{spot.Number}{result}", $"/spot-penalties/{spot.Id}", stands));
         var tasks = db.Tasks.Where(task => task.Id == clue.TaskId && (task.State == TaskState.Feedback || task.State == TaskState.Verified));
-        return await tasks.SingleOrDefaultAsync(work.Stop) is { } visit
+        return await tasks.SingleOrDefaultAsync(work.Cancellation) is { } visit
             ? await work.Along<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(visit, new(spot.Number))
             : null;
     }
@@ -44,7 +44,7 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
             return why;
         var ticks = await approvals.Printed("DOC41", spot.Id, work);
         var paper = await work.Issue("DOC41", _ => [.. SpotPapers.Closing(spot, work.Caller.Name, work.Today), .. ticks]);
-        await Clocks.Close(spot.Id, work.Today, "已结案", work.Stop);
+        await Clocks.Close(spot.Id, work.Today, "已结案", work.Cancellation);
         work.Say($"批准结案 {paper.Number}").Keep(new { ticks = approval.Items });
         return await EndOrigin(db, spot, $"已结案（{CaseText.PenaltyLine(spot.Penalty())}）", stands: true, work);
     }

@@ -131,7 +131,7 @@ internal sealed class DecideOnSpot(
     public static void Map(RouteGroupBuilder clues)
     {
         clues
-            .MapGet("/{clue}/spot-penalty", (string clue, DateOnly? actTo, DecideOnSpot act, CancellationToken stop) => act.Read(clue, actTo, stop))
+            .MapGet("/{clue}/spot-penalty", (string clue, DateOnly? actTo, DecideOnSpot act, CancellationToken ct) => act.Read(clue, actTo, ct))
             .Requires(Duty.InvestigateCases)
             .WithSummary("由线索预填的当场处罚内容");
         clues.MapPost("/{clue}/spot-penalty", Handle).Requires(Duty.InvestigateCases).WithSummary("作出当场处罚");
@@ -143,14 +143,14 @@ internal sealed class DecideOnSpot(
         MattersDb db,
         DecideOnSpot act,
         Desk<SpotPenalty> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Clues.SingleOrDefaultAsync(each => each.Id == clue, stop) is not { } found)
+        if (await db.Clues.SingleOrDefaultAsync(each => each.Id == clue, ct) is not { } found)
             return Problems.NotFound();
-        if (!(await act.Make(found, request, stop)).Try(out var spot, out var why))
+        if (!(await act.Make(found, request, ct)).Try(out var spot, out var why))
             return why.ToProblem();
-        var work = desk.Begin(spot, "decide", "当场处罚", stop);
+        var work = desk.Begin(spot, "decide", "当场处罚", ct);
         if (await act.HandOver(spot, found, request, work) is { } refused)
         {
             await db.Forget();
@@ -160,33 +160,33 @@ internal sealed class DecideOnSpot(
         return TypedResults.Created($"/api/spot-penalties/{spot.Id}", new Decided(spot.Id, spot.Number));
     }
 
-    private async Task<Results<Ok<Draft>, ProblemHttpResult>> Read(string clue, DateOnly? actTo, CancellationToken stop)
+    private async Task<Results<Ok<Draft>, ProblemHttpResult>> Read(string clue, DateOnly? actTo, CancellationToken ct)
     {
-        if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clue, stop) is not { } found)
+        if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clue, ct) is not { } found)
             return Problems.NotFound();
         if (InFuture(actTo) is { } future)
             return future.ToProblem();
-        var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, stop), actTo, stop), summary.On(db.Today));
-        var others = (await officers.Qualified(found.Division, db.Now, stop)).Where(each => !db.Caller.Is(each.PersonId));
+        var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, ct), actTo, ct), summary.On(db.Today));
+        var others = (await officers.Qualified(found.Division, db.Now, ct)).Where(each => !db.Caller.Is(each.PersonId));
         return TypedResults.Ok(
             new Draft(
                 draft,
                 limits,
                 [.. Bases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation.Yuan)],
                 [.. others.Select(each => new DraftOfficer(each.PersonId, each.Name, each.CertificateNumber))],
-                found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(stop),
-                (await VisitOver(draft, stop))?.Message
+                found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(ct),
+                (await VisitOver(draft, ct))?.Message
             )
         );
     }
 
     private Refusal? InFuture(DateOnly? actTo) => actTo > db.Today ? Refusal.OfField("act-days", "actTo", "违法行为终了日不能晚于今天，请核对。") : null;
 
-    private async Task<Refusal?> VisitOver(CaseDraft draft, CancellationToken stop)
+    private async Task<Refusal?> VisitOver(CaseDraft draft, CancellationToken ct)
     {
         if (draft.InspectionId is not { } id)
             return null;
-        var record = await db.Inspections.AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var record = await db.Inspections.AsNoTracking().SingleAsync(each => each.Id == id, ct);
         var day = BeijingTime.DayOf(record.EndedAt ?? record.StartedAt);
         return day < BeijingTime.DayOf(db.Now.AddHours(-NightHours))
             ? Refusal.Of("spot-late", $"检查已于{BeijingTime.InChinese(day)}结束，不能再当场处罚（行政处罚法第五十一条、第五十二条）。请提请立案。")
@@ -212,11 +212,11 @@ internal sealed class DecideOnSpot(
             Power = law.Power(basis, division, db.Today),
         };
 
-    private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request ask, CancellationToken stop)
+    private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request ask, CancellationToken ct)
     {
         if (InFuture(ask.ActTo) is { } future)
             return future;
-        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, stop), ask.ActTo, stop), db.Today);
+        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, ct), ask.ActTo, ct), db.Today);
         var party = draft.Party;
         if (ask.Party is { } entered && !entered.Read(draft.Party).Try(out party, out var faulty))
             return faulty;
@@ -224,8 +224,8 @@ internal sealed class DecideOnSpot(
         var limits = summary.On(today);
         if (draft.Agency is null)
             return SpotCases.NoAgency;
-        var pair = new NamedOfficers(db, officers, [db.Caller.PersonId, ask.SecondOfficerId], clue.Division, clue.EnterpriseId, stop);
-        var spot = new SpotDraft(ask, draft, party, source, limits, today, stop);
+        var pair = new NamedOfficers(db, officers, [db.Caller.PersonId, ask.SecondOfficerId], clue.Division, clue.EnterpriseId, ct);
+        var spot = new SpotDraft(ask, draft, party, source, limits, today, ct);
         if ((AskedFields.Fault(ask) ?? await db.Check(Rules, spot)) is { } unfit)
             return unfit;
         if (!Articles(ask, draft, party, clue.Division).Try(out var articles, out var why))
@@ -251,7 +251,7 @@ internal sealed class DecideOnSpot(
                 Law = new(basis ?? typed, [], "", "", db.Now),
             };
             // A second penalty for the clue itself is refused by the clue.
-            if (await db.Check(OneFine.Rules, await once.Of(party, source, [act], other => other.ClueId != clue.Id, stop)) is { } twice)
+            if (await db.Check(OneFine.Rules, await once.Of(party, source, [act], other => other.ClueId != clue.Id, ct)) is { } twice)
                 return twice;
         }
         return new SpotPenalty
@@ -280,10 +280,10 @@ internal sealed class DecideOnSpot(
 
     private async Task<Refusal?> HandOver(SpotPenalty spot, Clue clue, Request ask, Work work)
     {
-        if (spot.Cash is { } taken && await receipts.Claim(taken.ReceiptNo, spot.Id, "cash", work.Stop) is { } twice)
+        if (spot.Cash is { } taken && await receipts.Claim(taken.ReceiptNo, spot.Id, "cash", work.Cancellation) is { } twice)
             return twice;
         var receiver = ask.Receiver.Trim();
-        var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Stop), ask.ActTo, work.Stop);
+        var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Cancellation), ask.ActTo, work.Cancellation);
         var choice = ask.BasisKey is null ? null : Choice(Bases(draft).First(each => each.Key == ask.BasisKey), draft, clue.Division);
         var decision = await work.Issue("DOC27", head =>
             office.Quotation.Into(
@@ -314,11 +314,11 @@ internal sealed class DecideOnSpot(
             Place = spot.Place,
         };
         var owner = new ClockOwner(SummaryModule.Life.Type, spot.Id, spot.Division);
-        await clocks.Start(owner, "summary_filing", work.Today, null, null, work.Stop);
+        await clocks.Start(owner, "summary_filing", work.Today, null, null, work.Cancellation);
         if (spot.Cash is { } cash)
-            await clocks.Start(owner, "cash_handover", cash.LandsOn ?? work.Today, null, null, work.Stop);
+            await clocks.Start(owner, "cash_handover", cash.LandsOn ?? work.Today, null, null, work.Cancellation);
         else if (spot.Fine is not null)
-            await clocks.Start(owner, "pay_fine", work.Today, decision.Id, null, work.Stop);
+            await clocks.Start(owner, "pay_fine", work.Today, decision.Id, null, work.Cancellation);
         if (await effect.Do(spot, new(spot.Version), work) is { } why)
             return why;
         work.Say($"当场处罚：{CaseText.PenaltyLine(spot.Penalty())}{(spot.Cash is null ? "" : "，当场收缴")}").Fixed(decision.DocxSha256);
@@ -330,18 +330,18 @@ internal sealed class DecideOnSpot(
         if (string.Join('；', reasons.OfType<string>()) is { Length: > 0 } because)
             work.Because(because);
         // One act is fined once (处罚法 art 29), however many clues spoke of it.
-        foreach (var each in (await db.VisitedWith(clue, work.Stop)).Prepend(clue))
+        foreach (var each in (await db.VisitedWith(clue, work.Cancellation)).Prepend(clue))
             if (await work.Along<Clue, PunishOnSpot, PunishOnSpot.Decided>(each, new(spot.Id, spot.Number, $"/spot-penalties/{spot.Id}")) is { } open)
                 return open;
         return null;
     }
 
-    private async Task<Refusal?> Nameless(Party party, string? enterpriseId, CancellationToken stop) =>
+    private async Task<Refusal?> Nameless(Party party, string? enterpriseId, CancellationToken ct) =>
         party.Form is not null
-            ? PaperHeading.Of(party, "请在本页填全。", null) ?? await office.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", stop)
+            ? PaperHeading.Of(party, "请在本页填全。", null) ?? await office.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct)
         : enterpriseId is null ? PaperHeading.Of(party, "当事人是公民的请在本页填全；是单位的，请按普通程序立案后补正当事人信息。", null)
         : PaperHeading.Of(party, "请监控中心或者监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
-            ?? await office.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", stop);
+            ?? await office.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct);
 
     private Outcome<(string Violated, string Basis)> Articles(Request ask, CaseDraft draft, Party party, string division)
     {

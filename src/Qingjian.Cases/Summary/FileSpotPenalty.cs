@@ -11,7 +11,7 @@ internal sealed class FileSpotPenalty(Clocks clocks) : ActOnSpotPenalty<Plain>(c
     protected override async Task<Refusal?> Change(SpotPenalty spot, Plain ask, Work work)
     {
         spot.FiledOn = work.Today;
-        await Clocks.End(spot.Id, "summary_filing", work.Today, "已备案", work.Stop);
+        await Clocks.End(spot.Id, "summary_filing", work.Today, "已备案", work.Cancellation);
         return null;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb
     {
         if (await act.Do(ask.StandIn, ask.Outcome, work) is { } why)
             return why;
-        await cases.Keep(ask.StandIn, work.Stop);
+        await cases.Keep(ask.StandIn, work.Cancellation);
         if (ask.StandIn.State == CaseState.Revoked)
         {
             if (await RevokeSpotPenalty.WindUp(db, clocks, thing, work) is { } open)
@@ -34,7 +34,7 @@ internal sealed class FollowsOnTheSpot(MattersDb db) : IFollowsOnTheSpot
 {
     public async Task<Refusal?> Follow(CaseWork work, FollowOutcome.Told told) =>
         await work.Along<SpotPenalty, FollowOnSpot, FollowOnSpot.Told>(
-            (await db.Set<SpotPenalty>().FindAsync([work.Case.Id], work.Stop))!,
+            (await db.Set<SpotPenalty>().FindAsync([work.Case.Id], work.Cancellation))!,
             new(work.Case, told)
         );
 }

@@ -28,15 +28,15 @@ internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts 
 {
     public bool OnTheSpot => true;
 
-    public async Task<FineBook> Book(string id, CancellationToken stop) => await cases.Find(id, stop) is { } file ? await debts.Book(file, stop) : new([], []);
+    public async Task<FineBook> Book(string id, CancellationToken ct) => await cases.Find(id, ct) is { } file ? await debts.Book(file, ct) : new([], []);
 
-    public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken stop)
+    public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct)
     {
-        var spot = await db.Set<SpotPenalty>().SingleAsync(each => each.Id == id, stop);
+        var spot = await db.Set<SpotPenalty>().SingleAsync(each => each.Id == id, ct);
         return await desk.Take<PaySpotPenalty, PaySpotPenalty.Request>(
             spot,
             new(spot.Version, payment.On, payment.Principal, payment.ReceiptNo, payment.LateFee, payment.Channel),
-            stop
+            ct
         );
     }
 }

@@ -21,8 +21,8 @@ internal sealed class ReceiveCash(Clocks clocks) : ActOnSpotPenalty<ReceiveCash.
         if (ask.On < BeijingTime.DayOf(spot.DecidedAt))
             return Refusal.OfField("cash-day", "on", "日期应在收缴之后、今天之前。");
         spot.Cash = spot.Cash! with { HandedInOn = ask.On };
-        await Clocks.End(spot.Id, "cash_handover", ask.On, "已交至机关", work.Stop);
-        await Clocks.Start(new(SummaryModule.Life.Type, spot.Id, spot.Division), "cash_bank", ask.On, null, null, work.Stop);
+        await Clocks.End(spot.Id, "cash_handover", ask.On, "已交至机关", work.Cancellation);
+        await Clocks.Start(new(SummaryModule.Life.Type, spot.Id, spot.Division), "cash_bank", ask.On, null, null, work.Cancellation);
         return null;
     }
 }

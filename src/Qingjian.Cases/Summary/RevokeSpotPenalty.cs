@@ -10,8 +10,8 @@ internal sealed class RevokeSpotPenalty(SpotCases cases, RevokeDecision act, Mat
     /// <summary>What is left to do when it is revoked, by whomever.</summary>
     public static async Task<Refusal?> WindUp(MattersDb db, Clocks clocks, SpotPenalty spot, Work work)
     {
-        await clocks.End(spot.Id, "summary_filing", work.Today, "决定已撤销", work.Stop);
-        spot.Acted(work.Now, await clocks.Running(spot.Id, work.Stop));
+        await clocks.End(spot.Id, "summary_filing", work.Today, "决定已撤销", work.Cancellation);
+        spot.Acted(work.Now, await clocks.Running(spot.Id, work.Cancellation));
         return await CloseSpotPenalty.EndOrigin(db, spot, "已撤销", stands: false, work);
     }
 

@@ -13,10 +13,10 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
     // A page asks once for each of its buttons.
     private readonly Dictionary<string, (Agency? Agency, string? ThreadId)> origins = [];
 
-    public async Task<Case?> Find(string id, CancellationToken stop) =>
-        await db.Set<SpotPenalty>().FindAsync([id], stop) is { } spot ? await Of(spot, stop) : null;
+    public async Task<Case?> Find(string id, CancellationToken ct) =>
+        await db.Set<SpotPenalty>().FindAsync([id], ct) is { } spot ? await Of(spot, ct) : null;
 
-    public async Task<IReadOnlyList<Case>> Fined(DateOnly from, DateOnly to, Func<Party, string?, bool> meant, CancellationToken stop)
+    public async Task<IReadOnlyList<Case>> Fined(DateOnly from, DateOnly to, Func<Party, string?, bool> meant, CancellationToken ct)
     {
         var (first, last) = (BeijingTime.StartOf(from), BeijingTime.EndOf(to));
         var spots = await db.Set<SpotPenalty>()
@@ -24,21 +24,21 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
             .AsNoTracking()
             .Where(spot => spot.Fine != null && spot.RevokedOn == null && spot.DecidedAt >= first && spot.DecidedAt <= last)
             .OrderBy(spot => spot.DecidedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var standIns = new List<Case>();
         foreach (var spot in spots.Where(spot => meant(spot.Party, spot.EnterpriseId)))
-            if (await Of(spot, stop) is { } standIn)
+            if (await Of(spot, ct) is { } standIn)
                 standIns.Add(standIn);
         return standIns;
     }
 
     /// <summary>Its stand-in; null where no agency covers its division any more.</summary>
-    public async Task<Case?> Of(SpotPenalty spot, CancellationToken stop)
+    public async Task<Case?> Of(SpotPenalty spot, CancellationToken ct)
     {
         if (!origins.TryGetValue(spot.Id, out var origin))
             origins[spot.Id] = origin = (
-                await agencies.For(spot.Division, stop),
-                await db.Clues.Where(clue => clue.Id == spot.ClueId).Select(clue => clue.ThreadId).SingleOrDefaultAsync(stop)
+                await agencies.For(spot.Division, ct),
+                await db.Clues.Where(clue => clue.Id == spot.ClueId).Select(clue => clue.ThreadId).SingleOrDefaultAsync(ct)
             );
         if (origin.Agency is not { } agency)
             return null;
@@ -74,15 +74,15 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
             Law = new(basis, [basis], "", by, spot.DecidedAt),
             Decision = revoked ? null : decision,
             Execution = revoked ? null : (spot.Execution ?? new([])) with { Payments = spot.Payments },
-            Undone = revoked && spot.Undone.Count == 0 ? [await Revocation(spot, decision, agency, stop)] : spot.Undone,
+            Undone = revoked && spot.Undone.Count == 0 ? [await Revocation(spot, decision, agency, ct)] : spot.Undone,
             Refunds = spot.Refunds,
             Tracks = spot.Tracks,
         };
     }
 
-    public async Task Keep(Case standIn, CancellationToken stop)
+    public async Task Keep(Case standIn, CancellationToken ct)
     {
-        var spot = (await db.Set<SpotPenalty>().FindAsync([standIn.Id], stop))!;
+        var spot = (await db.Set<SpotPenalty>().FindAsync([standIn.Id], ct))!;
         (spot.Undone, spot.Refunds, spot.Tracks) = (standIn.Undone, standIn.Refunds, standIn.Tracks);
         spot.Execution = standIn.Execution is { } execution ? execution with { Payments = [] } : null;
         spot.Amended = standIn.Decision?.PaperId == spot.PaperId ? null : standIn.Decision;
@@ -90,9 +90,9 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
             (spot.Fine, spot.Payments) = (decision.Penalty.Fine, [.. standIn.Execution?.Payments ?? []]);
         else
             (spot.RevokedOn, spot.Ground) = (standIn.Undone[^1].On, standIn.Undone[^1].Ground);
-        var balance = (await debts.Book(standIn, stop)).On(db.Today);
+        var balance = (await debts.Book(standIn, ct)).On(db.Today);
         (spot.Unsettled, spot.Overpaid) = (balance is { Outstanding.Yuan: > 0 } or { ToRefund.Yuan: > 0 }, balance.ToRefund > Money.Zero);
-        spot.Acted(db.Now, await clocks.Running(spot.Id, stop));
+        spot.Acted(db.Now, await clocks.Running(spot.Id, ct));
     }
 
     private static CaseState StateOf(SpotPenalty spot) =>
@@ -106,9 +106,9 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
         };
 
     // An older build kept no more of a revocation than its day and ground.
-    private async Task<UndoneDecision> Revocation(SpotPenalty spot, Decision decision, Agency agency, CancellationToken stop)
+    private async Task<UndoneDecision> Revocation(SpotPenalty spot, Decision decision, Agency agency, CancellationToken ct)
     {
-        var (on, due) = (spot.RevokedOn!.Value, (await clocks.Latest(spot.Id, "pay_fine", stop))?.DueOn);
+        var (on, due) = (spot.RevokedOn!.Value, (await clocks.Latest(spot.Id, "pay_fine", ct))?.DueOn);
         return new(on, UndoneHow.Revoked, UndoneBy.Agency, agency.Name, spot.Ground!.Value, "", "", decision)
         {
             Account = spot.Fine is { } fine

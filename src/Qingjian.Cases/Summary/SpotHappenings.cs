@@ -6,14 +6,14 @@ internal sealed class SpotHappenings : ISourceHappenings
     public IReadOnlyDictionary<string, Duty> Matters { get; } = new Dictionary<string, Duty> { ["spot-penalty"] = Duty.ReadCases };
     public IReadOnlyDictionary<string, Duty> Stepwise => Matters;
 
-    public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop) =>
+    public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<SourceHappening>>([]);
 }
 
 /// <summary>A penalty on the spot is a penalty on record, unless it was revoked.</summary>
 internal sealed class SpotConduct(MattersDb db) : IConduct
 {
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         if (kind != "penalty")
             return [];
@@ -21,7 +21,7 @@ internal sealed class SpotConduct(MattersDb db) : IConduct
             .Where(spot => spot.State != SpotState.Revoked && spot.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(spot.EnterpriseId)))
             .OrderByDescending(spot => spot.DecidedAt)
             .Select(spot => new Deed(spot.EnterpriseId!, BeijingTime.DayOf(spot.DecidedAt), spot.Number, "/spot-penalties/" + spot.Id))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. found.Where(deed => deed.On >= from && deed.On <= to)];
     }
 }

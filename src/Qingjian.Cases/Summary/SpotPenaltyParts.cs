@@ -48,26 +48,26 @@ internal static class SpotPenaltyParts
         Debts debts,
         SideTracks tracks,
         Desk<SpotPenalty> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<SpotPenalty>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } spot)
+        if (await db.Set<SpotPenalty>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } spot)
             return Problems.NotFound();
-        if (await cases.Of(spot, stop) is not { } file)
+        if (await cases.Of(spot, ct) is not { } file)
             return SpotCases.NoAgency.ToProblem();
-        var account = await ReadAccount.Of(file, db.Today, mayDefer: false, debts, stop);
+        var account = await ReadAccount.Of(file, db.Today, mayDefer: false, debts, ct);
         var papers = new List<ReadCase.PaperView>();
-        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == id).OldestFirst().ToListAsync(stop))
-            papers.Add(ReadCase.View(paper) with { Next = await desk.Next(spot, paper, stop) });
+        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == id).OldestFirst().ToListAsync(ct))
+            papers.Add(ReadCase.View(paper) with { Next = await desk.Next(spot, paper, ct) });
         return TypedResults.Ok(
             new Standing(
                 account.Balance,
                 spot.Payments,
-                [.. (await debts.ClocksOf(file, stop)).Select(ClockLine.Of)],
+                [.. (await debts.ClocksOf(file, ct)).Select(ClockLine.Of)],
                 account,
                 file.Execution,
                 papers,
-                [.. (await tracks.Of(file, stop)).Select(TrackLine.Of)],
+                [.. (await tracks.Of(file, ct)).Select(TrackLine.Of)],
                 [.. spot.Undone.Select(ReadCase.UndoneView.Of)],
                 spot.Version
             )
@@ -80,12 +80,12 @@ internal static class SpotPenaltyParts
         ProveService.Request request,
         MattersDb db,
         Desk<SpotPenalty> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, stop) is not { } served)
+        if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, ct) is not { } served)
             return Problems.NotFound();
-        var answer = await desk.Ask<ProveSpotService, ProveService.Request>(id, served, request, stop);
+        var answer = await desk.Ask<ProveSpotService, ProveService.Request>(id, served, request, ct);
         return answer.Try(out var done, out var problem) ? TypedResults.Ok(new Served(done.Thing.Version)) : problem;
     }
 
@@ -95,14 +95,14 @@ internal static class SpotPenaltyParts
         ServePaper.Request request,
         MattersDb db,
         Desk<SpotPenalty> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, stop) is not { } served)
+        if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, ct) is not { } served)
             return Problems.NotFound();
         var answer = served.IsDecision()
-            ? await desk.Ask<ServeSpotChange, ServePaper.Request>(id, served, request, stop)
-            : await desk.Ask<ServeSpotPaper, ServePaper.Request>(id, served, request, stop);
+            ? await desk.Ask<ServeSpotChange, ServePaper.Request>(id, served, request, ct)
+            : await desk.Ask<ServeSpotPaper, ServePaper.Request>(id, served, request, ct);
         return answer.Try(out var done, out var problem) ? TypedResults.Ok(new Served(done.Thing.Version)) : problem;
     }
 }

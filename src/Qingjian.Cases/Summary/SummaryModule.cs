@@ -56,7 +56,7 @@ internal static class SummaryModule
             .AddLife<MattersDb, SpotPenalty>(Life)
             .Corrects<SpotPenalty>(it =>
                 it.By(Duty.ExecuteDecisions)
-                    .Parts<CorrectCase>((finder, x, stop) => finder.Parts(x, stop))
+                    .Parts<CorrectCase>((finder, x, ct) => finder.Parts(x, ct))
                     .Then(slip => slip.Get<CorrectCase>().Correct(slip))
                     .NotCorrected("决定书已经当场交给当事人，它和当场收缴的记录不能改写。有错的请撤销决定，重新作出。")
                     .WithdrawnBy("revoke")

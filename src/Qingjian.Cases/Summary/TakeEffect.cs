@@ -9,12 +9,12 @@ internal sealed class TakeEffect(SpotCases cases, CaseOffice office, Debts debts
 {
     public override async Task<Refusal?> Do(SpotPenalty thing, Plain ask, Work work)
     {
-        if (await cases.Of(thing, work.Stop) is not { Decision: { } decision } file)
+        if (await cases.Of(thing, work.Cancellation) is not { Decision: { } decision } file)
             return SpotCases.NoAgency;
         foreach (var key in new[] { "review_apply", "litigation" })
-            await office.Clocks.Start(file.ClockOwner(), key, decision.On, decision.PaperId, null, work.Stop);
+            await office.Clocks.Start(file.ClockOwner(), key, decision.On, decision.PaperId, null, work.Cancellation);
         await debts.Settle(new CaseWork(office, file, work));
-        await cases.Keep(file, work.Stop);
+        await cases.Keep(file, work.Cancellation);
         if (thing.State != SpotState.Closed)
             work.Tell(new CaseDecided(file.Id, decision.PaperId, decision.Number, file.Division, file.EnterpriseId, decision.On, NoPenalty: false));
         return null;
@@ -24,12 +24,12 @@ internal sealed class TakeEffect(SpotCases cases, CaseOffice office, Debts debts
 /// <summary>Does that for the penalties that an older build stored without.</summary>
 internal sealed class CatchUpSpotPenalties(MattersDb db, Desk<SpotPenalty> desk) : IDataMigration
 {
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
         var behind = await db.Set<SpotPenalty>()
             .Where(spot => spot.State != SpotState.Revoked && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == spot.Id && clock.Key == "litigation"))
             .Select(spot => spot.Id)
-            .ToListAsync(stop);
-        return await desk.Each<TakeEffect, Plain>(behind, spot => new(spot.Version), stop) == behind.Count;
+            .ToListAsync(ct);
+        return await desk.Each<TakeEffect, Plain>(behind, spot => new(spot.Version), ct) == behind.Count;
     }
 }

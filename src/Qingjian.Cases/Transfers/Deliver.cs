@@ -18,7 +18,7 @@ internal abstract class Deliver<T, TAsk>(CaseOffice office, Materials materials)
     {
         if (work.NotHandler() is { } other)
             return other;
-        var missing = (await materials.Of(track, work.Stop)).Where(line => line.Missing).Select(line => line.Material.InChinese()).ToList();
+        var missing = (await materials.Of(track, work.Cancellation)).Where(line => line.Missing).Select(line => line.Material.InChinese()).ToList();
         return missing.Count == 0
             ? null
             : Refusal.Of("materials-missing", $"移送材料尚缺{string.Join("、", missing)}（{CaseText.Article(materials.SetOf(track).Source)}）。请先补充材料。");
@@ -26,7 +26,7 @@ internal abstract class Deliver<T, TAsk>(CaseOffice office, Materials materials)
 
     protected sealed override async Task<Refusal?> Do(T track, TAsk request, CaseWork work)
     {
-        var lines = await materials.Of(track, work.Stop);
+        var lines = await materials.Of(track, work.Cancellation);
         var letter = await Send(track, request, lines, work);
         track.Enclosures = [.. lines.SelectMany(line => line.Items), Enclosure.Of(TransferMaterial.Other, letter)];
         (track.Number, track.DeliveredAt) = (letter.Number!, work.Now);

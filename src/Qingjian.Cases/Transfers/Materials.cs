@@ -13,10 +13,10 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SideTracks tracks
     public MaterialSet SetOf(Transfer transfer) => law.Set(tracks.TypeOf(transfer), BeijingTime.DayOf(transfer.DeliveredAt ?? db.Now));
 
     /// <summary>What would go out now; after the delivery, what did.</summary>
-    public async Task<IReadOnlyList<MaterialLine>> Of(Transfer transfer, CancellationToken stop)
+    public async Task<IReadOnlyList<MaterialLine>> Of(Transfer transfer, CancellationToken ct)
     {
         var rules = SetOf(transfer).Materials;
-        var all = (transfer.DeliveredAt is null ? [.. await InFile(transfer.CaseId, rules, stop), .. transfer.Enclosures] : transfer.Enclosures).ToLookup(
+        var all = (transfer.DeliveredAt is null ? [.. await InFile(transfer.CaseId, rules, ct), .. transfer.Enclosures] : transfer.Enclosures).ToLookup(
             each => each.Material
         );
         var needs = rules.ToDictionary(rule => rule.Material, rule => rule.Need);
@@ -38,14 +38,14 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SideTracks tracks
             && each.Words?.Any(word => name.Contains(word, StringComparison.Ordinal)) == true
         ) ?? rules.FirstOrDefault(each => each.EvidenceKinds?.Contains(kind) == true);
 
-    private async Task<List<Enclosure>> InFile(string caseId, IReadOnlyList<MaterialRule> rules, CancellationToken stop)
+    private async Task<List<Enclosure>> InFile(string caseId, IReadOnlyList<MaterialRule> rules, CancellationToken ct)
     {
-        var owners = (await db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == caseId, stop)).Owners();
+        var owners = (await db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == caseId, ct)).Owners();
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(paper => owners.Contains(paper.OwnerId) && paper.CancelledReason == null)
             .OldestFirst()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         List<Enclosure> found =
         [
             .. from rule in rules
@@ -56,7 +56,7 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SideTracks tracks
         ];
         var evidence = db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseId && each.Excluded == null).OrderBy(each => each.Ordinal);
         // An interview goes with its record.
-        foreach (var piece in await evidence.Where(each => each.Origin != "interview").ToListAsync(stop))
+        foreach (var piece in await evidence.Where(each => each.Origin != "interview").ToListAsync(ct))
         {
             var rule = RuleFor(piece.Kind, piece.Name, rules);
             var (kind, id) =
@@ -66,14 +66,14 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SideTracks tracks
             var whole = new Enclosure(rule?.Material ?? TransferMaterial.Evidence, kind, id, piece.Name, piece.Sha256);
             found.Add(whole);
             if (kind == EnclosureKind.Record)
-                found.AddRange((await InRecord(whole, stop)).Where(part => rules.Any(each => each.Material == part.Material)));
+                found.AddRange((await InRecord(whole, ct)).Where(part => rules.Any(each => each.Material == part.Material)));
         }
         return found;
     }
 
     // Interviews and samples of a visit stand in its record.
-    private async Task<IEnumerable<Enclosure>> InRecord(Enclosure record, CancellationToken stop) =>
-        await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == record.Id, stop) is { Content: var content }
+    private async Task<IEnumerable<Enclosure>> InRecord(Enclosure record, CancellationToken ct) =>
+        await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == record.Id, ct) is { Content: var content }
             ?
             [
                 .. content.Interviews.Select(talk => record with { Material = TransferMaterial.Interview, Name = $"对{talk.Person}的询问，载于{record.Name}" }),

@@ -29,31 +29,31 @@ internal static class ReadTransfer
     public static void MapEnclosures<T>(RouteGroupBuilder tracks, Duty reads)
         where T : Correspondence => tracks.MapGet("/{id}/enclosures/{item}", Open<T>).Requires(reads).WithSummary("下载附件");
 
-    private static async Task<Results<Ok<Parts>, ProblemHttpResult>> Handle<T>(string id, MattersDb db, Materials materials, CancellationToken stop)
+    private static async Task<Results<Ok<Parts>, ProblemHttpResult>> Handle<T>(string id, MattersDb db, Materials materials, CancellationToken ct)
         where T : Transfer =>
-        await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } transfer
+        await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } transfer
             ? TypedResults.Ok(
                 new Parts(
                     CaseText.Article(materials.SetOf(transfer).Source),
-                    await materials.Of(transfer, stop),
+                    await materials.Of(transfer, ct),
                     await db.Set<DeadlineInstance>()
                         .AsNoTracking()
                         .Where(clock => clock.OwnerId == id)
                         .OrderBy(clock => clock.Position)
                         .ThenBy(clock => clock.OpenedAt)
                         .Select(clock => ClockLine.Of(clock))
-                        .ToListAsync(stop)
+                        .ToListAsync(ct)
                 )
             )
             : Problems.NotFound();
 
-    private static async Task<Results<Ok<Addressees>, ProblemHttpResult>> Address<T>(string id, MattersDb db, IOutsideBodies bodies, CancellationToken stop)
+    private static async Task<Results<Ok<Addressees>, ProblemHttpResult>> Address<T>(string id, MattersDb db, IOutsideBodies bodies, CancellationToken ct)
         where T : Transfer =>
         await db.Set<Case>()
             .AsNoTracking()
-            .SingleOrDefaultAsync(file => db.Set<T>().Where(each => each.Id == id).Select(each => each.CaseId).Contains(file.Id), stop)
+            .SingleOrDefaultAsync(file => db.Set<T>().Where(each => each.Id == id).Select(each => each.CaseId).Contains(file.Id), ct)
             is { Agency.Division: var area }
-            ? TypedResults.Ok(new Addressees(await bodies.Name(Role.Police, area, stop), await bodies.Name(Role.Prosecutor, area, stop)))
+            ? TypedResults.Ok(new Addressees(await bodies.Name(Role.Police, area, ct), await bodies.Name(Role.Prosecutor, area, ct)))
             : Problems.NotFound();
 
     private static async Task<Results<FileContentHttpResult, FileStreamHttpResult, ProblemHttpResult>> Open<T>(
@@ -64,22 +64,22 @@ internal static class ReadTransfer
         PrintedRecord records,
         FileStore files,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     )
         where T : Correspondence
     {
-        if (await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } track)
+        if (await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } track)
             return Problems.NotFound();
-        var all = track.Enclosed().Concat(track is Transfer transfer ? (await materials.Of(transfer, stop)).SelectMany(line => line.Items) : []);
+        var all = track.Enclosed().Concat(track is Transfer transfer ? (await materials.Of(transfer, ct)).SelectMany(line => line.Items) : []);
         switch (all.FirstOrDefault(each => each.Id == item)?.Kind)
         {
             case EnclosureKind.Paper:
-                var sent = await ReadPaper.AsSent(db, await db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == item, stop), stop);
+                var sent = await ReadPaper.AsSent(db, await db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == item, ct), ct);
                 return sent.Result is FileContentHttpResult whole ? whole : (ProblemHttpResult)sent.Result;
             case EnclosureKind.Record:
-                var record = await db.Inspections.AsNoTracking().SingleAsync(each => each.Id == item, stop);
-                return TypedResults.File(await records.Docx(record, stop), Word, $"现场检查（勘察）笔录 {record.Number}.docx");
-            case EnclosureKind.File or EnclosureKind.Upload when (await files.ShowNamed(item, http, stop)).Result is FileStreamHttpResult shown:
+                var record = await db.Inspections.AsNoTracking().SingleAsync(each => each.Id == item, ct);
+                return TypedResults.File(await records.Docx(record, ct), Word, $"现场检查（勘察）笔录 {record.Number}.docx");
+            case EnclosureKind.File or EnclosureKind.Upload when (await files.ShowNamed(item, http, ct)).Result is FileStreamHttpResult shown:
                 return shown;
             default:
                 return Problems.NotFound();

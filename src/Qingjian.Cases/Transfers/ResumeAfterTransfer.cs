@@ -26,7 +26,7 @@ internal sealed class ResumeAfterTransfer(CaseOffice office) : ActOnCase<Reasone
             .Db.Steps.Where(step => step.ObjectId == work.Case.Id && step.Kind == $"case.{EndByTransfer.Name}")
             .OrderByDescending(step => step.Position)
             .Select(step => step.FromState)
-            .FirstAsync(work.Stop);
+            .FirstAsync(work.Cancellation);
         (work.Case.State, work.Case.Closing) = (Enum.Parse<CaseState>(before!), null);
         return null;
     }

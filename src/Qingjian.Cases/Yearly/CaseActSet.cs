@@ -48,12 +48,12 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
-        [.. await Seized(slice, stop), .. await Executed(slice, stop), .. await Reviewed(slice, stop), .. await Transferred(slice, stop)];
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
+        [.. await Seized(slice, ct), .. await Executed(slice, ct), .. await Reviewed(slice, ct), .. await Transferred(slice, ct)];
 
     private static Measure Of(Member kind, string definition) => Measure.Count<Row>(kind.Key, kind.Name, "件", definition, row => row.Kind == kind);
 
-    private Task<IReadOnlyList<CountedRow>> Seized(ListQuery slice, CancellationToken stop) =>
+    private Task<IReadOnlyList<CountedRow>> Seized(ListQuery slice, CancellationToken ct) =>
         db.Set<Seizure>()
             .Where(one => one.InEffectAt != null)
             .In(slice.Division)
@@ -74,19 +74,19 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
                     BeijingTime.DayOf(one.InEffectAt!.Value),
                     one.Kind == SeizureKind.Sealing ? Sealing : Impounding
                 ),
-                stop
+                ct
             );
 
-    private async Task<IEnumerable<Row>> Executed(ListQuery slice, CancellationToken stop)
+    private async Task<IEnumerable<Row>> Executed(ListQuery slice, CancellationToken ct)
     {
         var cases = db.Set<Case>().In(slice.Division).Where(one => one.Execution != null);
         List<Account> accounts =
         [
-            .. await cases.Select(one => new Account(one.Id, one.Number, one.Title, one.Division, one.Execution, null)).ToListAsync(stop),
+            .. await cases.Select(one => new Account(one.Id, one.Number, one.Title, one.Division, one.Execution, null)).ToListAsync(ct),
             .. await db.Set<SpotPenalty>()
                 .In(slice.Division)
                 .Select(one => new Account(one.Id, one.Number, one.PartyName, one.Division, one.Execution, one.Payments))
-                .ToListAsync(stop),
+                .ToListAsync(ct),
         ];
         return from one in accounts
             let paid = (one.Payments ?? one.Execution!.Payments).Where(payment => payment.LateFee.Yuan > 0).Max(payment => (DateOnly?)payment.On)
@@ -95,7 +95,7 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
             select new Row($"{one.Number} {one.Title}", $"/{(one.Payments is null ? "cases" : "spot-penalties")}/{one.Id}", one.Division, act.Day, act.Kind);
     }
 
-    private async Task<IEnumerable<Row>> Reviewed(ListQuery slice, CancellationToken stop)
+    private async Task<IEnumerable<Row>> Reviewed(ListQuery slice, CancellationToken ct)
     {
         var reviews = await (
             from file in db.Set<Case>().In(slice.Division)
@@ -109,14 +109,14 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
                 step.At,
                 Returned = step.Kind != "case.pass-legal-review",
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return from review in reviews
             group review by review.Id into ofCase
             let first = ofCase.MinBy(review => review.At)!
             select new Row(first.Title, $"/cases/{first.Id}", first.Division, BeijingTime.DayOf(first.At), Review, ofCase.Any(review => review.Returned));
     }
 
-    private Task<IReadOnlyList<CountedRow>> Transferred(ListQuery slice, CancellationToken stop) =>
+    private Task<IReadOnlyList<CountedRow>> Transferred(ListQuery slice, CancellationToken ct) =>
         db.Set<CrimeTransfer>()
             .Where(one => one.DeliveredAt != null)
             .In(slice.Division)
@@ -129,5 +129,5 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
                 one.DeliveredAt,
                 Received = one.State != CrimeState.Delivered,
             })
-            .ToCounted(one => new Row(one.Title, $"/cases/{one.CaseId}", one.Division, BeijingTime.DayOf(one.DeliveredAt!.Value), Crime, one.Received), stop);
+            .ToCounted(one => new Row(one.Title, $"/cases/{one.CaseId}", one.Division, BeijingTime.DayOf(one.DeliveredAt!.Value), Crime, one.Received), ct);
 }

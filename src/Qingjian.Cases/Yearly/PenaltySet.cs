@@ -52,7 +52,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
 
     public IQueryable<string> Ids => db.Set<CaseTally>().Where(tally => tally.Article != null).Select(tally => tally.Id);
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var (decided, undone) = (
             new TallyFilter().Of(slice, db).Select(tally => tally.Id),
@@ -72,11 +72,11 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
                 file.Undone,
             })
             .Take(IDataset.Most + 1)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var imported = await db.Set<BroughtIn>()
             .Where(row => row.Kind == PastKind.Decision && decided.Contains(row.Id))
             .Select(row => new { row.Id, row.Cells })
-            .ToDictionaryAsync(row => row.Id, row => row.Cells.GetValueOrDefault(ImportOldDecisions.Imposed, ""), stop);
+            .ToDictionaryAsync(row => row.Id, row => row.Cells.GetValueOrDefault(ImportOldDecisions.Imposed, ""), ct);
         var ordinary =
             from file in cases
             from one in Decisions(file.Decision, file.Undone)
@@ -116,7 +116,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
                 {
                     EnterpriseId = one.EnterpriseId,
                 },
-                stop
+                ct
             );
         return [.. ordinary, .. onTheSpot];
     }

@@ -5,11 +5,11 @@ namespace Qingjian.Exchange.Batches;
 /// <summary>The rows that leave with a batch as platforms read them: headings in the first row and nothing above, every cell text.</summary>
 internal sealed class BatchTable(UpwardForm form, List<List<string>> rows)
 {
-    public static async Task<Outcome<BatchTable>> Of(UpwardBatch batch, ExchangeDb db, CancellationToken stop)
+    public static async Task<Outcome<BatchTable>> Of(UpwardBatch batch, ExchangeDb db, CancellationToken ct)
     {
         if (batch.State is UpwardBatchState.Draft or UpwardBatchState.Dropped)
             return Refusal.Of("batch-not-sealed", "请先定稿，再下载上报文件。");
-        var rows = await db.Leaving(batch).Where(row => !db.CaseSeals.Any(seal => seal.ObjectId == row.MatterId)).Select(row => row.Cells).ToListAsync(stop);
+        var rows = await db.Leaving(batch).Where(row => !db.CaseSeals.Any(seal => seal.ObjectId == row.MatterId)).Select(row => row.Cells).ToListAsync(ct);
         return rows.Count == batch.Count
             ? new BatchTable(batch.Form, rows)
             : Refusal.Of("batch-secret", "这一批里有事项后来列入了专案，不能再导出。还没有上报的，请作废后重新生成。");
@@ -42,11 +42,11 @@ internal sealed class BatchTable(UpwardForm form, List<List<string>> rows)
 internal static class LeavingRows
 {
     /// <summary>The files that go along, each with the place of its row from 0, in a steady order.</summary>
-    public static async Task<List<(int Row, StoredFile File)>> Attached(this ExchangeDb db, UpwardBatch batch, FileStore files, CancellationToken stop)
+    public static async Task<List<(int Row, StoredFile File)>> Attached(this ExchangeDb db, UpwardBatch batch, FileStore files, CancellationToken ct)
     {
-        var matters = batch.Form.Partner is null ? [] : await db.Leaving(batch).Select(row => row.Matter).ToListAsync(stop);
+        var matters = batch.Form.Partner is null ? [] : await db.Leaving(batch).Select(row => row.Matter).ToListAsync(ct);
         var named = matters.SelectMany((matter, row) => (matter.Files ?? []).Select(file => (Row: row, file.Id))).ToList();
-        var stored = (await files.FindNamed(named.ConvertAll(each => each.Id), stop)).ToDictionary(file => file.Id);
+        var stored = (await files.FindNamed(named.ConvertAll(each => each.Id), ct)).ToDictionary(file => file.Id);
         return named.ConvertAll(each => (each.Row, stored[each.Id]));
     }
 

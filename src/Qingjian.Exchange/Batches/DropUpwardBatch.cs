@@ -5,7 +5,7 @@ internal sealed class DropUpwardBatch(ExchangeDb db) : ActOn<UpwardBatch, Reason
 {
     public override async Task<Refusal?> Do(UpwardBatch thing, Reasoned ask, Work work)
     {
-        db.RemoveRange(await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == thing.Id).ToListAsync(work.Stop));
+        db.RemoveRange(await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == thing.Id).ToListAsync(work.Cancellation));
         (thing.Count, thing.Held, thing.Further) = (0, 0, 0);
         return null;
     }

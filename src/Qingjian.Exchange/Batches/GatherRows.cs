@@ -13,25 +13,25 @@ internal sealed class GatherRows(ExchangeDb db, UpwardForms forms)
     /// <summary>Matters that were passed over because they lie in a batch that has not left.</summary>
     public int Waiting { get; private set; }
 
-    public async Task<Refusal?> Into(UpwardBatch batch, CancellationToken stop)
+    public async Task<Refusal?> Into(UpwardBatch batch, CancellationToken ct)
     {
         var (form, matters) = (batch.Form, forms.Rows(batch.Form));
         if (form.Fault(matters) is { } unfit)
             return unfit;
-        var last = await LastTold(batch, stop);
-        var mended = await db.Returns.Where(one => one.State == ReturnedRowState.Mended).Select(one => one.RowId).ToHashSetAsync(stop);
-        var supplied = await Supplement.Of(db, form.Name, null, stop);
+        var last = await LastTold(batch, ct);
+        var mended = await db.Returns.Where(one => one.State == ReturnedRowState.Mended).Select(one => one.RowId).ToHashSetAsync(ct);
+        var supplied = await Supplement.Of(db, form.Name, null, ct);
         var byHand = await db
             .Entries.Where(one => one.FormName == form.Name && (one.State == OutsideEntryState.Entered || one.State == OutsideEntryState.Waived))
             .Select(one => one.MatterId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         // Not even its own team sends a sealed case out.
-        var secret = await db.CaseSeals.Select(seal => seal.ObjectId).ToHashSetAsync(stop);
+        var secret = await db.CaseSeals.Select(seal => seal.ObjectId).ToHashSetAsync(ct);
         var (filler, area, names) = (new FormFiller(form), DivisionScope.Prefix(batch.Division), new Dictionary<string, string>());
         var headings = form.Columns.Select(column => column.Name).ToList();
         (batch.Count, batch.Held, batch.Further) = (0, 0, 0);
         var attached = 0L;
-        await foreach (var fields in matters!.Read(form.Since, null, stop))
+        await foreach (var fields in matters!.Read(form.Since, null, ct))
         {
             var matter = fields.Matter;
             if (secret.Contains(matter.Id) || !matter.Division.StartsWith(area, StringComparison.Ordinal))
@@ -78,11 +78,11 @@ internal sealed class GatherRows(ExchangeDb db, UpwardForms forms)
     }
 
     // Of every area: a source may have left from another county before it was moved.
-    private async Task<Dictionary<string, Told>> LastTold(UpwardBatch batch, CancellationToken stop)
+    private async Task<Dictionary<string, Told>> LastTold(UpwardBatch batch, CancellationToken ct)
     {
         var rows = db.Rows.IgnoreQueryFilters().Where(row => row.FormName == batch.FormName && row.BatchId != batch.Id && row.Ordinal != null);
         return await rows.Where(row => !rows.Any(later => later.MatterId == row.MatterId && later.Ordinal > row.Ordinal))
             .Select(row => new Told(row.Id, row.MatterId, row.Ordinal, row.Sha256, row.State))
-            .ToDictionaryAsync(told => told.MatterId, stop);
+            .ToDictionaryAsync(told => told.MatterId, ct);
     }
 }

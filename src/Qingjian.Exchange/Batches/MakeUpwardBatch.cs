@@ -15,15 +15,15 @@ internal static class MakeUpwardBatch
         UpwardForms forms,
         GatherRows gather,
         Desk<UpwardBatch> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await forms.OfBatch(request.Form, stop) is not { } form)
+        if (await forms.OfBatch(request.Form, ct) is not { } form)
             return Refusal.OfField("no-form", "form", "没有这张报表，请从列表中选择。").ToProblem();
-        if (await db.Unsent(db.Caller.DivisionCode, form.Name).Select(one => one.Number).FirstOrDefaultAsync(stop) is { } open)
+        if (await db.Unsent(db.Caller.DivisionCode, form.Name).Select(one => one.Number).FirstOrDefaultAsync(ct) is { } open)
             return Refusal.Of("batch-open", $"这张报表的{open}还没有上报，请先上报或者作废。").ToProblem();
         var batch = Empty(form, db);
-        if (await gather.Into(batch, stop) is { } why)
+        if (await gather.Into(batch, ct) is { } why)
             return why.ToProblem();
         if (batch.Count + batch.Held == 0 && gather.Waiting > 0)
             return Refusal.Of("batch-open", $"有{gather.Waiting}条已列入其他单位尚未上报的批次，请联系其上报或者作废。").ToProblem();
@@ -31,8 +31,8 @@ internal static class MakeUpwardBatch
             return Refusal.Of("nothing-to-report", $"没有新增或者变更的{form.Subject}，不用{(form.Partner is null ? "上报" : "发送")}。").ToProblem();
         // Only now: others wait for a number until the commit.
         var year = db.Today.Year;
-        batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchLife.Type, "", year, stop)}号";
-        await desk.Commit(batch, desk.Begin(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", stop));
+        batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchLife.Type, "", year, ct)}号";
+        await desk.Commit(batch, desk.Begin(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", ct));
         return TypedResults.Ok(new Made(batch.Id));
     }
 

@@ -8,14 +8,14 @@ internal sealed class PackUpwardBatch(ExchangeDb db, FileStore files) : SendUpwa
 {
     public override async Task<Refusal?> Do(UpwardBatch thing, Plain ask, Work work)
     {
-        if (!(await BatchTable.Of(thing, Db, work.Stop)).Try(out var table, out var why))
+        if (!(await BatchTable.Of(thing, Db, work.Cancellation)).Try(out var table, out var why))
             return why;
         var previous = await Db
             .Batches.Where(one => one.Division == thing.Division && one.FormName == thing.FormName && one.ParcelNumber != null)
             .OrderByDescending(one => one.ParcelNumber)
             .Select(one => new { one.ParcelNumber, one.ManifestSha256 })
-            .FirstOrDefaultAsync(work.Stop);
-        var attached = (await Db.Attached(thing, files, work.Stop)).Select(
+            .FirstOrDefaultAsync(work.Cancellation);
+        var attached = (await Db.Attached(thing, files, work.Cancellation)).Select(
             (each, at) => new ManifestFile(Manifest.Attachment(at), each.File.Sha256, each.File.Size, 0) { Row = each.Row, Title = each.File.Name }
         );
         var (form, number) = (thing.Form, (previous?.ParcelNumber ?? 0) + 1);

@@ -48,14 +48,14 @@ internal static class ReadUpwardBatches
         string? format,
         ExchangeDb db,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Batches.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) is not { } batch)
+        if (await db.Batches.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } batch)
             return Problems.NotFound();
-        if (!(await BatchTable.Of(batch, db, stop)).Try(out var table, out var why))
+        if (!(await BatchTable.Of(batch, db, ct)).Try(out var table, out var why))
             return why.ToProblem();
-        await trail.Note(new Act("upward-batch.export", UpwardBatchLife.Type, id, $"下载{batch.Number}的上报文件 {batch.Count} 条"), stop);
+        await trail.Note(new Act("upward-batch.export", UpwardBatchLife.Type, id, $"下载{batch.Number}的上报文件 {batch.Count} 条"), ct);
         return string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase)
             ? TypedResults.File(table.Csv(byCodes: true), "text/csv; charset=utf-8", $"{batch.FormName}-{batch.Number}.csv")
             : TypedResults.File(table.Xlsx(), XlsxBook.MediaType, $"{batch.FormName}-{batch.Number}.xlsx");

@@ -24,29 +24,29 @@ internal static class ReadUpwardRows
         string id,
         [AsParameters] ListQuery query,
         ExchangeDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!await db.Batches.AnyAsync(batch => batch.Id == id, stop))
+        if (!await db.Batches.AnyAsync(batch => batch.Id == id, ct))
             return Problems.NotFound();
-        var page = await db.Rows.AsNoTracking().Where(row => row.BatchId == id).ToPage(query, Orders, Tabs, stop);
+        var page = await db.Rows.AsNoTracking().Where(row => row.BatchId == id).ToPage(query, Orders, Tabs, ct);
         var shown = page.Items.Select(row => row.Id).ToList();
-        var refused = await db.Returns.AsNoTracking().Where(one => shown.Contains(one.RowId)).ToDictionaryAsync(one => one.RowId, one => one.Reasons, stop);
+        var refused = await db.Returns.AsNoTracking().Where(one => shown.Contains(one.RowId)).ToDictionaryAsync(one => one.RowId, one => one.Reasons, ct);
         return TypedResults.Ok(
             page.As(row => new Row(row.Id, row.Matter.Title, row.Party, row.Matter.Path, row.Cause, row.State, refused.GetValueOrDefault(row.Id, row.Faults)))
         );
     }
 
-    public static async Task<Results<Ok<Whole>, ProblemHttpResult>> One(string id, ExchangeDb db, CancellationToken stop)
+    public static async Task<Results<Ok<Whole>, ProblemHttpResult>> One(string id, ExchangeDb db, CancellationToken ct)
     {
-        if (await db.Rows.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) is not { } row)
+        if (await db.Rows.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } row)
             return Problems.NotFound();
         // A county reads its own row in a batch of the city.
-        var form = await db.Batches.IgnoreQueryFilters().Where(batch => batch.Id == row.BatchId).Select(batch => batch.Form).SingleAsync(stop);
+        var form = await db.Batches.IgnoreQueryFilters().Where(batch => batch.Id == row.BatchId).Select(batch => batch.Form).SingleAsync(ct);
         var supplied = await db
             .Supplements.AsNoTracking()
             .Where(one => one.FormName == row.FormName && one.MatterId == row.MatterId)
-            .ToDictionaryAsync(one => one.Heading, stop);
+            .ToDictionaryAsync(one => one.Heading, ct);
         var cells = form.Columns.Zip(row.Cells, (column, text) =>
         {
             var given = supplied.GetValueOrDefault(column.Name);

@@ -7,9 +7,9 @@ internal sealed class RecheckUpwardBatch(ExchangeDb db, UpwardForms forms, Gathe
 {
     public override async Task<Refusal?> Do(UpwardBatch thing, Plain ask, Work work)
     {
-        db.RemoveRange(await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == thing.Id).ToListAsync(work.Stop));
-        thing.Form = await forms.Named(thing.FormName, work.Stop) ?? thing.Form;
-        var why = await gather.Into(thing, work.Stop);
+        db.RemoveRange(await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == thing.Id).ToListAsync(work.Cancellation));
+        thing.Form = await forms.Named(thing.FormName, work.Cancellation) ?? thing.Form;
+        var why = await gather.Into(thing, work.Cancellation);
         // Other rows are another version, also where their counts are the same.
         db.Entry(thing).Property(batch => batch.Count).IsModified = true;
         work.Say($"重新核对：可上报{thing.Count}条，有缺项{thing.Held}条");

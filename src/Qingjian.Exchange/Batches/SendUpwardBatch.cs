@@ -16,16 +16,16 @@ internal class SendUpwardBatch(ExchangeDb db) : ActOn<UpwardBatch, Plain>
 
     public override async Task<Refusal?> Do(UpwardBatch thing, Plain ask, Work work)
     {
-        var rows = await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == thing.Id && row.Ordinal != null).ToListAsync(work.Stop);
+        var rows = await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == thing.Id && row.Ordinal != null).ToListAsync(work.Cancellation);
         rows.ForEach(row => row.State = UpwardRowState.Sent);
         var matters = rows.Select(row => row.MatterId).ToHashSet();
         var unsettled = db.Returns.Where(one => one.FormName == thing.FormName && (one.State == ReturnedRowState.Open || one.State == ReturnedRowState.Mended));
-        foreach (var returned in (await unsettled.ToListAsync(work.Stop)).Where(one => matters.Contains(one.MatterId)))
+        foreach (var returned in (await unsettled.ToListAsync(work.Cancellation)).Where(one => matters.Contains(one.MatterId)))
             if (await work.Along<ReturnedRow, CloseReturnedRow, string>(returned, thing.Number) is { } why)
                 return why;
         var open = await db
             .Entries.Where(one => one.FormName == thing.FormName && (one.State == OutsideEntryState.Waiting || one.State == OutsideEntryState.Changed))
-            .ToDictionaryAsync(one => one.MatterId, work.Stop);
+            .ToDictionaryAsync(one => one.MatterId, work.Cancellation);
         foreach (var row in rows)
             if (
                 open.TryGetValue(row.MatterId, out var entry)

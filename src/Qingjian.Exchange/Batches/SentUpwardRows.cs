@@ -6,18 +6,18 @@ namespace Qingjian.Exchange.Batches;
 /// <summary>What has left with the batches of the caller's area, for their receipts.</summary>
 internal sealed class SentUpwardRows(ExchangeDb db, UpwardForms forms) : ISentRows
 {
-    public async Task<IReadOnlyList<SentForm>> Forms(CancellationToken stop) =>
+    public async Task<IReadOnlyList<SentForm>> Forms(CancellationToken ct) =>
         [
-            .. from form in await forms.All(stop)
+            .. from form in await forms.All(ct)
             select new SentForm(form.Name, form.KnownBy, form.Columns.FirstOrDefault(column => column.Name == form.KnownBy)?.Code),
         ];
 
-    public async Task<IReadOnlyList<SentRow>> Read(string form, CancellationToken stop) =>
+    public async Task<IReadOnlyList<SentRow>> Read(string form, CancellationToken ct) =>
         await (
             from row in db.Rows
             join batch in db.Batches on row.BatchId equals batch.Id
             where row.FormName == form && row.Ordinal != null && batch.State == UpwardBatchState.Sent
             orderby batch.SentOn, row.Ordinal
             select new SentRow(row.Id, row.KnownAs, batch.Number, row.Matter)
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
 }

@@ -19,8 +19,8 @@ internal static class ListImportedChanges
     );
 
     /// <param name="after">The cursor of the last answer; without it the feed begins with the first import of the house.</param>
-    public static async Task<Results<Ok<ChangePage<Change>>, ProblemHttpResult>> Handle(IImportedReadings imported, CancellationToken stop, long after = 0) =>
-        await Cursors.Next<Change>(after, await imported.LastChange(stop), async cursor => [.. (await imported.Changed(after, cursor, stop)).Select(ToChange)]);
+    public static async Task<Results<Ok<ChangePage<Change>>, ProblemHttpResult>> Handle(IImportedReadings imported, CancellationToken ct, long after = 0) =>
+        await Cursors.Next<Change>(after, await imported.LastChange(ct), async cursor => [.. (await imported.Changed(after, cursor, ct)).Select(ToChange)]);
 
     private static Change ToChange(ImportedReading reading) =>
         new(reading.OutletId, reading.Period, reading.Time, reading.Flag, reading.Values, reading.ImportedAt, reading.Converted, reading.Flags);

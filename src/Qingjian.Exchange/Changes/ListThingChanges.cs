@@ -35,14 +35,14 @@ internal static class ListThingChanges
         StepFeed steps,
         CallerContext caller,
         IServiceScopeFactory scopes,
-        CancellationToken stop,
+        CancellationToken ct,
         long after = 0
     )
     {
         List<string> kinds = [.. Told.Where(kind => caller.Current.May(kind.Value)).Select(kind => kind.Key)];
-        return await Cursors.Next<Change>(after, await steps.Length(stop), async cursor =>
+        return await Cursors.Next<Change>(after, await steps.Length(ct), async cursor =>
             [
-                .. (await steps.Between(after, cursor, kinds, stop))
+                .. (await steps.Between(after, cursor, kinds, ct))
                     .Concat(await FromAbove(cursor))
                     .Select(step => new Change(step.Kind, step.Id, step.Act, step.At, step.Division, step.FromState, step.ToState)),
             ]
@@ -52,7 +52,7 @@ internal static class ListThingChanges
         async Task<List<ThingMoved>> FromAbove(long cursor)
         {
             await using var house = scopes.AsHouse();
-            var (own, all) = (caller.Current.Division, await house.ServiceProvider.GetRequiredService<StepFeed>().Between(after, cursor, [Episode], stop));
+            var (own, all) = (caller.Current.Division, await house.ServiceProvider.GetRequiredService<StepFeed>().Between(after, cursor, [Episode], ct));
             return all.FindAll(step => DivisionScope.Prefix(step.Division) is var area && area != own && own.StartsWith(area, StringComparison.Ordinal));
         }
     }

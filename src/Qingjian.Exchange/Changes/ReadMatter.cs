@@ -33,7 +33,7 @@ internal static class ReadMatter
         CallerContext caller,
         IConfiguration settings,
         IServiceProvider services,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // Titles and deadlines are written for the bureau. Enterprises and other authorities have pages that show them less.
@@ -43,7 +43,7 @@ internal static class ReadMatter
             || !caller.Current.May(duty)
         )
             return Problems.NotFound();
-        if (await services.GetServices<EntityLookup>().Single(lookup => lookup.Type == kind).Find(services, id, stop) is not var (entity, state, history))
+        if (await services.GetServices<EntityLookup>().Single(lookup => lookup.Type == kind).Find(services, id, ct) is not var (entity, state, history))
             return Problems.NotFound();
         var inbox = entity.Standing();
         var times = history.Where(entry => entry.ObjectId == id).Select(entry => (DateTimeOffset?)entry.At).ToList();

@@ -27,24 +27,24 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
         services.Hears<LinkSilent, TellWebhooks>().Hears<LinkBack, TellWebhooks>();
     }
 
-    public Task Hear(VerdictReached fact, CancellationToken stop) =>
+    public Task Hear(VerdictReached fact, CancellationToken ct) =>
         webhooks.Tell(
             new($"{fact.VerdictId} {fact.Trigger}", Verdict, "reached", fact.VerdictId, fact.Division, clock.GetUtcNow(), $"/verdicts/{fact.VerdictId}")
             {
                 State = fact.Trigger,
                 OutletId = fact.OutletId,
             },
-            stop
+            ct
         );
 
-    public Task Hear(ExceedanceEnded fact, CancellationToken stop) =>
+    public Task Hear(ExceedanceEnded fact, CancellationToken ct) =>
         fact.Withdrawn is { } id
-            ? AtOutlet(fact.OutletId, new(id, Verdict, "withdrawn", id, "", clock.GetUtcNow(), $"/verdicts/{id}"), stop)
+            ? AtOutlet(fact.OutletId, new(id, Verdict, "withdrawn", id, "", clock.GetUtcNow(), $"/verdicts/{id}"), ct)
             : Task.CompletedTask;
 
-    public async Task Hear(IReadOnlyList<AlarmConditionRaised> facts, CancellationToken stop)
+    public async Task Hear(IReadOnlyList<AlarmConditionRaised> facts, CancellationToken ct)
     {
-        var outlets = await sources.Outlets([.. facts.Select(fact => fact.OutletId).Distinct()], stop);
+        var outlets = await sources.Outlets([.. facts.Select(fact => fact.OutletId).Distinct()], ct);
         var events =
             from fact in facts
             join outlet in outlets.Values on fact.OutletId equals outlet.Id
@@ -53,18 +53,18 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
                 State = fact.Colour,
                 OutletId = outlet.Id,
             };
-        await webhooks.TellAll([.. events], stop);
+        await webhooks.TellAll([.. events], ct);
     }
 
-    public Task Hear(LinkSilent fact, CancellationToken stop) =>
-        AtOutlet(fact.OutletId, new($"{fact.SilenceId} {fact.OutletId}", Silence, "began", fact.SilenceId, "", fact.Since, "/links/silences"), stop);
+    public Task Hear(LinkSilent fact, CancellationToken ct) =>
+        AtOutlet(fact.OutletId, new($"{fact.SilenceId} {fact.OutletId}", Silence, "began", fact.SilenceId, "", fact.Since, "/links/silences"), ct);
 
-    public Task Hear(LinkBack fact, CancellationToken stop) =>
-        AtOutlet(fact.OutletId, new($"{fact.SilenceId} {fact.OutletId}", Silence, "ended", fact.SilenceId, "", fact.At, "/links/silences"), stop);
+    public Task Hear(LinkBack fact, CancellationToken ct) =>
+        AtOutlet(fact.OutletId, new($"{fact.SilenceId} {fact.OutletId}", Silence, "ended", fact.SilenceId, "", fact.At, "/links/silences"), ct);
 
-    private async Task AtOutlet(string outletId, WebhookEvent happened, CancellationToken stop)
+    private async Task AtOutlet(string outletId, WebhookEvent happened, CancellationToken ct)
     {
-        if (await sources.Outlet(outletId, stop) is { } outlet)
-            await webhooks.Tell(happened with { Division = outlet.Division, OutletId = outletId }, stop);
+        if (await sources.Outlet(outletId, ct) is { } outlet)
+            await webhooks.Tell(happened with { Division = outlet.Division, OutletId = outletId }, ct);
     }
 }

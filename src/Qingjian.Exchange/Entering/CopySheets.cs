@@ -18,17 +18,17 @@ internal sealed record CopySheet(UpwardForm Form, MatterFields Fields, FormFille
 
 internal sealed class CopySheets(ExchangeDb db, UpwardForms forms)
 {
-    public async Task<Outcome<CopySheet>> Of(OutsideEntry entry, CancellationToken stop)
+    public async Task<Outcome<CopySheet>> Of(OutsideEntry entry, CancellationToken ct)
     {
         // Not even its own team sends a sealed case out.
-        if (await db.CaseSeals.AnyAsync(seal => seal.ObjectId == entry.MatterId, stop))
+        if (await db.CaseSeals.AnyAsync(seal => seal.ObjectId == entry.MatterId, ct))
             return Refusal.Of("entry-secret", "这个事项属于保密的专案，不录入外部系统。");
         if (
-            await forms.OfAnyArea(entry.FormName, stop) is not { } form
-            || await forms.Rows(form.Subject)!.Read(null, [entry.MatterId], stop).ToListAsync(stop) is not [var fields]
+            await forms.OfAnyArea(entry.FormName, ct) is not { } form
+            || await forms.Rows(form.Subject)!.Read(null, [entry.MatterId], ct).ToListAsync(ct) is not [var fields]
         )
             return Refusal.Of("entry-gone", "这个事项已经撤回，或者不再属于这个系统，不用录入。已经录入的，请在对方系统里撤销。");
-        var (filler, supplied) = (new FormFiller(form, personal: true), await Supplement.Of(db, form.Name, [entry.MatterId], stop));
+        var (filler, supplied) = (new FormFiller(form, personal: true), await Supplement.Of(db, form.Name, [entry.MatterId], ct));
         var filled = filler.Fill(fields, heading => supplied.GetValueOrDefault((entry.MatterId, heading)));
         return new CopySheet(form, fields, filler, filled.Blanks, form.ByHeading(filled.Cells));
     }

@@ -15,14 +15,14 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
 
     public override async Task<Refusal?> Do(OutsideEntry thing, Request ask, Work work)
     {
-        if (!(await sheets.Of(thing, work.Stop)).Try(out var sheet, out var why))
+        if (!(await sheets.Of(thing, work.Cancellation)).Try(out var sheet, out var why))
             return why;
         if (ask.Seen is not null && ask.Seen != sheet.Digest)
             return Refusal.Of("sheet-changed", "这个事项刚刚有了改动。请核对标出的栏目，在对方系统里改好后再登记。");
-        if (await files.Lacking(ask.FileIds, work.Stop) is { } lacking)
+        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         var number = Typed.Optional(Typed.Narrow(ask.OutsideNumber ?? "")) ?? thing.OutsideNumber;
-        if (await RenumberOutside.Taken(db, thing, number, work.Stop) is { } twice)
+        if (await RenumberOutside.Taken(db, thing, number, work.Cancellation) is { } twice)
             return twice;
         work.Say((thing.State == OutsideEntryState.Changed ? $"已在对方系统更正{thing.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}"));
         (thing.OutsideNumber, thing.Cells, thing.ByFile, thing.Changes) = (number, sheet.Cells, false, "");
@@ -43,7 +43,7 @@ internal sealed class RenumberOutside(ExchangeDb db) : ActOn<OutsideEntry, Renum
         var number = Typed.Optional(Typed.Narrow(ask.OutsideNumber ?? ""));
         if (number == thing.OutsideNumber)
             return Refusal.OfField("outside-number-same", "outsideNumber", "编号没有改动。");
-        if (await Taken(db, thing, number, work.Stop) is { } twice)
+        if (await Taken(db, thing, number, work.Cancellation) is { } twice)
             return twice;
         work.Say($"对方编号由“{thing.OutsideNumber ?? "未填"}”改为“{number ?? "未填"}”");
         thing.OutsideNumber = number;
@@ -51,12 +51,12 @@ internal sealed class RenumberOutside(ExchangeDb db) : ActOn<OutsideEntry, Renum
     }
 
     // The clipboard often still holds the number of the matter before.
-    public static async Task<Refusal?> Taken(ExchangeDb db, OutsideEntry thing, string? number, CancellationToken stop) =>
+    public static async Task<Refusal?> Taken(ExchangeDb db, OutsideEntry thing, string? number, CancellationToken ct) =>
         number is not null
         && await db
             .Entries.Where(other => other.OutsideNumber == number && other.FormName == thing.FormName && other.Id != thing.Id)
             .Select(other => other.Title)
-            .FirstOrDefaultAsync(stop)
+            .FirstOrDefaultAsync(ct)
             is { } twin
             ? Refusal.OfField("outside-number-used", "outsideNumber", $"这个编号已经登记给{twin}，请核对。")
             : null;

@@ -18,39 +18,39 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
     protected override ModuleDb Db => db;
     protected override bool Daily => true;
 
-    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop)
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct)
     {
         if (changed is not null)
             return [.. changed];
-        var ids = await db.Entries.Where(entry => entry.State != Waived).Select(entry => entry.MatterId).ToHashSetAsync(stop);
-        foreach (var (form, systems) in await Used(stop))
+        var ids = await db.Entries.Where(entry => entry.State != Waived).Select(entry => entry.MatterId).ToHashSetAsync(ct);
+        foreach (var (form, systems) in await Used(ct))
             if (systems.Where(one => !one.Stopped).Min(one => (DateOnly?)one.Since) is { } since)
-                await foreach (var fields in forms.Rows(form.Subject)!.Read(since.AddYears(-YearsBack), null, stop))
+                await foreach (var fields in forms.Rows(form.Subject)!.Read(since.AddYears(-YearsBack), null, ct))
                     if (OutsideSystem.For(systems, fields.Matter.Division) is { } system && DayOf(fields, system) is not null)
                         ids.Add(fields.Matter.Id);
         return [.. ids];
     }
 
-    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        var secret = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToHashSetAsync(stop);
-        foreach (var (form, systems) in await Used(stop))
+        var secret = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToHashSetAsync(ct);
+        foreach (var (form, systems) in await Used(ct))
         {
             var matters = await forms
                 .Rows(form.Subject)!
-                .Read(null, [.. ids.Except(secret)], stop)
-                .ToDictionaryAsync(each => each.Matter.Id, cancellationToken: stop);
-            var supplied = await Supplement.Of(db, form.Name, ids, stop);
+                .Read(null, [.. ids.Except(secret)], ct)
+                .ToDictionaryAsync(each => each.Matter.Id, cancellationToken: ct);
+            var supplied = await Supplement.Of(db, form.Name, ids, ct);
             var entries = await db
                 .Entries.AsNoTracking()
                 .Where(one => one.FormName == form.Name && ids.Contains(one.MatterId))
-                .ToDictionaryAsync(one => one.MatterId, stop);
+                .ToDictionaryAsync(one => one.MatterId, ct);
             var (whole, asFile) = (new FormFiller(form, personal: true), new FormFiller(form));
             var (moves, fresh) = (new Dictionary<string, FollowMatter.Found>(), 0);
             foreach (var id in ids)
             {
                 var (entry, fields) = (entries.GetValueOrDefault(id), matters.GetValueOrDefault(id));
-                var found = await Wanted(entry, fields, systems, Cells, stop);
+                var found = await Wanted(entry, fields, systems, Cells, ct);
                 if (entry is null && found is { State: Waiting, Matter: { } matter })
                     fresh += Add(form, matter, found);
                 else if (entry is { State: not Waived } && found.Against(entry) is not null)
@@ -61,7 +61,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
             }
             if (fresh > 0)
             {
-                await db.Commit(new Act("outside-entry.list", OutsideEntry.Type, "list", $"{fresh}个事项要录入“{form.Name}”"), stop);
+                await db.Commit(new Act("outside-entry.list", OutsideEntry.Type, "list", $"{fresh}个事项要录入“{form.Name}”"), ct);
                 live.Raise(OutsideEntry.Life.Topic);
                 live.Raise("inbox");
             }
@@ -69,7 +69,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
             await desk.Each<FollowMatter, FollowMatter.Found>(
                 moves.Keys,
                 entry => entry.Version == entries[entry.MatterId].Version ? moves[entry.Id] : null,
-                stop
+                ct
             );
         }
     }
@@ -79,7 +79,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
         MatterFields? fields,
         List<OutsideSystem> systems,
         Func<Dictionary<string, string>> cells,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var entered = entry?.Cells is not null;
@@ -96,7 +96,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
             : system.TakesFile ? []
             : fields.Matter.People;
         foreach (var person in people.Where(each => !names.ContainsKey(each)))
-            names[person] = (await officers.Person(person, stop))?.Name ?? "承办人员";
+            names[person] = (await officers.Person(person, ct))?.Name ?? "承办人员";
         return new(
             !entered ? Waiting
                 : changes.Length > 0 ? Changed
@@ -136,14 +136,14 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
     private static DateOnly? DayOf(MatterFields fields, OutsideSystem system) =>
         fields.Value(system.DayField) is DateOnly day && day >= system.Since ? day : null;
 
-    private async Task<List<(UpwardForm Form, List<OutsideSystem> Systems)>> Used(CancellationToken stop)
+    private async Task<List<(UpwardForm Form, List<OutsideSystem> Systems)>> Used(CancellationToken ct)
     {
-        var systems = (await db.Systems.AsNoTracking().ToListAsync(stop)).ToLookup(one => one.FormName);
+        var systems = (await db.Systems.AsNoTracking().ToListAsync(ct)).ToLookup(one => one.FormName);
         return systems.Count == 0
             ? []
             :
             [
-                .. from form in await forms.All(stop)
+                .. from form in await forms.All(ct)
                 where systems.Contains(form.Name) && forms.Rows(form.Subject) is not null
                 select (form, systems[form.Name].ToList()),
             ];

@@ -36,23 +36,23 @@ internal static class ReadCopySheet
         [Asks("内容", Optional = true, Most = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
     );
 
-    public static Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, ExchangeDb db, CopySheets sheets, CancellationToken stop) =>
+    public static Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
         With<View>(
             id,
             db,
             sheets,
             async (entry, sheet) =>
             {
-                var systems = await db.Systems.AsNoTracking().Where(one => one.FormName == entry.FormName).ToListAsync(stop);
+                var systems = await db.Systems.AsNoTracking().Where(one => one.FormName == entry.FormName).ToListAsync(ct);
                 return new View(
                     [.. sheet.Form.Columns.Select(column => CellOf(column, entry, sheet))],
                     sheet.Digest,
                     sheet.Form.Source,
                     OutsideSystem.For(systems, entry.Division)?.TakesFile == true,
-                    await db.Papers(entry.MatterId, stop)
+                    await db.Papers(entry.MatterId, ct)
                 );
             },
-            stop
+            ct
         );
 
     public static Task<Results<Ok<Whole>, ProblemHttpResult>> Personal(
@@ -61,7 +61,7 @@ internal static class ReadCopySheet
         ExchangeDb db,
         CopySheets sheets,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         With<Whole>(
             id,
@@ -71,13 +71,13 @@ internal static class ReadCopySheet
             {
                 if (!sheet.Cells.TryGetValue(request.Heading, out var text))
                     return Refusal.OfField("no-heading", "heading", "对方系统没有这个栏目，请刷新页面。");
-                await trail.Note(new Act("outside-entry.copy", OutsideEntry.Type, id, $"为“{entry.FormName}”复制{entry.Title}的{request.Heading}"), stop);
+                await trail.Note(new Act("outside-entry.copy", OutsideEntry.Type, id, $"为“{entry.FormName}”复制{entry.Title}的{request.Heading}"), ct);
                 return new Whole(text);
             },
-            stop
+            ct
         );
 
-    public static Task<Results<Ok<Whole>, ProblemHttpResult>> Supply(string id, Given request, ExchangeDb db, CopySheets sheets, CancellationToken stop) =>
+    public static Task<Results<Ok<Whole>, ProblemHttpResult>> Supply(string id, Given request, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
         With<Whole>(
             id,
             db,
@@ -86,12 +86,12 @@ internal static class ReadCopySheet
             {
                 if (AskedFields.Fault(request) is { } fault)
                     return fault;
-                if (!(await Supplement.Give(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, stop)).Try(out var did, out var why))
+                if (!(await Supplement.Give(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, ct)).Try(out var did, out var why))
                     return why;
-                await db.Commit(new Act("outside-entry.supply", OutsideEntry.Type, id, did), stop);
+                await db.Commit(new Act("outside-entry.supply", OutsideEntry.Type, id, did), ct);
                 return new Whole(Typed.Text(request.Text));
             },
-            stop
+            ct
         );
 
     private static async Task<Results<Ok<T>, ProblemHttpResult>> With<T>(
@@ -99,15 +99,15 @@ internal static class ReadCopySheet
         ExchangeDb db,
         CopySheets sheets,
         Func<OutsideEntry, CopySheet, Task<Outcome<T>>> answer,
-        CancellationToken stop
+        CancellationToken ct
     )
         where T : class
     {
-        if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) is not { } entry)
+        if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } entry)
             return Problems.NotFound();
         if (entry.NotFor(db.Caller) is { } stranger)
             return stranger.ToProblem();
-        return (await sheets.Of(entry, stop)).Try(out var sheet, out var why) && (await answer(entry, sheet)).Try(out var found, out why)
+        return (await sheets.Of(entry, ct)).Try(out var sheet, out var why) && (await answer(entry, sheet)).Try(out var found, out why)
             ? TypedResults.Ok(found)
             : why.ToProblem();
     }

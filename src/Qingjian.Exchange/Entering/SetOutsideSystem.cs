@@ -24,15 +24,15 @@ internal static class SetOutsideSystem
 
     internal sealed record View(IReadOnlyList<Row> Systems, IReadOnlyList<Offer> Forms);
 
-    public static async Task<Ok<View>> All(ExchangeDb db, UpwardForms forms, IDivisions divisions, CancellationToken stop)
+    public static async Task<Ok<View>> All(ExchangeDb db, UpwardForms forms, IDivisions divisions, CancellationToken ct)
     {
-        var systems = await db.Systems.AsNoTracking().OrderBy(one => one.FormName).ThenBy(one => one.Area).ToListAsync(stop);
+        var systems = await db.Systems.AsNoTracking().OrderBy(one => one.FormName).ThenBy(one => one.Area).ToListAsync(ct);
         var rows =
             from one in systems
             where forms.Shares(DivisionScope.Prefix(one.Area))
             let set = new Request(one.FormName, one.DayField, one.WorkingDays, one.Since, one.PersonId, one.TakesFile, one.Stopped)
             select new Row(divisions.Find(one.Area)?.Name ?? one.Area, one.Area == db.Caller.DivisionCode, set, one.PersonName);
-        return TypedResults.Ok(new View([.. rows], await Offers(forms, stop)));
+        return TypedResults.Ok(new View([.. rows], await Offers(forms, ct)));
     }
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
@@ -41,22 +41,22 @@ internal static class SetOutsideSystem
         UpwardForms forms,
         IOfficers officers,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
-        if ((await Offers(forms, stop)).Find(offer => offer.Form == request.Form) is not { } form)
+        if ((await Offers(forms, ct)).Find(offer => offer.Form == request.Form) is not { } form)
             return Refusal.OfField("no-form", "form", "没有这个系统的栏目，请从列表中选择。").ToProblem();
         if (!form.Days.Contains(request.DayField))
             return Refusal.OfField("system-day", "dayField", $"请选择其中一项：{string.Join('、', form.Days)}。").ToProblem();
         var area = db.Caller.DivisionCode;
-        var system = await db.Systems.SingleOrDefaultAsync(one => one.Area == area && one.FormName == request.Form, stop);
+        var system = await db.Systems.SingleOrDefaultAsync(one => one.Area == area && one.FormName == request.Form, ct);
         if (request.Since != system?.Since && request.Since < db.Today.AddYears(-1))
             return Refusal.OfField("system-since", "since", "起录日期最早为去年的今天，请核对。").ToProblem();
         var person = string.IsNullOrEmpty(request.PersonId)
             ? null
-            : (await officers.Colleagues(area, stop)).FirstOrDefault(one => one.PersonId == request.PersonId);
+            : (await officers.Colleagues(area, ct)).FirstOrDefault(one => one.PersonId == request.PersonId);
         if (person is null && !string.IsNullOrEmpty(request.PersonId))
             return Refusal.OfField("system-person", "personId", "请从在岗人员中选择。").ToProblem();
         if (system is null)
@@ -72,11 +72,11 @@ internal static class SetOutsideSystem
         (system.DayField, system.WorkingDays, system.Since) = (request.DayField, request.WorkingDays, request.Since);
         (system.PersonId, system.PersonName, system.TakesFile, system.Stopped) = (person?.PersonId, person?.Name, request.TakesFile, request.Stopped);
         var title = request.Stopped ? $"停用“{request.Form}”" : $"设定“{request.Form}”：{request.DayField}后{request.WorkingDays}个工作日内录入";
-        await db.Commit(new Act("outside-system.set", "outside-system", system.Id, title).Enter("config", request), stop);
+        await db.Commit(new Act("outside-system.set", "outside-system", system.Id, title).Enter("config", request), ct);
         live.Raise(OutsideEntry.Life.Topic);
         return TypedResults.NoContent();
     }
 
-    private static async Task<List<Offer>> Offers(UpwardForms forms, CancellationToken stop) =>
-        [.. (await forms.All(stop)).Select(form => new Offer(form.Name, [.. forms.Rows(form.Subject)?.Days ?? []])).Where(offer => offer.Days.Count > 0)];
+    private static async Task<List<Offer>> Offers(UpwardForms forms, CancellationToken ct) =>
+        [.. (await forms.All(ct)).Select(form => new Offer(form.Name, [.. forms.Rows(form.Subject)?.Days ?? []])).Where(offer => offer.Days.Count > 0)];
 }

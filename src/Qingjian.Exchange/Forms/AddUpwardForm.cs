@@ -22,8 +22,8 @@ internal static class AddUpwardForm
     internal sealed record Understood(IReadOnlyList<UpwardColumn> Columns, string KnownBy);
 
     /// <summary>What is read of the sheet; nothing is stored.</summary>
-    public static async Task<Results<Ok<Understood>, ProblemHttpResult>> Preview(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken stop) =>
-        (await Read(sheet, forms, files, stop)).Try(out var found, out var why) ? TypedResults.Ok(found.Read) : why.ToProblem();
+    public static async Task<Results<Ok<Understood>, ProblemHttpResult>> Preview(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct) =>
+        (await Read(sheet, forms, files, ct)).Try(out var found, out var why) ? TypedResults.Ok(found.Read) : why.ToProblem();
 
     public static async Task<Results<Ok<Added>, ProblemHttpResult>> Handle(
         Request request,
@@ -31,17 +31,17 @@ internal static class AddUpwardForm
         UpwardForms forms,
         IEnumerable<ISentRows> senders,
         FileStore files,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (!(await Read(new(request.Subject, request.FileIds), forms, files, stop)).Try(out var sheet, out var why))
+        if (!(await Read(new(request.Subject, request.FileIds), forms, files, ct)).Try(out var sheet, out var why))
             return why.ToProblem();
         var (rows, read) = sheet;
         var name = Typed.Line(request.Name);
-        var last = await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(stop);
-        if (last is null ? await IsTaken(name, senders, stop) : last.Area != db.Caller.DivisionCode || last.Form.Subject != rows.Subject)
+        var last = await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(ct);
+        if (last is null ? await IsTaken(name, senders, ct) : last.Area != db.Caller.DivisionCode || last.Form.Subject != rows.Subject)
             return Refusal.OfField("form-name", "name", "这个名称已经用于其他单位或者其他内容的报表，请换一个名称。").ToProblem();
         var edition = (last?.Edition ?? 0) + 1;
         var form = new UpwardForm(name, rows.Subject, Typed.Line(request.Source), read.KnownBy, read.Columns, request.DateFormat, request.Since, edition);
@@ -56,29 +56,29 @@ internal static class AddUpwardForm
             Form = form,
         };
         db.Add(own);
-        await db.Commit(new Act("upward-form.add", "upward-form", own.Id, $"添加报表“{name}”第{edition}版").Enter("config", form), stop);
+        await db.Commit(new Act("upward-form.add", "upward-form", own.Id, $"添加报表“{name}”第{edition}版").Enter("config", form), ct);
         return TypedResults.Ok(new Added(edition));
     }
 
-    private static async Task<Outcome<(IReportable Rows, Understood Read)>> Read(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken stop)
+    private static async Task<Outcome<(IReportable Rows, Understood Read)>> Read(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct)
     {
         if (forms.Rows(sheet.Subject) is not { } rows)
             return Refusal.OfField("form-subject", "subject", "请从列表中选择上报内容。");
-        if (await files.Find(sheet.FileIds, stop) is not [var file])
+        if (await files.Find(sheet.FileIds, ct) is not [var file])
             return Refusal.OfField("no-file", "fileIds", "请上传一个表格文件。");
         using var content = new MemoryStream();
         await using (var stored = files.Open(file))
-            await stored.CopyToAsync(content, stop);
+            await stored.CopyToAsync(content, ct);
         content.Position = 0;
         if (!FormSheet.Read(content, rows).Try(out var read, out var why))
             return Refusal.OfField(why.Code, "fileIds", why.Message);
         return (rows, new Understood(read.Columns, read.KnownBy));
     }
 
-    private static async Task<bool> IsTaken(string name, IEnumerable<ISentRows> senders, CancellationToken stop)
+    private static async Task<bool> IsTaken(string name, IEnumerable<ISentRows> senders, CancellationToken ct)
     {
         foreach (var sender in senders)
-            if ((await sender.Forms(stop)).Any(form => form.Name == name))
+            if ((await sender.Forms(ct)).Any(form => form.Name == name))
                 return true;
         return false;
     }

@@ -20,14 +20,14 @@ internal sealed class Supplement
         ExchangeDb db,
         string form,
         IReadOnlyList<string>? only,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var all = db.Supplements.AsNoTracking().Where(one => one.FormName == form);
         return (only is null ? all : all.Where(one => only.Contains(one.MatterId))).ToDictionaryAsync(
             one => (one.MatterId, one.Heading),
             one => one.Text,
-            stop
+            ct
         );
     }
 
@@ -41,13 +41,13 @@ internal sealed class Supplement
         List<string> blanks,
         string heading,
         string? typed,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!blanks.Contains(heading))
             return Refusal.OfField("not-blank", "heading", "只能补填本系统没有的内容。已有的内容，请到事项的页面更正。");
         var text = Typed.Text(typed);
-        if (await db.Supplements.FindAsync([form, matter.Id, heading], stop) is { } given)
+        if (await db.Supplements.FindAsync([form, matter.Id, heading], ct) is { } given)
             given.Text = text;
         else
             db.Add(

@@ -45,24 +45,24 @@ internal sealed class UpwardForms(ExchangeDb db, ShippedForms shipped, IEnumerab
     }
 
     /// <summary>A form in which a batch can be made: that of a partner, or one of <see cref="All"/>.</summary>
-    public async Task<UpwardForm?> OfBatch(string name, CancellationToken stop)
+    public async Task<UpwardForm?> OfBatch(string name, CancellationToken ct)
     {
         var division = db.Caller.DivisionCode;
-        var known = await db.Senders.AsNoTracking().Where(one => one.Division == division).ToListAsync(stop);
-        return known.Select(one => one.AsPartner()).OfType<Partner>().Select(For).FirstOrDefault(form => form.Name == name) ?? await Named(name, stop);
+        var known = await db.Senders.AsNoTracking().Where(one => one.Division == division).ToListAsync(ct);
+        return known.Select(one => one.AsPartner()).OfType<Partner>().Select(For).FirstOrDefault(form => form.Name == name) ?? await Named(name, ct);
     }
 
-    public async Task<IReadOnlyList<UpwardForm>> All(CancellationToken stop)
+    public async Task<IReadOnlyList<UpwardForm>> All(CancellationToken ct)
     {
-        var own = await db.OwnForms.AsNoTracking().OrderBy(one => one.Name).ThenByDescending(one => one.Edition).ToListAsync(stop);
+        var own = await db.OwnForms.AsNoTracking().OrderBy(one => one.Name).ThenByDescending(one => one.Edition).ToListAsync(ct);
         return [.. own.Where(one => Shares(DivisionScope.Prefix(one.Area))).Select(one => one.Form).Concat(shipped.On(db.Today)).DistinctBy(form => form.Name)];
     }
 
-    public async Task<UpwardForm?> Named(string name, CancellationToken stop) => (await All(stop)).FirstOrDefault(form => form.Name == name);
+    public async Task<UpwardForm?> Named(string name, CancellationToken ct) => (await All(ct)).FirstOrDefault(form => form.Name == name);
 
     /// <summary>A city may use the form of one county for all of them.</summary>
-    public async Task<UpwardForm?> OfAnyArea(string name, CancellationToken stop) =>
-        (await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(stop))?.Form
+    public async Task<UpwardForm?> OfAnyArea(string name, CancellationToken ct) =>
+        (await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(ct))?.Form
         ?? shipped.On(db.Today).FirstOrDefault(form => form.Name == name);
 
     /// <summary>Whether the bureau of an area is the caller's, or one above or below it.</summary>

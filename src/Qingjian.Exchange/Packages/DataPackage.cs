@@ -13,28 +13,28 @@ internal static class DataPackage
     };
 
     /// <param name="origin">Which rows these are, in words.</param>
-    public static async Task Write(Stream target, PackageHead head, IAsyncEnumerable<object?[]> rows, string origin, DateTimeOffset now, CancellationToken stop)
+    public static async Task Write(Stream target, PackageHead head, IAsyncEnumerable<object?[]> rows, string origin, DateTimeOffset now, CancellationToken ct)
     {
         var count = 0;
-        await using var zip = await ZipArchive.CreateAsync(target, ZipArchiveMode.Create, leaveOpen: true, null, stop);
+        await using var zip = await ZipArchive.CreateAsync(target, ZipArchiveMode.Create, leaveOpen: true, null, ct);
         // No byte order mark: readers of data packages take it for a part of the first heading.
         await using (var csv = new StreamWriter(await Open($"{head.Key}.csv"), new UTF8Encoding(false), 1 << 16) { NewLine = "\r\n" })
         {
             await csv.WriteLineAsync(string.Join(',', head.Columns.Select(column => column.Name)));
-            await foreach (var cells in rows.WithCancellation(stop))
+            await foreach (var cells in rows.WithCancellation(ct))
             {
                 await csv.WriteLineAsync(string.Join(',', cells.Select(Cell)));
                 count++;
             }
         }
         await using var description = await Open("datapackage.json");
-        await JsonSerializer.SerializeAsync(description, Describe(head, count, origin, now), Json, stop);
+        await JsonSerializer.SerializeAsync(description, Describe(head, count, origin, now), Json, ct);
 
         Task<Stream> Open(string name)
         {
             var entry = zip.CreateEntry(name, CompressionLevel.Fastest);
             entry.LastWriteTime = now;
-            return entry.OpenAsync(stop);
+            return entry.OpenAsync(ct);
         }
     }
 

@@ -21,14 +21,14 @@ internal sealed class DatasetTable(IDataset dataset, ISources sources, IDivision
             Columns = Columns().Described,
         };
 
-    public async Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken stop)
+    public async Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken ct)
     {
-        var rows = await dataset.Read(slice, stop);
+        var rows = await dataset.Read(slice, ct);
         if (rows.Count > IDataset.Most)
             return Refusal.Of("package-too-many", $"“{dataset.Model.Title}”在这个范围内超过 {IDataset.Most / 10_000} 万行，请缩短时间或者选一个地区。");
         var enterprises = new Dictionary<string, SourceEnterprise>();
         foreach (var ids in rows.Select(row => row.EnterpriseId).OfType<string>().Distinct().Chunk(2_000))
-        foreach (var (id, enterprise) in await sources.Enterprises(ids, stop))
+        foreach (var (id, enterprise) in await sources.Enterprises(ids, ct))
             enterprises[id] = enterprise;
         var lines = rows.OrderBy(row => row.Day)
             .ThenBy(row => row.Title, StringComparer.Ordinal)

@@ -30,7 +30,7 @@ internal static class ExportPackage
         CallerContext caller,
         AuditTrail trail,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (catalogue.Tables.FirstOrDefault(each => each.Head.Key == key) is not { Head: var head } table)
@@ -41,15 +41,15 @@ internal static class ExportPackage
         if ((DaysFault(slice, head) ?? AreaFault(slice.Division, caller.Current, divisions)) is { } fault)
             return fault.ToProblem();
         var choice = head.IsSeries ? SeriesChoice.Of(asked.Place, asked.Factor) : new([], []);
-        if (!(await table.Rows(slice, choice, stop)).Try(out var rows, out var why))
+        if (!(await table.Rows(slice, choice, ct)).Try(out var rows, out var why))
             return why.ToProblem();
 
         var (scope, now) = ((slice.Scope ?? "全部") + choice.Said, clock.GetUtcNow().ToOffset(BeijingTime.Offset));
-        await trail.Note(new Act("package.export", "list", key, $"导出数据包：{head.Title}（{scope}）"), stop);
+        await trail.Note(new Act("package.export", "list", key, $"导出数据包：{head.Title}（{scope}）"), ct);
         var origin = $"范围：{caller.Current.PostTitle}可见的数据，{scope}。";
         // A zip writes the head and the end of each entry without waiting.
         http.Features.GetRequiredFeature<IHttpBodyControlFeature>().AllowSynchronousIO = true;
-        return TypedResults.Stream(body => DataPackage.Write(body, head, rows, origin, now, stop), "application/zip", $"{head.Title}-{now:yyyyMMdd-HHmm}.zip");
+        return TypedResults.Stream(body => DataPackage.Write(body, head, rows, origin, now, ct), "application/zip", $"{head.Title}-{now:yyyyMMdd-HHmm}.zip");
     }
 
     private static Refusal? DaysFault(ListQuery slice, PackageHead head) =>

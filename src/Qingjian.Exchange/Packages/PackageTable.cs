@@ -43,7 +43,7 @@ internal interface IPackageTable
     PackageHead Head { get; }
 
     /// <summary>The cells of each row that the caller may see. What is too much is refused before the first row.</summary>
-    Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken stop);
+    Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken ct);
 }
 
 /// <summary>Columns, each beside how its cell is made.</summary>

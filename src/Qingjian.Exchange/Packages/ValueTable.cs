@@ -28,16 +28,16 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
             Columns = Columns().Described,
         };
 
-    public async Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken stop)
+    public async Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken ct)
     {
         var (area, days) = (DivisionScope.Prefix(slice.Division ?? ""), Stretch.OfDays(slice.From, slice.To));
-        var named = (ofOutlets ? await places.Outlets(null, stop) : await places.Sites(null, stop))
+        var named = (ofOutlets ? await places.Outlets(null, ct) : await places.Sites(null, ct))
             .Where(place => place.Division.StartsWith(area, StringComparison.Ordinal))
             .Where(choice.Names)
             .OrderBy(place => place.Name, StringComparer.Ordinal);
         var chosen = new List<Place>();
         foreach (var place in named)
-            if (await WithFormerFactors(place, choice, days, stop) is var then && choice.Takes(then))
+            if (await WithFormerFactors(place, choice, days, ct) is var then && choice.Takes(then))
                 chosen.Add(then);
         if (choice.Fault(chosen) is { } fault)
             return fault;
@@ -47,16 +47,16 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
                 "package-too-many",
                 $"这个范围应有约 {due / 10_000:0} 万行，一次最多 {Most / 10_000} 万行，请缩短时间，或者限定地区、地点、因子。"
             );
-        return Read(chosen, choice, days, stop);
+        return Read(chosen, choice, days, ct);
     }
 
     // The register forgets a factor that is taken off an outlet; its values at either end of the days tell of it.
-    private async Task<Place> WithFormerFactors(Place place, SeriesChoice choice, Stretch days, CancellationToken stop)
+    private async Task<Place> WithFormerFactors(Place place, SeriesChoice choice, Stretch days, CancellationToken ct)
     {
         if (place is not OutletPlace || choice.IsMetBy(place))
             return place;
-        var oldest = await reader.Take(place, cadence, days, Glance, newestFirst: false, stop);
-        var newest = oldest.Rest is { } rest ? (await reader.Take(place, cadence, rest, Glance, newestFirst: true, stop)).Values : [];
+        var oldest = await reader.Take(place, cadence, days, Glance, newestFirst: false, ct);
+        var newest = oldest.Rest is { } rest ? (await reader.Take(place, cadence, rest, Glance, newestFirst: true, ct)).Values : [];
         var former = oldest.Values.Concat(newest).Select(value => value.Code).Except(place.Factors.Select(factor => factor.Code));
         return place with { Factors = [.. place.Factors, .. former.Select(places.Known)] };
     }
@@ -70,14 +70,14 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
         return days.IsEmpty ? 0 : (days.Until - days.From) / length;
     }
 
-    private async IAsyncEnumerable<object?[]> Read(List<Place> chosen, SeriesChoice choice, Stretch days, [EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<object?[]> Read(List<Place> chosen, SeriesChoice choice, Stretch days, [EnumeratorCancellation] CancellationToken ct)
     {
         var columns = Columns();
         foreach (var place in chosen)
             for (Stretch? rest = days; rest is { } left; )
             {
-                stop.ThrowIfCancellationRequested();
-                (var values, rest) = await reader.Take(place, cadence, left, Page, newestFirst: false, stop);
+                ct.ThrowIfCancellationRequested();
+                (var values, rest) = await reader.Take(place, cadence, left, Page, newestFirst: false, ct);
                 foreach (var value in values.OrderBy(each => each.At).ThenBy(each => each.Code, StringComparer.Ordinal))
                 {
                     var factor = place.Factors.FirstOrDefault(each => each.Code == value.Code) ?? places.Known(value.Code);

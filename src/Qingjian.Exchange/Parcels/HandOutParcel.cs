@@ -13,22 +13,22 @@ internal static class HandOutParcel
         Attestations attestations,
         FileStore files,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Batches.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) is not { } batch)
+        if (await db.Batches.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } batch)
             return Problems.NotFound();
         if (batch is not { Manifest: { } manifest, ManifestSha256: { } digest })
             return Refusal.Of("not-packed", "这一批没有制成交换包。").ToProblem();
         if (
-            !(await BatchTable.Of(batch, db, stop)).Try(out var table, out var why)
-            || !(await attestations.Of(new(UpwardBatchLife.Type, id), digest, stop)).Try(out var attestation, out why)
+            !(await BatchTable.Of(batch, db, ct)).Try(out var table, out var why)
+            || !(await attestations.Of(new(UpwardBatchLife.Type, id), digest, ct)).Try(out var attestation, out why)
         )
             return why.ToProblem();
-        await trail.Note(new Act("upward-batch.export", UpwardBatchLife.Type, id, $"下载{batch.Number}的交换包 {batch.Count} 条"), stop);
+        await trail.Note(new Act("upward-batch.export", UpwardBatchLife.Type, id, $"下载{batch.Number}的交换包 {batch.Count} 条"), ct);
         var zip = new ParcelZip(Encoding.UTF8.GetBytes(manifest), table.Csv(byCodes: false), attestation)
         {
-            Attached = (await db.Attached(batch, files, stop)).ConvertAll(each =>
+            Attached = (await db.Attached(batch, files, ct)).ConvertAll(each =>
             {
                 using var content = files.Open(each.File);
                 var bytes = new byte[each.File.Size];

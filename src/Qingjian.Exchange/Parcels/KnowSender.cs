@@ -32,15 +32,15 @@ internal static class KnowSender
     /// <param name="Keys">What their receiver has to know, one key a line.</param>
     internal sealed record View(string Area, string Keys, IReadOnlyList<Sender> Senders);
 
-    public static async Task<Ok<View>> All(ExchangeDb db, Attestations attestations, PartnerInbox partners, CancellationToken stop)
+    public static async Task<Ok<View>> All(ExchangeDb db, Attestations attestations, PartnerInbox partners, CancellationToken ct)
     {
         var (senders, division) = (new List<Sender>(), db.Caller.DivisionCode);
-        foreach (var one in await Own(db).AsNoTracking().OrderBy(one => one.SenderDivision).ToListAsync(stop))
+        foreach (var one in await Own(db).AsNoTracking().OrderBy(one => one.SenderDivision).ToListAsync(ct))
         {
             var sender = new Sender(one.Id, one.SenderDivision, one.Name, one.PublicKeys, one.KnownAt);
             if (one.AsPartner() is { } partner)
             {
-                var (form, waiting, open) = await partners.For(partner, stop);
+                var (form, waiting, open) = await partners.For(partner, ct);
                 sender = sender with { Form = form, Waiting = waiting, BatchId = open };
             }
             senders.Add(sender);
@@ -48,17 +48,17 @@ internal static class KnowSender
         return TypedResults.Ok(new View(division, attestations.Keys, senders));
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, ExchangeDb db, IDivisions divisions, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, ExchangeDb db, IDivisions divisions, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         var area = Typed.Narrow(request.Area);
         if (divisions.Find(area) is null || !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("sender-area", "area", "请填写管辖范围内的区划代码。外地的单位，请点“登记协作单位”。").ToProblem();
-        return await Know(area, Typed.Line(request.Name), request.Keys, db, stop);
+        return await Know(area, Typed.Line(request.Name), request.Keys, db, ct);
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Partner(OfPartner request, ExchangeDb db, Attestations attestations, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Partner(OfPartner request, ExchangeDb db, Attestations attestations, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
@@ -67,17 +67,17 @@ internal static class KnowSender
             return Refusal.OfField("sender-area", "area", "请填写对方的6位区划代码；它不在本局的管辖范围内。").ToProblem();
         if (Attestations.Checkable(request.Keys) is { Length: > 0 } keys && keys == attestations.Keys)
             return Refusal.OfField("sender-keys", "keys", "这是本系统自己的公钥，请填写对方的。同一系统里的单位之间直接移送，不用交换包。").ToProblem();
-        if (await Own(db).AnyAsync(one => one.Name == name && one.SenderDivision != area, stop))
+        if (await Own(db).AnyAsync(one => one.Name == name && one.SenderDivision != area, ct))
             return Refusal.OfField("sender-name", "name", "这个单位已经用另一个区划代码登记过。代码填错的，请先移除那一条。").ToProblem();
-        return await Know(area, name, request.Keys, db, stop);
+        return await Know(area, name, request.Keys, db, ct);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Know(string area, string name, string typedKeys, ExchangeDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Know(string area, string name, string typedKeys, ExchangeDb db, CancellationToken ct)
     {
         var keys = Attestations.Checkable(typedKeys);
         if (keys.Length == 0)
             return Refusal.OfField("sender-keys", "keys", "这不是完整的公钥。请照对方“交换包”页面上显示的整行复制。").ToProblem();
-        var sender = await Own(db).SingleOrDefaultAsync(one => one.SenderDivision == area, stop);
+        var sender = await Own(db).SingleOrDefaultAsync(one => one.SenderDivision == area, ct);
         if (sender is null)
             db.Add(
                 sender = new KnownSender
@@ -90,16 +90,16 @@ internal static class KnowSender
                 }
             );
         (sender.Name, sender.PublicKeys, sender.KnownAt) = (name, keys, db.Now);
-        await db.Commit(new Act("parcel-sender.know", "parcel-sender", sender.Id, $"登记发送方{name}").Enter("config", new { area, keys }), stop);
+        await db.Commit(new Act("parcel-sender.know", "parcel-sender", sender.Id, $"登记发送方{name}").Enter("config", new { area, keys }), ct);
         return TypedResults.NoContent();
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Forget(string id, ExchangeDb db, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Forget(string id, ExchangeDb db, CancellationToken ct)
     {
-        if (await Own(db).SingleOrDefaultAsync(one => one.Id == id, stop) is not { } sender)
+        if (await Own(db).SingleOrDefaultAsync(one => one.Id == id, ct) is not { } sender)
             return Problems.NotFound();
         db.Remove(sender);
-        await db.Commit(new Act("parcel-sender.forget", "parcel-sender", id, $"移除发送方{sender.Name}"), stop);
+        await db.Commit(new Act("parcel-sender.forget", "parcel-sender", id, $"移除发送方{sender.Name}"), ct);
         return TypedResults.NoContent();
     }
 

@@ -39,19 +39,19 @@ internal sealed class ParcelRows(FileStore files, IEnumerable<IImportKind> kinds
     private const string Sources = "污染源",
         Place = "区划代码";
 
-    public async Task<Outcome<ParcelTable>> Of(Parcel parcel, CancellationToken stop)
+    public async Task<Outcome<ParcelTable>> Of(Parcel parcel, CancellationToken ct)
     {
-        await using var content = files.Open((await files.FindNamed([parcel.FileId], stop))[0]);
+        await using var content = files.Open((await files.FindNamed([parcel.FileId], ct))[0]);
         if (!ParcelZip.Open(content).Try(out var opened, out var why))
             return why;
         if (!opened.Zip.Table().Try(out var table, out why))
             return why;
         if (opened.Manifest.To is not null)
-            return new ParcelTable(opened.Manifest, [.. table[0].Cells], await OfPartner(parcel, table, stop), false);
+            return new ParcelTable(opened.Manifest, [.. table[0].Cells], await OfPartner(parcel, table, ct), false);
         var (headings, import) = (table[0].Cells.ToList(), kinds.Single(kind => kind.Key == "enterprises"));
-        var columns = await import.Columns(stop);
+        var columns = await import.Columns(ct);
         var imports = parcel.Subject == Sources && columns.All(column => !column.Required || headings.Contains(column.Title));
-        var check = imports ? await import.Begin(columns, changes: true, stop) : null;
+        var check = imports ? await import.Begin(columns, changes: true, ct) : null;
         var rows = new List<ParcelRow>();
         foreach (var row in table.Skip(1))
         {
@@ -73,12 +73,12 @@ internal sealed class ParcelRows(FileStore files, IEnumerable<IImportKind> kinds
         return new ParcelTable(opened.Manifest, headings, rows, imports);
     }
 
-    private async Task<List<ParcelRow>> OfPartner(Parcel parcel, IReadOnlyList<SheetRow> table, CancellationToken stop)
+    private async Task<List<ParcelRow>> OfPartner(Parcel parcel, IReadOnlyList<SheetRow> table, CancellationToken ct)
     {
         var rows = new List<ParcelRow>();
         foreach (var row in table.Skip(1))
         {
-            var (path, refused) = await partners.Taken(parcel.RowOf(table[0], row), stop);
+            var (path, refused) = await partners.Taken(parcel.RowOf(table[0], row), ct);
             var state =
                 refused is not null ? ParcelRowState.Refused
                 : path is null ? ParcelRowState.Waiting

@@ -13,21 +13,21 @@ internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows 
     public IReadOnlyList<string> Kinds { get; } = [Word];
 
     /// <summary>The form of a partner's batches, how many rows wait for the next, and its batch that has not left yet.</summary>
-    public async Task<(string Form, int Waiting, string? BatchId)> For(Partner partner, CancellationToken stop)
+    public async Task<(string Form, int Waiting, string? BatchId)> For(Partner partner, CancellationToken ct)
     {
         var next = MakeUpwardBatch.Empty(forms.For(partner), db);
-        await gather.Into(next, stop);
+        await gather.Into(next, ct);
         await db.Forget();
-        return (next.FormName, next.Count + next.Further, await db.Unsent(next.Division, next.FormName).Select(batch => batch.Id).FirstOrDefaultAsync(stop));
+        return (next.FormName, next.Count + next.Further, await db.Unsent(next.Division, next.FormName).Select(batch => batch.Id).FirstOrDefaultAsync(ct));
     }
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ReportUpward))
             return InboxSlice.Empty;
         var (division, items) = (db.Caller.DivisionCode, new List<InboxItem>());
-        foreach (var one in await db.Senders.AsNoTracking().Where(one => one.Division == division).OrderBy(one => one.SenderDivision).ToListAsync(stop))
-            if (one.AsPartner() is { } partner && await For(partner, stop) is (_, > 0 and var waiting, null))
+        foreach (var one in await db.Senders.AsNoTracking().Where(one => one.Division == division).OrderBy(one => one.SenderDivision).ToListAsync(ct))
+            if (one.AsPartner() is { } partner && await For(partner, ct) is (_, > 0 and var waiting, null))
                 items.Add(
                     new(Word, one.Id, one.Name, "发交换包", Caller.System.Name, BeijingTime.StartOf(db.Today), null, "待发", "/parcels")
                     {

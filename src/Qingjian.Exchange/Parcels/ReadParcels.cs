@@ -39,12 +39,12 @@ internal static class ReadParcels
         [AsParameters] ListQuery query,
         ExchangeDb db,
         ParcelRows reader,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, stop) is not { } parcel)
+        if (await Find(id, db, ct) is not { } parcel)
             return Problems.NotFound();
-        if (!(await reader.Of(parcel, stop)).Try(out var table, out var why))
+        if (!(await reader.Of(parcel, ct)).Try(out var table, out var why))
             return why.ToProblem();
         var counts = table.Rows.CountBy(Tab).ToDictionary();
         var rows = table.Rows.FindAll(row => string.IsNullOrEmpty(query.State) || Tab(row) == query.State);
@@ -59,18 +59,18 @@ internal static class ReadParcels
         ExchangeDb db,
         ParcelRows reader,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, stop) is not { } parcel)
+        if (await Find(id, db, ct) is not { } parcel)
             return Problems.NotFound();
-        if (!(await reader.Of(parcel, stop)).Try(out var table, out var why))
+        if (!(await reader.Of(parcel, ct)).Try(out var table, out var why))
             return why.ToProblem();
         // Later parcels may have changed the same sources since.
         if (table.Imports && parcel.State == ParcelState.Finished)
             return Refusal.Of("parcel-finished", "这个交换包已经办结，不能再导入。请让发送方把要更改的污染源再报一次。").ToProblem();
         var rows = table.Imports ? table.Rows.FindAll(row => row.State == ParcelRowState.Waiting) : table.Rows;
-        await trail.Note(new Act("parcel.export", "parcel", id, $"取出交换包的表格 {rows.Count} 条"), stop);
+        await trail.Note(new Act("parcel.export", "parcel", id, $"取出交换包的表格 {rows.Count} 条"), ct);
         using var file = new MemoryStream();
         SheetExport.WriteCsv(file, [.. table.Headings.Select((heading, at) => new SheetColumn<ParcelRow>(heading, row => row.Cells[at]))], rows);
         return TypedResults.File(file.ToArray(), "text/csv; charset=utf-8", $"{parcel.Sender}-{parcel.FormName}-第{parcel.Number}号.csv");
@@ -82,17 +82,17 @@ internal static class ReadParcels
         ExchangeDb db,
         ParcelRows reader,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, stop) is not { } parcel)
+        if (await Find(id, db, ct) is not { } parcel)
             return Problems.NotFound();
-        if (!(await reader.Of(parcel, stop)).Try(out var table, out var why))
+        if (!(await reader.Of(parcel, ct)).Try(out var table, out var why))
             return why.ToProblem();
         var (settled, key) = (table.Rows.FindAll(row => row.State != ParcelRowState.Waiting), table.Headings.IndexOf(table.Manifest.KnownBy));
         if (settled.Count == 0)
             return Refusal.Of("parcel-waiting", "这个交换包还没有导入，请导入后再出回执。").ToProblem();
-        await trail.Note(new Act("parcel.export", "parcel", id, $"出具交换包的回执 {settled.Count} 条"), stop);
+        await trail.Note(new Act("parcel.export", "parcel", id, $"出具交换包的回执 {settled.Count} 条"), ct);
         SheetColumn<ParcelRow>[] columns =
         [
             new(ImportReceipts.Form, _ => parcel.FormName),
@@ -106,6 +106,6 @@ internal static class ReadParcels
         return TypedResults.File(file.ToArray(), "text/csv; charset=utf-8", $"回执-{parcel.Sender}-{parcel.FormName}-第{parcel.Number}号.csv");
     }
 
-    private static Task<Parcel?> Find(string id, ExchangeDb db, CancellationToken stop) =>
-        db.Parcels.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop);
+    private static Task<Parcel?> Find(string id, ExchangeDb db, CancellationToken ct) =>
+        db.Parcels.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct);
 }

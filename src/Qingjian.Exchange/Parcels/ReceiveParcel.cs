@@ -20,24 +20,24 @@ internal static class ReceiveParcel
         FileStore files,
         Desk<Parcel> desk,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await files.Find(request.FileIds, stop) is not [{ Size: <= ParcelZip.Most } file])
+        if (await files.Find(request.FileIds, ct) is not [{ Size: <= ParcelZip.Most } file])
             return Refusal.OfField("no-file", "fileIds", "请上传一个交换包；有几个的，按序号逐个接收。").ToProblem();
-        if (!(await Check(file, files, db, stop)).Try(out var came, out var why) || !(await Unpack(came, files, stop)).Try(out var rows, out why))
+        if (!(await Check(file, files, db, ct)).Try(out var came, out var why) || !(await Unpack(came, files, ct)).Try(out var rows, out why))
         {
-            await trail.Refused(new Act("parcel.receive", "file", file.Id, $"接收交换包 {file.Name}"), why.Message, stop);
+            await trail.Refused(new Act("parcel.receive", "file", file.Id, $"接收交换包 {file.Name}"), why.Message, ct);
             return why.ToProblem();
         }
-        var (parcel, work) = (came.Parcel, desk.Begin(came.Parcel, "receive", $"核验通过，收到{came.Parcel.Count}条", stop).Fixed(file.Sha256));
+        var (parcel, work) = (came.Parcel, desk.Begin(came.Parcel, "receive", $"核验通过，收到{came.Parcel.Count}条", ct).Fixed(file.Sha256));
         rows.ForEach(row => work.Tell(row));
         await desk.Commit(parcel, work);
         return TypedResults.Ok(new Received(parcel.Id));
     }
 
     // What a partner sends enters the register by itself, with its attachments.
-    private static async Task<Outcome<List<PartnerRow>>> Unpack(Checked came, FileStore files, CancellationToken stop)
+    private static async Task<Outcome<List<PartnerRow>>> Unpack(Checked came, FileStore files, CancellationToken ct)
     {
         if (came.Manifest.To is null)
             return new List<PartnerRow>();
@@ -47,7 +47,7 @@ internal static class ReceiveParcel
         foreach (var (said, bytes) in came.Manifest.Files.Skip(1).Zip(came.Zip.Attached))
         {
             using var content = new MemoryStream(bytes);
-            if (!(await files.Keep(content, said.Title ?? said.Name, came.Parcel.Division, said.Sha256, stop)).Try(out var file, out why))
+            if (!(await files.Keep(content, said.Title ?? said.Name, came.Parcel.Division, said.Sha256, ct)).Try(out var file, out why))
                 return why;
             stored.Add((said.Row, file.Id));
         }
@@ -57,13 +57,13 @@ internal static class ReceiveParcel
             .ToList();
     }
 
-    private static async Task<Outcome<Checked>> Check(StoredFile file, FileStore files, ExchangeDb db, CancellationToken stop)
+    private static async Task<Outcome<Checked>> Check(StoredFile file, FileStore files, ExchangeDb db, CancellationToken ct)
     {
         await using var content = files.Open(file);
         if (!ParcelZip.Open(content).Try(out var opened, out var why))
             return why;
         var ((zip, said), division) = (opened, db.Caller.DivisionCode);
-        var senders = await db.Senders.AsNoTracking().Where(one => one.Division == division).ToListAsync(stop);
+        var senders = await db.Senders.AsNoTracking().Where(one => one.Division == division).ToListAsync(ct);
         if (senders.Find(one => one.SenderDivision == said.Sender) is not { } sender)
             return Refusal.Of("parcel-sender", "这个交换包的发送方没有登记。请先通过其他途径取得对方的公钥，登记发送方或者协作单位。");
         var attested = Attestations.Check(zip.Attestation, sender.PublicKeys, UpwardBatchLife.Type, zip.ManifestBytes);
@@ -92,16 +92,16 @@ internal static class ReceiveParcel
             // A partner's rows are entered by themselves, so nothing waits.
             State = said.To is null ? ParcelState.Arrived : ParcelState.Finished,
         };
-        return await OutOfLine(parcel, said.Previous, db, stop) is { } gap ? gap : new Checked(parcel, zip, said);
+        return await OutOfLine(parcel, said.Previous, db, ct) is { } gap ? gap : new Checked(parcel, zip, said);
     }
 
-    private static async Task<Refusal?> OutOfLine(Parcel parcel, string? previous, ExchangeDb db, CancellationToken stop)
+    private static async Task<Refusal?> OutOfLine(Parcel parcel, string? previous, ExchangeDb db, CancellationToken ct)
     {
         var line = await db
             .Parcels.Where(one => one.Division == parcel.Division && one.SenderDivision == parcel.SenderDivision && one.FormName == parcel.FormName)
             .OrderBy(one => one.Number)
             .Select(one => one.Sha256)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (line.Contains(parcel.Sha256))
             return Refusal.Of("parcel-twice", $"第{parcel.Number}号交换包已经收过，不用再接收。");
         if (parcel.Number > line.Count + 1)

@@ -21,9 +21,9 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
     public int Order => 95;
     public ModuleDb Db => db;
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
-        var forms = (await Forms(stop)).ConvertAll(each => each.Form);
+        var forms = (await Forms(ct)).ConvertAll(each => each.Form);
         TemplateColumn[] own =
         [
             new(Form, "是哪张报表的回执。", Required: true, Choices: [.. forms.Select(form => form.Name)], Width: 30),
@@ -46,12 +46,12 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return [.. own.Concat(keys).DistinctBy(column => column.Title)];
     }
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var forms = await Forms(stop);
+        var forms = await Forms(ct);
         var keys = forms.Select(each => each.Form.KeyName).Distinct().ToList();
         var sent = new Dictionary<string, ILookup<string, SentRow>>();
-        var returned = await db.Returns.Select(one => new { one.RowId, one.Reasons }).ToDictionaryAsync(one => one.RowId, one => one.Reasons, stop);
+        var returned = await db.Returns.Select(one => new { one.RowId, one.Reasons }).ToDictionaryAsync(one => one.RowId, one => one.Reasons, ct);
         return async row =>
         {
             var cells = new Cells(columns, row);
@@ -63,7 +63,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
                 return Unchanged(cells);
             }
             if (!sent.TryGetValue(form.Name, out var rows))
-                sent[form.Name] = rows = (await sender.Read(form.Name, stop)).ToLookup(one => Plain(one.Key));
+                sent[form.Name] = rows = (await sender.Read(form.Name, ct)).ToLookup(one => Plain(one.Key));
             // A receipt may call the column as another form does.
             var title = cells.Text(form.KeyName).Length > 0 ? form.KeyName : keys.Find(key => rows.Contains(Plain(cells.Text(key)))) ?? form.KeyName;
             if (Meant(cells, title, [.. rows[Plain(cells.Text(title))]]) is not { } meant)
@@ -80,11 +80,11 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
             if (reason is not null && SaysRefused(cells))
                 cells.Note(Reason, $"退回给“{meant.Matter.Title}”（{meant.Batch}）。");
             cells.Effect = reason is null ? null : "退回承办人的待办";
-            return cells.Close(new Dictionary<string, string>(), () => Take(form, meant, reason, stop));
+            return cells.Close(new Dictionary<string, string>(), () => Take(form, meant, reason, ct));
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(UpwardBatchLife.Table.Topic);
         live.Raise(ReturnedRowLife.Table.Topic);
@@ -92,11 +92,11 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return Task.CompletedTask;
     }
 
-    private async Task<List<(ISentRows Sender, SentForm Form)>> Forms(CancellationToken stop)
+    private async Task<List<(ISentRows Sender, SentForm Form)>> Forms(CancellationToken ct)
     {
         var all = new List<(ISentRows, SentForm)>();
         foreach (var sender in senders)
-            all.AddRange((await sender.Forms(stop)).Select(form => (sender, form)));
+            all.AddRange((await sender.Forms(ct)).Select(form => (sender, form)));
         return all;
     }
 
@@ -135,19 +135,19 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return meant;
     }
 
-    private async Task<Act?> Take(SentForm form, SentRow sent, string? reason, CancellationToken stop)
+    private async Task<Act?> Take(SentForm form, SentRow sent, string? reason, CancellationToken ct)
     {
-        var row = await db.Rows.FindAsync([sent.Id], stop);
+        var row = await db.Rows.FindAsync([sent.Id], ct);
         if (row is not null && row.State != UpwardRowState.Refused)
         {
-            var batch = (await db.Batches.FindAsync([row.BatchId], stop))!;
+            var batch = (await db.Batches.FindAsync([row.BatchId], ct))!;
             row.State = reason is null ? UpwardRowState.Accepted : UpwardRowState.Refused;
             (batch.AnsweredAt, batch.Refused) = (db.Now, batch.Refused + (reason is null ? 0 : 1));
         }
         if (reason is null)
             return null;
         // Platforms write a line for each fault of a row.
-        var known = db.Returns.Local.FirstOrDefault(one => one.RowId == sent.Id) ?? await db.Returns.FirstOrDefaultAsync(one => one.RowId == sent.Id, stop);
+        var known = db.Returns.Local.FirstOrDefault(one => one.RowId == sent.Id) ?? await db.Returns.FirstOrDefaultAsync(one => one.RowId == sent.Id, ct);
         if (known is not null)
             known.Reasons = [.. known.Reasons.Union([reason])];
         else

@@ -18,14 +18,14 @@ internal sealed class UndoAnsweredRows(ExchangeDb db) : UndoRule
 
     public override string PathOf(ImportedRecord record) => $"/upward-batches/{record.As<UpwardRow>().BatchId}";
 
-    public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var undone in records.Select(each => each.As<UpwardRow>()).GroupBy(row => row.BatchId))
         {
             var (id, ids) = (undone.Key, undone.Select(row => row.Id).ToList());
             var others = db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == id && !ids.Contains(row.Id));
-            List<UpwardRowState> states = [.. await others.Select(row => row.State).ToListAsync(stop), .. undone.Select(row => row.State)];
-            if (await db.Batches.FindAsync([id], stop) is not { } batch)
+            List<UpwardRowState> states = [.. await others.Select(row => row.State).ToListAsync(ct), .. undone.Select(row => row.State)];
+            if (await db.Batches.FindAsync([id], ct) is not { } batch)
                 continue;
             batch.Refused = states.Count(state => state == UpwardRowState.Refused);
             if (!states.Exists(state => state is UpwardRowState.Refused or UpwardRowState.Accepted))
@@ -39,7 +39,7 @@ internal sealed class UndoReturnedRows : UndoRule
 {
     public override string Table => "exchange_returned_row";
 
-    public override Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var record in records.Where(each => each.As<ReturnedRow>().State != ReturnedRowState.Open))
             record.Stays("退回以后已经更正、再报，或者决定不再上报。");

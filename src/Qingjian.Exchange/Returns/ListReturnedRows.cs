@@ -28,14 +28,14 @@ internal static class ListReturnedRows
     };
 
     /// <summary>What is not settled of one matter, for its page.</summary>
-    public static async Task<Ok<List<Row>>> OfMatter(string matterId, ExchangeDb db, CancellationToken stop) =>
+    public static async Task<Ok<List<Row>>> OfMatter(string matterId, ExchangeDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db
                 .Returns.AsNoTracking()
                 .Where(one => one.MatterId == matterId && (one.State == ReturnedRowState.Open || one.State == ReturnedRowState.Mended))
                 .OrderBy(one => one.ReturnedAt)
                 .Select(one => Of(one))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         );
 
     private static Row Of(ReturnedRow one) =>

@@ -19,7 +19,7 @@ internal static class ServeRequest
         SeriesReader reader,
         IOptions<SensorThingsOptions> limits,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         try
@@ -32,8 +32,8 @@ internal static class ServeRequest
                 return Json(ServiceRoot(root));
             var options = request.Query.SelectMany(option => option.Value.Select(text => (Name: option.Key, Text: text ?? ""))).ToList();
             var only = OnlyPlace(segments[0], $"{path} {string.Join(' ', options)}");
-            var network = new Network([.. await places.Outlets(only, stop), .. await places.Sites(only, stop)]);
-            using var effort = new Effort(limits.Value, stop);
+            var network = new Network([.. await places.Outlets(only, ct), .. await places.Sites(only, ct)]);
+            using var effort = new Effort(limits.Value, ct);
             var finder = new Finder(network, new ObservationScan(reader, effort), effort);
             var resource = await Resource.At(segments, network, finder);
             var query = new Query(resource.Set, resource.One is null, options, clock.GetUtcNow().ToOffset(BeijingTime.Offset));

@@ -6,7 +6,7 @@ namespace Qingjian.Exchange.Series;
 internal sealed class Places(IStations stations, ISources sources, ISourceRules rules, ISites sites, CallerContext caller, TimeProvider clock)
 {
     /// <param name="only">Id of the one that is wanted; null for all.</param>
-    public async Task<List<Place>> Outlets(string? only, CancellationToken stop)
+    public async Task<List<Place>> Outlets(string? only, CancellationToken ct)
     {
         var loggers = (
             from logger in only is null ? stations.All : stations.SpeakingFor(only)
@@ -15,17 +15,17 @@ internal sealed class Places(IStations stations, ISources sources, ISourceRules 
             where only is null || id == only
             select (Id: id, Logger: logger)
         ).ToLookup(each => each.Id, each => each.Logger);
-        var known = await sources.DutiesOf([.. loggers.Select(each => each.Key)], BeijingTime.DayOf(clock.GetUtcNow()), stop);
+        var known = await sources.DutiesOf([.. loggers.Select(each => each.Key)], BeijingTime.DayOf(clock.GetUtcNow()), ct);
         return [.. known.Values.Select(each => new OutletPlace(each.Outlet, [.. loggers[each.Outlet.Id]], [.. each.Factors.Select(Registered)]))];
     }
 
     /// <summary>None for an enterprise: the values of sites are the bureau's until it releases them.</summary>
     /// <param name="only">Id of the one that is wanted; null for all.</param>
-    public async Task<List<Place>> Sites(string? only, CancellationToken stop)
+    public async Task<List<Place>> Sites(string? only, CancellationToken ct)
     {
         if (!caller.Current.May(Duty.ReadReports))
             return [];
-        var known = (await sites.All(stop)).Where(site => only is null || site.Id == only);
+        var known = (await sites.All(ct)).Where(site => only is null || site.Id == only);
         return [.. known.Select(site => new SitePlace(site, [.. sites.FactorsOf(site.Kind).Select(each => new PlaceFactor(each.Code, each.Name, each.Unit))]))];
     }
 

@@ -19,16 +19,16 @@ internal sealed class SeriesReader(IReadings readings, IImportedReadings importe
     // The store of the loggers counts seconds from 1970.
     private static readonly Stretch OfLoggers = Stretch.Since(DateTimeOffset.UnixEpoch);
 
-    public async Task<Portion> Take(Place place, Cadence cadence, Stretch stretch, int most, bool newestFirst, CancellationToken stop) =>
+    public async Task<Portion> Take(Place place, Cadence cadence, Stretch stretch, int most, bool newestFirst, CancellationToken ct) =>
         place is OutletPlace outlet
-            ? await OfOutlet(outlet, cadence, stretch, most, newestFirst, stop)
-            : await OfSite(place.Id, cadence, stretch, most, newestFirst, stop);
+            ? await OfOutlet(outlet, cadence, stretch, most, newestFirst, ct)
+            : await OfSite(place.Id, cadence, stretch, most, newestFirst, ct);
 
-    private async Task<Portion> OfSite(string id, Cadence cadence, Stretch stretch, int most, bool newestFirst, CancellationToken stop)
+    private async Task<Portion> OfSite(string id, Cadence cadence, Stretch stretch, int most, bool newestFirst, CancellationToken ct)
     {
         var (period, length) = cadence is Cadence.Hour ? (SitePeriod.Hour, TimeSpan.FromHours(1)) : (SitePeriod.Sample, TimeSpan.Zero);
-        var starts = await times.Take(id, period, stretch.From, stretch.Until, most, newestFirst, stop);
-        var rows = starts.Count == 0 ? [] : await sites.Readings([id], period, starts.Min(), starts.Max() + Stretch.Tick, stop);
+        var starts = await times.Take(id, period, stretch.From, stretch.Until, most, newestFirst, ct);
+        var rows = starts.Count == 0 ? [] : await sites.Readings([id], period, starts.Min(), starts.Max() + Stretch.Tick, ct);
         return new(
             [.. from row in rows from pair in row.Values select new Measurement(pair.Key, row.At.ToOffset(BeijingTime.Offset), length, pair.Value)],
             starts.Count == most ? stretch.Beyond(starts[^1], newestFirst) : null
@@ -36,10 +36,10 @@ internal sealed class SeriesReader(IReadings readings, IImportedReadings importe
     }
 
     // The series goes on over replaced loggers; where two speak at once, that of record counts. What was imported stands where none spoke.
-    private async Task<Portion> OfOutlet(OutletPlace place, Cadence cadence, Stretch stretch, int most, bool newestFirst, CancellationToken stop)
+    private async Task<Portion> OfOutlet(OutletPlace place, Cadence cadence, Stretch stretch, int most, bool newestFirst, CancellationToken ct)
     {
         var (kind, length) = KindOf(cadence, place.Loggers[0]);
-        var past = await imported.Take(place.Id, kind, stretch.From, stretch.Until, most, newestFirst, stop);
+        var past = await imported.Take(place.Id, kind, stretch.From, stretch.Until, most, newestFirst, ct);
         var pages = place.Loggers.Select(logger => (Logger: logger, Rows: Rows(logger))).ToList();
         var ends = pages.Where(page => page.Rows.Count == most).Select(page => page.Rows[^1].Time).ToList();
         if (past.Count == most)

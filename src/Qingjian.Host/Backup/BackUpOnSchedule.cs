@@ -26,33 +26,33 @@ internal sealed class BackUpOnSchedule(
     // One run keeps to one set of folders and key, whatever is saved on the page meanwhile.
     private readonly BackupOptions set = options.Value;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        await using var lease = await leases.TryTake("backup.schedule", stop);
+        await using var lease = await leases.TryTake("backup.schedule", ct);
         if (lease is null)
             return;
         foreach (var killed in UnfinishedBackup.Clear(set.Folder, clock.GetUtcNow()))
-            await book.Add(killed, stop);
+            await book.Add(killed, ct);
         if (set.Pace(house.Shared) is not { } every)
             return;
-        var (now, last) = (clock.GetUtcNow(), await book.LastScheduled(stop));
+        var (now, last) = (clock.GetUtcNow(), await book.LastScheduled(ct));
         var pause = (last?.Fault ?? last?.Mismatch ?? last?.SecondFault) is not null && every > AgainAfterFault ? AgainAfterFault : every;
         if (last is not null && last.At <= now && now - last.At < pause)
             return;
 
         var line = last is { Mismatch: null } && BeijingTime.DayOf(last.At) == BeijingTime.DayOf(now) ? last : null;
         var readBack = line?.CheckedAt is null;
-        var (note, mismatch) = await Take(now, readBack, sweep: (last?.Fault ?? last?.SecondFault) is not null, stop);
+        var (note, mismatch) = await Take(now, readBack, sweep: (last?.Fault ?? last?.SecondFault) is not null, ct);
         if (line is not null && (line.Fault is null) == (note.Fault is null))
-            await book.Repeat(line.Id, note, stop);
+            await book.Repeat(line.Id, note, ct);
         else
-            await book.Add(line = note, stop);
+            await book.Add(line = note, ct);
         if (readBack && note.Fault is null)
-            await book.Checked(line.Id, mismatch, stop);
+            await book.Checked(line.Id, mismatch, ct);
         live.Raise("backups");
     }
 
-    private async Task<(BackupNote Note, string? Mismatch)> Take(DateTimeOffset at, bool readBack, bool sweep, CancellationToken stop)
+    private async Task<(BackupNote Note, string? Mismatch)> Take(DateTimeOffset at, bool readBack, bool sweep, CancellationToken ct)
     {
         var (began, place) = (Stopwatch.GetTimestamp(), Path.GetFullPath(set.Folder!));
         long? bytes = null,
@@ -64,18 +64,18 @@ internal sealed class BackUpOnSchedule(
         try
         {
             using var library = await Hold(place);
-            await Tidy(library, place, sweep, stop);
-            var (name, point, _) = await TakePoint.Into(library, house, settings, set, at, stop);
+            await Tidy(library, place, sweep, ct);
+            var (name, point, _) = await TakePoint.Into(library, house, settings, set, at, ct);
             (place, bytes, added) = (library.PathOf(name), point.Bytes(), library.Pieces.Added);
-            mismatch = Tend(library, name, readBack, stop);
+            mismatch = Tend(library, name, readBack, ct);
             onOtherDisk = disks.IsOnOtherDisk(place);
             if (mismatch is null && set.SecondFolder is { Length: > 0 } second)
             {
-                secondFault = await CopyTo(Path.GetFullPath(second), library, point, readBack, sweep, stop);
+                secondFault = await CopyTo(Path.GetFullPath(second), library, point, readBack, sweep, ct);
                 onOtherDisk |= secondFault is null && disks.IsOnOtherDisk(second);
             }
         }
-        catch (Exception failed) when (!stop.IsCancellationRequested)
+        catch (Exception failed) when (!ct.IsCancellationRequested)
         {
             fault = BackupFaults.Say(failed);
         }
@@ -97,32 +97,32 @@ internal sealed class BackUpOnSchedule(
     }
 
     // A library of its own and no mirror: what is lost or deleted in the first stays here.
-    private async Task<string?> CopyTo(string folder, BackupLibrary first, RestorePoint point, bool readBack, bool sweep, CancellationToken stop)
+    private async Task<string?> CopyTo(string folder, BackupLibrary first, RestorePoint point, bool readBack, bool sweep, CancellationToken ct)
     {
         try
         {
             using var second = await Hold(folder);
-            await Tidy(second, folder, sweep, stop);
-            second.Pieces.CopyFrom(first.Pieces, point.Files.SelectMany(file => file.Pieces), stop);
-            return Tend(second, second.Add(point, stop), readBack, stop);
+            await Tidy(second, folder, sweep, ct);
+            second.Pieces.CopyFrom(first.Pieces, point.Files.SelectMany(file => file.Pieces), ct);
+            return Tend(second, second.Add(point, ct), readBack, ct);
         }
-        catch (Exception failed) when (!stop.IsCancellationRequested)
+        catch (Exception failed) when (!ct.IsCancellationRequested)
         {
             return BackupFaults.Say(failed);
         }
     }
 
     // The attempt before may have filled the disk with what no point needs. The library of another installation is refused before anything is deleted.
-    private async Task Tidy(BackupLibrary library, string below, bool sweep, CancellationToken stop)
+    private async Task Tidy(BackupLibrary library, string below, bool sweep, CancellationToken ct)
     {
         library.LastOf(await HouseContents.FirstEntry(house));
         try
         {
             if (sweep)
-                library.Sweep(stop);
+                library.Sweep(ct);
             // Older points do not give way to one that was found damaged.
-            if (await book.LastScheduled(stop) is not { Mismatch: not null })
-                library.MakeRoom(() => BackupRoom.IsShort(Path.Combine(below, set.Library), library.Pieces.Reserves), stop);
+            if (await book.LastScheduled(ct) is not { Mismatch: not null })
+                library.MakeRoom(() => BackupRoom.IsShort(Path.Combine(below, set.Library), library.Pieces.Reserves), ct);
         }
         catch (DamagedBackupException)
         {
@@ -131,13 +131,13 @@ internal sealed class BackUpOnSchedule(
     }
 
     // Old points go only while the new one is not known to be damaged.
-    private static string? Tend(BackupLibrary library, string point, bool readBack, CancellationToken stop)
+    private static string? Tend(BackupLibrary library, string point, bool readBack, CancellationToken ct)
     {
-        var mismatch = readBack ? BackupFaults.Say(library.Check([point], mend: true, stop)) : null;
+        var mismatch = readBack ? BackupFaults.Say(library.Check([point], mend: true, ct)) : null;
         try
         {
             if (mismatch is null)
-                library.ThinOut(stop);
+                library.ThinOut(ct);
             return mismatch;
         }
         catch (DamagedBackupException damaged)

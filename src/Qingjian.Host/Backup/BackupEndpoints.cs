@@ -120,17 +120,17 @@ internal static class BackupEndpoints
         BackupQueue queue,
         HouseStore house,
         IOptions<BackupOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var doing = await queue.Doing(stop) switch
+        var doing = await queue.Doing(ct) switch
         {
             Chore.Make => "正在备份并核验",
             Chore.Check => "正在核验",
             Chore.Drill => "正在演练",
             _ => null,
         };
-        var rows = (await book.Latest(Listed, stop)).ConvertAll(note => new Row(
+        var rows = (await book.Latest(Listed, ct)).ConvertAll(note => new Row(
             note.Id,
             note.At,
             StateOf(note),
@@ -145,7 +145,7 @@ internal static class BackupEndpoints
             note.Added,
             note.SecondFault
         ));
-        var drills = (await book.Drills(DrillsListed, stop)).ConvertAll(note => new DrillRow(
+        var drills = (await book.Drills(DrillsListed, ct)).ConvertAll(note => new DrillRow(
             note.Id,
             note.At,
             note.MadeBy,
@@ -158,18 +158,18 @@ internal static class BackupEndpoints
         ));
         return TypedResults.Ok(
             new View(
-                await health.OfBackups(stop),
+                await health.OfBackups(ct),
                 FullPath(options.Value.Folder),
                 doing,
                 rows,
                 options.Value.Pace(house.Shared) is { } every ? (int)Math.Ceiling(every.TotalMinutes) : null,
                 options.Value.Cipher() is not null,
                 FullPath(options.Value.SecondFolder),
-                await health.OfArchive(stop),
-                await health.OfDrills(stop),
+                await health.OfArchive(ct),
+                await health.OfDrills(ct),
                 drills,
                 queue.Progress?.Show() is { Bytes: > 0 } progress ? progress : null,
-                await RestoreMark.Unconfirmed(house, stop)
+                await RestoreMark.Unconfirmed(house, ct)
             )
         );
     }
@@ -202,10 +202,10 @@ internal static class BackupEndpoints
         AuditTrail trail,
         CallerContext caller,
         IOptions<BackupOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await book.Find(id, stop) is not { } note)
+        if (await book.Find(id, ct) is not { } note)
             return Problems.NotFound();
         if (!CheckBackup.IsThere(note))
             return Refusal.Of("backup-away", "这份备份不在原来的目录，或者程序读不到它。请在它所在的机器上用命令 qingjian check 核验。").ToProblem();
@@ -224,12 +224,12 @@ internal static class BackupEndpoints
         CallerContext caller,
         HouseStore house,
         IOptions<BackupOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!options.Value.CanDrill(house.Kind))
             return Refusal.Of("drill-server-unset", "还没有指定演练用的数据库服务器。请按备份手册设置后重启。").ToProblem();
-        if (await Drill.Newest(book, options.Value, stop) is not { } backup)
+        if (await Drill.Newest(book, options.Value, ct) is not { } backup)
             return Refusal.Of("backup-none", "没有可以演练的备份。请先做一次备份。").ToProblem();
         var wish = new BackupWish(Chore.Drill, NewId.Make(), backup, caller.Current.Name);
         return await Ask(wish, new Act("backup.drill", "backup", wish.Id, "发起恢复演练"), queue, jobs, trail);

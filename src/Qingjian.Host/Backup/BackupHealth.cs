@@ -12,26 +12,26 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
     // The machines of a cluster differ a little.
     private static readonly TimeSpan ClockSlack = TimeSpan.FromMinutes(5);
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
-        [.. new[] { await OfBackups(stop), await OfDrills(stop), await OfArchive(stop) }.OfType<HealthPart>()];
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
+        [.. new[] { await OfBackups(ct), await OfDrills(ct), await OfArchive(ct) }.OfType<HealthPart>()];
 
-    public async Task<HealthPart> OfBackups(CancellationToken stop)
+    public async Task<HealthPart> OfBackups(CancellationToken ct)
     {
-        var (now, good, pace) = (clock.GetUtcNow(), await book.LastGood(stop), options.Value.Pace(house.Shared));
+        var (now, good, pace) = (clock.GetUtcNow(), await book.LastGood(ct), options.Value.Pace(house.Shared));
         var since = good?.At ?? (ProgramVersions.Read(house.Folder) is [var first, ..] ? first.Since : now);
-        var scheduled = pace is null ? null : await book.LastScheduled(stop);
+        var scheduled = pace is null ? null : await book.LastScheduled(ct);
         var part = good is null
             ? Part("备份", "还没有备份", "没有完好的备份记录。")
             : Part("备份", Ago(now - since), $"最近一份做于{BeijingTime.ClockOf(since):yyyy-MM-dd HH:mm}，{HealthPart.Size(good.Bytes ?? 0)}。");
         return part.Unless(
-                await book.Latest(1, stop) is [var last] && last.Id != good?.Id,
+                await book.Latest(1, ct) is [var last] && last.Id != good?.Id,
                 Soundness.Faulty,
                 "最近一次备份失败或者核验不符。请按列表里的说明排除原因。"
             )
             .Unless(good?.At > now + ClockSlack, Soundness.Faulty, "最近一份备份的时间晚于当前时间，无法判断备份是否及时。请核对服务器时钟，并立即备份。")
             .Unless(good is null, Soundness.Doubtful, "请做第一次备份。")
             .Unless(
-                !await IsOnOtherDisk(stop),
+                !await IsOnOtherDisk(ct),
                 Soundness.Doubtful,
                 "备份和数据在同一块磁盘上，磁盘损坏时会一起丢失。请系统管理员在“系统设置”中把另一块磁盘或网络存储设为第二存放处。"
             )
@@ -45,22 +45,22 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
 
     /// <summary>Whether the newest good backup, or the newest scheduled one, survives the loss of the data's disk. A manual backup has no second place.
     /// </summary>
-    public async Task<bool> IsOnOtherDisk(CancellationToken stop) =>
-        await book.LastGood(stop) is { OnOtherDisk: true }
-        || (options.Value.Pace(house.Shared) is not null && await book.LastScheduled(stop) is { OnOtherDisk: true, Mismatch: null });
+    public async Task<bool> IsOnOtherDisk(CancellationToken ct) =>
+        await book.LastGood(ct) is { OnOtherDisk: true }
+        || (options.Value.Pace(house.Shared) is not null && await book.LastScheduled(ct) is { OnOtherDisk: true, Mismatch: null });
 
     /// <returns>Null in a house that has never drilled and has no backup, or no folder for them.</returns>
-    public async Task<HealthPart?> OfDrills(CancellationToken stop)
+    public async Task<HealthPart?> OfDrills(CancellationToken ct)
     {
         const string name = "恢复演练";
-        var (now, byItself) = (clock.GetUtcNow(), options.Value.Folder is { Length: > 0 } && await book.FirstAt(stop) is not null);
+        var (now, byItself) = (clock.GetUtcNow(), options.Value.Folder is { Length: > 0 } && await book.FirstAt(ct) is not null);
         var advice = options.Value.CanDrill(house.Kind) ? "请做一次演练。" : "请按备份手册指定演练用的数据库服务器。";
-        if (await book.Drills(1, stop) is not [var last])
+        if (await book.Drills(1, ct) is not [var last])
             return !byItself
                 ? null
                 : Part(name, "还没有演练", "还没有试过备份能否恢复。")
                     .Unless(!options.Value.CanDrill(house.Kind), Soundness.Doubtful, advice)
-                    .Unless(now - await book.FirstAt(stop) > DrillOverdue, Soundness.Faulty, $"备份已有一个多月，还没有演练过。{advice}");
+                    .Unless(now - await book.FirstAt(ct) > DrillOverdue, Soundness.Faulty, $"备份已有一个多月，还没有演练过。{advice}");
         var (goal, day) = (Drill.GoalSeconds(last.Bytes ?? 0), $"{BeijingTime.DayOf(last.At):yyyy-MM-dd}");
         return Part(name, Ago(now - last.At), last.Fault is null ? $"{day}恢复并核验用时 {last.Seconds} 秒，目标 {goal} 秒。" : $"{day}的演练没有通过。")
             .Unless(last.Fault is not null, Soundness.Faulty, "最近一次演练失败，备份可能无法恢复。请排除原因后再演练一次。")
@@ -70,7 +70,7 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
     }
 
     /// <returns>Null outside a cluster.</returns>
-    public async Task<HealthPart?> OfArchive(CancellationToken stop)
+    public async Task<HealthPart?> OfArchive(CancellationToken ct)
     {
         if (!house.Shared)
             return null;
@@ -84,8 +84,8 @@ internal sealed class BackupHealth(BackupBook book, HouseStore house, IOptions<B
             FROM pg_stat_archiver
             """
         );
-        await using var row = await ask.ExecuteReaderAsync(stop);
-        await row.ReadAsync(stop);
+        await using var row = await ask.ExecuteReaderAsync(ct);
+        await row.ReadAsync(ct);
         // Only the servers of qingjian-cluster note their base backups.
         var (works, based, started, now) = (row[0] as bool?, row[1] as DateTime?, row[2] as DateTime?, clock.GetUtcNow().UtcDateTime);
         return Part(

@@ -11,12 +11,12 @@ internal sealed class BackupInbox(BackupBook book, BackupHealth health, CallerCo
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !caller.Current.InEachPost().Any(IsTold) || await book.FirstAt(stop) is not { } since)
+        if (box != InboxBox.Todo || !caller.Current.InEachPost().Any(IsTold) || await book.FirstAt(ct) is not { } since)
             return InboxSlice.Empty;
-        var part = await health.OfBackups(stop);
-        if (part.State == Soundness.Sound || await area.NotCovered("备份", "系统管理员办理", stop) is not null)
+        var part = await health.OfBackups(ct);
+        if (part.State == Soundness.Sound || await area.NotCovered("备份", "系统管理员办理", ct) is not null)
             return InboxSlice.Empty;
         var (title, step, page) =
             part.State == Soundness.Faulty

@@ -28,10 +28,10 @@ internal sealed class BackupQueue(Leases leases, LiveSignals live)
     public BackupProgress? Progress { get; set; }
 
     /// <summary>What any program of the house is at; null for nothing.</summary>
-    public async Task<Chore?> Doing(CancellationToken stop) =>
-        !await leases.IsHeld(Turn, stop) ? null
-        : await leases.IsHeld(SignOf(Chore.Drill), stop) ? Chore.Drill
-        : await leases.IsHeld(SignOf(Chore.Check), stop) ? Chore.Check
+    public async Task<Chore?> Doing(CancellationToken ct) =>
+        !await leases.IsHeld(Turn, ct) ? null
+        : await leases.IsHeld(SignOf(Chore.Drill), ct) ? Chore.Drill
+        : await leases.IsHeld(SignOf(Chore.Check), ct) ? Chore.Check
         : Chore.Make;
 
     /// <returns>False while the house works on another.</returns>

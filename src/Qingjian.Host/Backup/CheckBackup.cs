@@ -35,11 +35,11 @@ internal static class CheckBackup
         note.Fault is null && (File.Exists(Path.Combine(note.Folder, Manifest.Name)) || BackupLibrary.IsAt(note.Folder));
 
     /// <summary>What is wrong with a backup, in a sentence; null for nothing. Damaged pieces are set aside.</summary>
-    public static string? Mismatch(string folder, BackupKey? key, BackupProgress progress, CancellationToken stop)
+    public static string? Mismatch(string folder, BackupKey? key, BackupProgress progress, CancellationToken ct)
     {
         try
         {
-            return BackupFaults.Say(Of(folder, key, mend: true, progress, stop));
+            return BackupFaults.Say(Of(folder, key, mend: true, progress, ct));
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
@@ -47,14 +47,14 @@ internal static class CheckBackup
         }
     }
 
-    private static HouseReport Of(string path, BackupKey? key, bool mend, BackupProgress? progress, CancellationToken stop)
+    private static HouseReport Of(string path, BackupKey? key, bool mend, BackupProgress? progress, CancellationToken ct)
     {
         if (!BackupLibrary.IsAt(path))
             return Of(path);
         using var library = BackupLibrary.Open(path, key);
         library.Pieces.Moved = progress is null ? null : progress.Add;
         var points = BackupLibrary.PointAt(path) is { } one ? [one] : library.Points;
-        return points.Count > 0 ? library.Check(points, mend, stop) : throw new DataFolderException($"{path} 不是完整的备份：里面没有恢复点。");
+        return points.Count > 0 ? library.Check(points, mend, ct) : throw new DataFolderException($"{path} 不是完整的备份：里面没有恢复点。");
     }
 
     /// <summary>A plain backup.</summary>

@@ -25,12 +25,12 @@ internal static class CommandNotes
 
     /// <summary>A backup does not contain its own line, so the restored house would take the one before for its newest. The line is no act, because the
     /// data may be of another version and their evidence log stays as it was checked.</summary>
-    public static async Task EnterRestored(HouseStore house, OpenedBackup backup, CancellationToken stop)
+    public static async Task EnterRestored(HouseStore house, OpenedBackup backup, CancellationToken ct)
     {
-        if (await house.HasTable("platform_backup", stop))
+        if (await house.HasTable("platform_backup", ct))
             await house.Execute(
                 "INSERT INTO platform_backup (id, at, made_by, folder, bytes, seconds) VALUES (@p0, @p1, @p2, @p3, @p4, 0)",
-                stop,
+                ct,
                 NewId.Make(),
                 backup.At.ToUnixTimeMilliseconds(),
                 "恢复时补记",

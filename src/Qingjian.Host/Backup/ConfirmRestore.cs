@@ -12,15 +12,15 @@ internal static class ConfirmRestore
         AuditTrail trail,
         ReadOnlyCopy copy,
         ClockHold hold,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         hold.Demand();
-        if (await RestoreMark.Unconfirmed(house, stop) is not { } backupAt)
+        if (await RestoreMark.Unconfirmed(house, ct) is not { } backupAt)
             return Refusal.Of("not-restored", NotACopy).ToProblem();
-        await trail.Note(ActOf(backupAt, "页面"), stop);
-        await RestoreMark.Confirm(house, stop);
-        await copy.ReleaseIfConfirmed(stop);
+        await trail.Note(ActOf(backupAt, "页面"), ct);
+        await RestoreMark.Confirm(house, ct);
+        await copy.ReleaseIfConfirmed(ct);
         return TypedResults.NoContent();
     }
 

@@ -37,8 +37,8 @@ internal static class Drill
     }
 
     /// <summary>The newest good backup that lies where it was put; null for none.</summary>
-    public static async Task<string?> Newest(BackupBook book, BackupOptions options, CancellationToken stop) =>
-        (await book.Latest(BackupEndpoints.Listed, stop))
+    public static async Task<string?> Newest(BackupBook book, BackupOptions options, CancellationToken ct) =>
+        (await book.Latest(BackupEndpoints.Listed, ct))
             .Find(note => note.Mismatch is null && CheckBackup.IsThere(note) && options.FormerKeyOf(note.Folder) is null)
             ?.Folder;
 
@@ -49,7 +49,7 @@ internal static class Drill
         IConfiguration settings,
         BackupOptions options,
         DateTimeOffset at,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var began = Stopwatch.GetTimestamp();
@@ -66,11 +66,11 @@ internal static class Drill
             (note.Folder, note.BackupAt, note.Bytes) = (backup.Place, backup.At, backup.Bytes);
             using var scratch = new Scratch(house, options);
             Disk.DemandRoom(scratch.Folder, backup.Bytes * 6 / 5);
-            await using var database = backup.Kind == StorageKind.Postgres ? await DrillDatabase.Make(options.DrillServer, stop) : null;
-            var report = await RestoreAndCheck(backup, scratch.Folder, database?.Address, settings, stop);
+            await using var database = backup.Kind == StorageKind.Postgres ? await DrillDatabase.Make(options.DrillServer, ct) : null;
+            var report = await RestoreAndCheck(backup, scratch.Folder, database?.Address, settings, ct);
             (note.Entries, note.Fault) = (report.Entries, BackupFaults.Say(report));
         }
-        catch (Exception fault) when (!stop.IsCancellationRequested)
+        catch (Exception fault) when (!ct.IsCancellationRequested)
         {
             note.Fault = BackupFaults.Say(fault);
         }
@@ -83,7 +83,7 @@ internal static class Drill
         string scratch,
         string? database,
         IConfiguration settings,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var folder = Path.Combine(scratch, "data");
@@ -108,12 +108,12 @@ internal static class Drill
         var house = copy.Services.GetRequiredService<HouseStore>();
         try
         {
-            if (await RestoreBackup.Into(copy, backup, TextWriter.Null, stop) is { Verdict: not Verdict.Intact } log)
+            if (await RestoreBackup.Into(copy, backup, TextWriter.Null, ct) is { Verdict: not Verdict.Intact } log)
                 return new HouseReport(log.Entries, log.Files, 0, Math.Max(log.FaultCount, 1), [.. log.Faults.Select(CheckHouse.FaultOf)]);
             if (Directory.GetFiles(folder, "*.db").Select(Unsound).OfType<HouseFault>().ToList() is [_, ..] unsound)
                 return new HouseReport(0, 0, 0, unsound.Count, unsound);
-            await copy.Services.GetRequiredService<Migrations>().Run(stop);
-            return await copy.Services.GetRequiredService<CheckHouse>().Run(stop);
+            await copy.Services.GetRequiredService<Migrations>().Run(ct);
+            return await copy.Services.GetRequiredService<CheckHouse>().Run(ct);
         }
         finally
         {

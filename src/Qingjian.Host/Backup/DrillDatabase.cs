@@ -10,7 +10,7 @@ internal sealed class DrillDatabase(NpgsqlConnection server, string address) : I
     public string Address => address;
 
     /// <exception cref="UnfitStoreException">No server is named, or another drill runs on it.</exception>
-    public static async Task<DrillDatabase> Make(string? at, CancellationToken stop)
+    public static async Task<DrillDatabase> Make(string? at, CancellationToken ct)
     {
         if (string.IsNullOrWhiteSpace(at))
             throw new UnfitStoreException("还没有指定演练用的数据库服务器。请按备份手册设置，它的账号要能新建数据库。");
@@ -20,7 +20,7 @@ internal sealed class DrillDatabase(NpgsqlConnection server, string address) : I
         var server = new NpgsqlConnection(settings.ToString());
         try
         {
-            await server.OpenAsync(stop);
+            await server.OpenAsync(ct);
             if (!PostgresLock.TryTake(server, Turn))
                 throw new UnfitStoreException("另一次演练正在使用这台数据库服务器。请等它结束。");
             await DropAll(server);

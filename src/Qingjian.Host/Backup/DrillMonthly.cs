@@ -7,14 +7,14 @@ namespace Qingjian.Host.Backup;
 internal sealed class DrillMonthly(BackupBook book, BackupQueue queue, Jobs jobs, HouseStore house, IOptions<BackupOptions> options, TimeProvider clock)
     : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         if (options.Value.Folder is not { Length: > 0 } || !options.Value.CanDrill(house.Kind))
             return;
         var now = clock.GetUtcNow();
-        if (await book.Drills(1, stop) is [var last] && last.At <= now && now - last.At < TimeSpan.FromDays(last.Fault is null ? 30 : 1))
+        if (await book.Drills(1, ct) is [var last] && last.At <= now && now - last.At < TimeSpan.FromDays(last.Fault is null ? 30 : 1))
             return;
-        if (await Drill.Newest(book, options.Value, stop) is { } backup && await queue.Take(new(Chore.Drill, NewId.Make(), backup, BackUpOnSchedule.By)))
+        if (await Drill.Newest(book, options.Value, ct) is { } backup && await queue.Take(new(Chore.Drill, NewId.Make(), backup, BackUpOnSchedule.By)))
             jobs.Ask(typeof(RunBackups));
     }
 }

@@ -11,7 +11,7 @@ internal sealed class EmbeddedMoment : IDisposable
 
     /// <summary>Waits for the moment.</summary>
     /// <exception cref="SqliteException">A file is locked for minutes, or cannot be read.</exception>
-    public static async Task<EmbeddedMoment> Take(string folder, CancellationToken stop)
+    public static async Task<EmbeddedMoment> Take(string folder, CancellationToken ct)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -21,7 +21,7 @@ internal sealed class EmbeddedMoment : IDisposable
                     return moment;
             }
             catch (SqliteException fault) when (fault.SqliteErrorCode == Busy && attempt < Attempts) { }
-            await Task.Delay(Random.Shared.Next(100, 500), stop);
+            await Task.Delay(Random.Shared.Next(100, 500), ct);
         }
     }
 

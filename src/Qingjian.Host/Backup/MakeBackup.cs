@@ -60,14 +60,14 @@ internal static class MakeBackup
         BackupOptions options,
         DateTimeOffset at,
         BackupProgress? progress,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         await new HouseContents(house, settings).Demand(to, options.Key);
         if (Directory.Exists(to) && Directory.EnumerateFileSystemEntries(to).Any())
             throw new DataFolderException($"{to} 不是空目录。每次备份请用一个新目录。");
         using var unfinished = new UnfinishedBackup(to);
-        var made = await Write(unfinished.Folder, house, settings, options, at, progress, stop);
+        var made = await Write(unfinished.Folder, house, settings, options, at, progress, ct);
         unfinished.Finish();
         return made;
     }
@@ -79,14 +79,14 @@ internal static class MakeBackup
         BackupOptions options,
         DateTimeOffset at,
         BackupProgress? progress,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (options.Cipher() is { } key)
         {
             using var library = BackupLibrary.Hold(to, key);
             library.Pieces.Moved = progress is null ? null : progress.Add;
-            var taken = await TakePoint.Into(library, house, settings, options, at, stop);
+            var taken = await TakePoint.Into(library, house, settings, options, at, ct);
             return (taken.Point.Bytes(), taken.Entries);
         }
 
@@ -94,13 +94,13 @@ internal static class MakeBackup
         var contents = new HouseContents(house, settings);
         var manifest = new Manifest(1, ProgramVersions.Current, at, house.Kind, []);
         var entries = await contents.CopyLog(to);
-        await CopyDatabases(house, settings["Storage:ConnectionString"], to, stop);
+        await CopyDatabases(house, settings["Storage:ConnectionString"], to, ct);
         foreach (var file in Directory.GetFiles(to, "*", SearchOption.AllDirectories))
             manifest.Files[Path.GetRelativePath(to, file)] = DurableCopy.Seal(file);
         contents.Rest(
             (name, path) =>
             {
-                stop.ThrowIfCancellationRequested();
+                ct.ThrowIfCancellationRequested();
                 var digest = DurableCopy.Run(path, Path.Combine(to, name));
                 if (name.Split(Path.DirectorySeparatorChar)[0] != DataVerification.FilesFolder)
                     manifest.Files[name] = digest;
@@ -110,14 +110,14 @@ internal static class MakeBackup
         return (Disk.SizeOf(to), entries);
     }
 
-    private static async Task CopyDatabases(HouseStore house, string? database, string to, CancellationToken stop)
+    private static async Task CopyDatabases(HouseStore house, string? database, string to, CancellationToken ct)
     {
         if (house.Kind == StorageKind.Postgres)
         {
-            await PostgresDump.Write(database!, to, stop);
+            await PostgresDump.Write(database!, to, ct);
             return;
         }
-        using var moment = await EmbeddedMoment.Take(house.Folder, stop);
+        using var moment = await EmbeddedMoment.Take(house.Folder, ct);
         moment.CopyTo(to, _ => true);
     }
 }

@@ -23,21 +23,21 @@ internal sealed record OpenedBackup(
         if (!BackupLibrary.IsAt(path))
         {
             var manifest = Manifest.Read(path);
-            return new(path, manifest.At, manifest.Kind, false, Disk.SizeOf(path), (to, stop) => Copy(path, manifest, to, stop));
+            return new(path, manifest.At, manifest.Kind, false, Disk.SizeOf(path), (to, ct) => Copy(path, manifest, to, ct));
         }
         using var library = BackupLibrary.Open(path, key);
         var name = BackupLibrary.PointAt(path) ?? library.Points.LastOrDefault() ?? throw new DataFolderException($"{path} 不是完整的备份：里面没有恢复点。");
         var (point, pieces) = (library.Read(name), library.Pieces);
-        return new(library.PathOf(name), point.At, point.Kind, library.Encrypted, point.Bytes(), (to, stop) => Join(pieces, point, to, stop));
+        return new(library.PathOf(name), point.At, point.Kind, library.Encrypted, point.Bytes(), (to, ct) => Join(pieces, point, to, ct));
     }
 
     private static bool LiesApart(string name) => name == PostgresDump.Name || name.StartsWith(HouseContents.LocalLaw, StringComparison.Ordinal);
 
-    private static string Copy(string from, Manifest manifest, string to, CancellationToken stop)
+    private static string Copy(string from, Manifest manifest, string to, CancellationToken ct)
     {
         foreach (var file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories))
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             var name = Path.GetRelativePath(from, file);
             var stays = name is Manifest.Name or Manifest.DigestName || LiesApart(name);
             var digest = stays ? DurableCopy.DigestOf(file) : DurableCopy.Run(file, Path.Combine(to, name));
@@ -49,7 +49,7 @@ internal sealed record OpenedBackup(
         return from;
     }
 
-    private static string Join(PieceStore pieces, RestorePoint point, string to, CancellationToken stop)
+    private static string Join(PieceStore pieces, RestorePoint point, string to, CancellationToken ct)
     {
         var apart = Path.Combine(to, "tmp", "restored");
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
@@ -62,7 +62,7 @@ internal sealed record OpenedBackup(
                 throw new DamagedBackupException(file.Name, "指向数据目录之外");
             Directory.CreateDirectory(Path.GetDirectoryName(path)!);
             using var target = new FileStream(path, options);
-            pieces.Join(file.Pieces, target, stop);
+            pieces.Join(file.Pieces, target, ct);
             target.Flush(flushToDisk: true);
         }
         return apart;

@@ -13,16 +13,16 @@ internal static class PostgresDump
     private static readonly string[] Form = ["--format=custom", "--no-owner", "--no-privileges", "--exclude-table-data=platform_part"];
 
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>
-    public static Task Write(string database, string folder, CancellationToken stop) =>
-        Run("pg_dump", database, [.. Form, "--compress=1", $"--file={Path.Combine(folder, Name)}"], null, stop);
+    public static Task Write(string database, string folder, CancellationToken ct) =>
+        Run("pg_dump", database, [.. Form, "--compress=1", $"--file={Path.Combine(folder, Name)}"], null, ct);
 
     /// <summary>Hands the dump over while it is made, uncompressed: so rows that did not change give the same bytes again.</summary>
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>
-    public static Task Pour(string database, Action<Stream> take, CancellationToken stop) => Run("pg_dump", database, [.. Form, "--compress=0"], take, stop);
+    public static Task Pour(string database, Action<Stream> take, CancellationToken ct) => Run("pg_dump", database, [.. Form, "--compress=0"], take, ct);
 
     /// <summary>Fills an empty database in one transaction.</summary>
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>
-    public static Task Read(string database, string folder, CancellationToken stop) =>
+    public static Task Read(string database, string folder, CancellationToken ct) =>
         Run(
             "pg_restore",
             database,
@@ -34,7 +34,7 @@ internal static class PostgresDump
                 Path.Combine(folder, Name),
             ],
             null,
-            stop
+            ct
         );
 
     /// <summary>Whether the database has no table.</summary>
@@ -44,7 +44,7 @@ internal static class PostgresDump
         return await count.ExecuteScalarAsync() is 0L;
     }
 
-    private static async Task Run(string program, string database, string[] arguments, Action<Stream>? take, CancellationToken stop)
+    private static async Task Run(string program, string database, string[] arguments, Action<Stream>? take, CancellationToken ct)
     {
         var start = new ProcessStartInfo(program, arguments) { RedirectStandardError = true, RedirectStandardOutput = take is not null };
         foreach (var (name, value) in Address(PostgresServers.Settings(database)))
@@ -57,7 +57,7 @@ internal static class PostgresDump
             try
             {
                 take?.Invoke(process.StandardOutput.BaseStream);
-                await process.WaitForExitAsync(stop);
+                await process.WaitForExitAsync(ct);
             }
             catch
             {

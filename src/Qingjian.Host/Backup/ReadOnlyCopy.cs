@@ -22,16 +22,16 @@ internal sealed class ReadOnlyCopy(HouseStore house, ClockHold hold, IConfigurat
             : RestoredCopy.Refusal.ToProblem(StatusCodes.Status503ServiceUnavailable).ExecuteAsync(http);
 
     /// <summary>The numbers are made safe before anything may take one. They go on from the time of day, so a held clock keeps the copy waiting.</summary>
-    public async Task ReleaseIfConfirmed(CancellationToken stop)
+    public async Task ReleaseIfConfirmed(CancellationToken ct)
     {
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
-            if (!house.Restored.OnlyReads || hold.IsHeld || await RestoreMark.Unconfirmed(house, stop) is not null)
+            if (!house.Restored.OnlyReads || hold.IsHeld || await RestoreMark.Unconfirmed(house, ct) is not null)
                 return;
-            if (await RestoreMark.Confirmed(house, stop) is [_, ..] backups)
+            if (await RestoreMark.Confirmed(house, ct) is [_, ..] backups)
                 SetCheckpointsAside(backups.Max());
-            await RestoreMark.Handle(house, clock.GetUtcNow(), stop);
+            await RestoreMark.Handle(house, clock.GetUtcNow(), ct);
             house.Restored.Release();
         }
         finally

@@ -46,20 +46,20 @@ internal static class RestoreBackup
     }
 
     /// <summary>Fills the house of a program that was built and not started. Unless log and database are intact, no program starts on it.</summary>
-    public static async Task<VerificationReport> Into(WebApplication app, OpenedBackup backup, TextWriter output, CancellationToken stop)
+    public static async Task<VerificationReport> Into(WebApplication app, OpenedBackup backup, TextWriter output, CancellationToken ct)
     {
         var house = app.Services.GetRequiredService<HouseStore>();
         await Demand(house, backup);
         house.Hold();
         var marker = Path.Combine(house.Folder, HouseStore.Restoring);
-        await File.WriteAllTextAsync(marker, backup.Place, stop);
+        await File.WriteAllTextAsync(marker, backup.Place, ct);
 
-        var apart = backup.Unpack(house.Folder, stop);
+        var apart = backup.Unpack(house.Folder, ct);
         if (app.Configuration["Storage:SealingKeys"] is { Length: > 0 } keys)
             CopyMissing(Path.Combine(house.Folder, HouseContents.SealingKeys), keys);
         if (house.Kind == StorageKind.Postgres)
         {
-            await PostgresDump.Read(app.Configuration["Storage:ConnectionString"]!, apart, stop);
+            await PostgresDump.Read(app.Configuration["Storage:ConnectionString"]!, apart, ct);
             if (apart != backup.Place)
                 File.Delete(Path.Combine(apart, PostgresDump.Name));
         }
@@ -67,13 +67,13 @@ internal static class RestoreBackup
 
         var report = new VerificationReport();
         if (house.LookIfShared())
-            report = app.Services.GetRequiredService<CheckHouse>().InDatabase(stop);
+            report = app.Services.GetRequiredService<CheckHouse>().InDatabase(ct);
         else if (Directory.Exists(Path.Combine(house.Folder, DataVerification.LogFolder)))
             DataVerification.Run(house.Folder, [], null, "", [], report);
         if (report.Verdict != Verdict.Intact || house.Damage.Check(house.Kind))
             return report;
         // Before the folder can be started, so that a kill leaves no copy that passes for the real system.
-        await RestoreMark.Leave(house, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), stop);
+        await RestoreMark.Leave(house, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), ct);
         File.Delete(marker);
         return report;
     }

@@ -20,18 +20,18 @@ internal sealed class RunBackups(
     // A backup is checked with the key that it was made with, whatever is saved on the page meanwhile.
     private readonly BackupOptions set = options.Value;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         if (queue.Wish is not { } wish)
             return;
         try
         {
             if (wish.Chore == Chore.Drill)
-                await book.Add(await Drill.Of(wish, house, settings, set, clock.GetUtcNow(), stop), stop);
-            else if (wish.Chore == Chore.Check || await Make(wish, stop))
+                await book.Add(await Drill.Of(wish, house, settings, set, clock.GetUtcNow(), ct), ct);
+            else if (wish.Chore == Chore.Check || await Make(wish, ct))
             {
-                queue.Progress = new(checking: true, (await book.Find(wish.Id, stop))?.Bytes);
-                await book.Checked(wish.Id, CheckBackup.Mismatch(wish.Folder, set.Cipher(), queue.Progress, stop), stop);
+                queue.Progress = new(checking: true, (await book.Find(wish.Id, ct))?.Bytes);
+                await book.Checked(wish.Id, CheckBackup.Mismatch(wish.Folder, set.Cipher(), queue.Progress, ct), ct);
             }
         }
         finally
@@ -40,7 +40,7 @@ internal sealed class RunBackups(
         }
     }
 
-    private async Task<bool> Make(BackupWish wish, CancellationToken stop)
+    private async Task<bool> Make(BackupWish wish, CancellationToken ct)
     {
         var (at, began) = (clock.GetUtcNow(), Stopwatch.GetTimestamp());
         long? bytes = null;
@@ -49,14 +49,14 @@ internal sealed class RunBackups(
         {
             var below = Path.GetDirectoryName(wish.Folder)!;
             var reserves = room.Prepare(below);
-            var (here, before) = (Disk.SizeOf(house.Folder), (await book.LastGood(stop))?.Bytes);
+            var (here, before) = (Disk.SizeOf(house.Folder), (await book.LastGood(ct))?.Bytes);
             Disk.DemandRoom(below, Math.Max(here, before ?? 0) * 6 / 5, reserves);
             queue.Progress = new(checking: false, house.Kind == StorageKind.Embedded ? here : before);
-            (bytes, _) = await MakeBackup.Into(wish.Folder, house, settings, set, at, queue.Progress, stop);
+            (bytes, _) = await MakeBackup.Into(wish.Folder, house, settings, set, at, queue.Progress, ct);
         }
         catch (Exception failed)
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             fault = BackupFaults.Say(failed);
         }
         await book.Add(
@@ -71,7 +71,7 @@ internal sealed class RunBackups(
                 Fault = fault,
                 OnOtherDisk = fault is null && disks.IsOnOtherDisk(wish.Folder),
             },
-            stop
+            ct
         );
         return fault is null;
     }

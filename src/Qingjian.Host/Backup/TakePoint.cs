@@ -14,10 +14,10 @@ internal sealed class TakePoint
     private readonly Dictionary<string, PointFile> before;
     private readonly PieceStore pieces;
     private readonly DateTime began;
-    private readonly CancellationToken stop;
+    private readonly CancellationToken ct;
 
-    private TakePoint(PieceStore pieces, RestorePoint? last, DateTime began, CancellationToken stop) =>
-        (this.pieces, before, this.began, this.stop) = (pieces, last?.Files.ToDictionary(file => file.Name) ?? [], began, stop);
+    private TakePoint(PieceStore pieces, RestorePoint? last, DateTime began, CancellationToken ct) =>
+        (this.pieces, before, this.began, this.ct) = (pieces, last?.Files.ToDictionary(file => file.Name) ?? [], began, ct);
 
     /// <returns>The point with its name, and the entries of its evidence log.</returns>
     public static async Task<(string Name, RestorePoint Point, long Entries)> Into(
@@ -26,17 +26,17 @@ internal sealed class TakePoint
         IConfiguration settings,
         BackupOptions options,
         DateTimeOffset at,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (contents, first) = (new HouseContents(house, settings), await HouseContents.FirstEntry(house));
         using var scratch = new Scratch(house, options);
-        var taking = new TakePoint(library.Pieces, library.LastOf(first), Directory.GetLastWriteTimeUtc(scratch.Folder), stop);
+        var taking = new TakePoint(library.Pieces, library.LastOf(first), Directory.GetLastWriteTimeUtc(scratch.Folder), ct);
         if (Path.Combine(house.Folder, DataVerification.LogFolder) is var log && Directory.Exists(log))
             Disk.DemandRoom(scratch.Folder, Disk.SizeOf(log));
         var entries = await contents.CopyLog(scratch.Folder);
         if (house.Kind == StorageKind.Postgres)
-            await PostgresDump.Pour(settings["Storage:ConnectionString"]!, dump => taking.Put(PostgresDump.Name, dump), stop);
+            await PostgresDump.Pour(settings["Storage:ConnectionString"]!, dump => taking.Put(PostgresDump.Name, dump), ct);
         else
             await taking.CopyChangedDatabases(house.Folder, scratch.Folder);
         foreach (var copy in Directory.GetFiles(scratch.Folder, "*", SearchOption.AllDirectories))
@@ -51,7 +51,7 @@ internal sealed class TakePoint
         if (!house.Shared && taking.HasLostAllKeys())
             throw new DataFolderException("上一份备份中的密封密钥已全部不在数据目录里，数据目录可能丢失过。为保住完整的备份，不再写入新的；请按备份手册恢复。");
         var point = new RestorePoint(ProgramVersions.Current, at, house.Kind, first, [.. taking.files.OrderBy(file => file.Name, StringComparer.Ordinal)]);
-        return (library.Add(point, stop), point, entries);
+        return (library.Add(point, ct), point, entries);
     }
 
     // On PostgreSQL the rows outlive the data folder, and a program that starts on an empty one makes new keys. Its points would hide the whole ones.
@@ -62,10 +62,10 @@ internal sealed class TakePoint
     // Only SQLite may open its files: closing another handle to one would drop the locks of the whole program.
     private async Task CopyChangedDatabases(string folder, string to)
     {
-        using var moment = await EmbeddedMoment.Take(folder, stop);
+        using var moment = await EmbeddedMoment.Take(folder, ct);
         moment.CopyTo(to, name =>
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             // The log first: what leaves it between the two looks shows in the file. An empty one is made by every reader.
             var log = new FileInfo(Path.Combine(folder, $"{name}-wal")) is { Exists: true, Length: > 0 } filled ? filled : null;
             var file = new FileInfo(Path.Combine(folder, name));
@@ -95,7 +95,7 @@ internal sealed class TakePoint
 
     private void Put(string name, Stream content)
     {
-        var (written, size) = pieces.Put(content, stop);
+        var (written, size) = pieces.Put(content, ct);
         files.Add(new PointFile(name, size, stamps.GetValueOrDefault(name), written));
     }
 }

@@ -4,21 +4,21 @@ namespace Qingjian.Host.Damage;
 [Job("检查数据库是否损坏")]
 internal sealed class CheckDatabase(HouseStore house) : IRecurring
 {
-    public Task Run(CancellationToken stop) => house.Kind == StorageKind.Postgres ? ReadTables(stop) : Task.Run(() => house.Damage.Check(house.Kind), stop);
+    public Task Run(CancellationToken ct) => house.Kind == StorageKind.Postgres ? ReadTables(ct) : Task.Run(() => house.Damage.Check(house.Kind), ct);
 
     // Packets and readings lie in partitions, and have a check of their own.
-    private async Task ReadTables(CancellationToken stop)
+    private async Task ReadTables(CancellationToken ct)
     {
         const string tables =
             "SELECT oid::regclass::text FROM pg_class " + "WHERE relkind = 'r' AND NOT relispartition AND relnamespace = current_schema()::regnamespace";
         try
         {
-            foreach (var table in await house.Rows(tables, row => row.GetString(0), stop))
+            foreach (var table in await house.Rows(tables, row => row.GetString(0), ct))
             {
                 // No index holds ctid, so each page of the table is read.
                 await using var read = house.Postgres.CreateCommand($"SELECT count(ctid) FROM {table}");
                 read.CommandTimeout = 0;
-                await read.ExecuteScalarAsync(stop);
+                await read.ExecuteScalarAsync(ct);
             }
         }
         catch (Npgsql.PostgresException fault) when (house.Damage.IsMarkedBy(fault))

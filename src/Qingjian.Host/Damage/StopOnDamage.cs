@@ -46,21 +46,21 @@ internal sealed class StopOnDamage(HouseStore house, List<IHostedService> runnin
         return true;
     }
 
-    public Task StartedAsync(CancellationToken cancellationToken)
+    public Task StartedAsync(CancellationToken ct)
     {
         _ = StopWhenFound();
         return Task.CompletedTask;
     }
 
-    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StartingAsync(CancellationToken ct) => Task.CompletedTask;
 
-    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StartAsync(CancellationToken ct) => Task.CompletedTask;
 
-    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StoppingAsync(CancellationToken ct) => Task.CompletedTask;
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StopAsync(CancellationToken ct) => Task.CompletedTask;
 
-    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StoppedAsync(CancellationToken ct) => Task.CompletedTask;
 
     // All at once, so that one that is slow to end keeps no other writing.
     private async Task StopWhenFound()

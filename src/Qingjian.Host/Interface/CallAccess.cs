@@ -21,7 +21,7 @@ internal static class CallAccess
     /// <summary>Writes a call as its method and route, without the constraints of parameters.</summary>
     public static string FormatCall(ApiDescription call) => $"{call.HttpMethod} /{Regex.Replace(call.RelativePath!.TrimEnd('/'), @":\w+", "")}";
 
-    public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken stop)
+    public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken ct)
     {
         var call = context.Description;
         if (call.ActionDescriptor.EndpointMetadata.OfType<AccessRule>().LastOrDefault()?.Duty is not { } duty)

@@ -34,7 +34,7 @@ internal static class InterfaceDescription
                 StableDescription.Configure(options);
             });
 
-    private static Task AddTablesOfPages(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken stop)
+    private static Task AddTablesOfPages(OpenApiDocument document, OpenApiDocumentTransformerContext context, CancellationToken ct)
     {
         Add(document.Extensions ??= new Dictionary<string, IOpenApiExtension>(), "x-kinds", context.ApplicationServices.GetRequiredService<ObjectWords>().All);
         Add(document.Extensions, "x-files", new { FileKinds.Most, FileKinds.Endings });
@@ -148,7 +148,7 @@ internal static class InterfaceDescription
             app.MapGet($"/openapi/{name}.json", (KeptDocument documents, HttpContext http) => documents.Serve(name, http)).ExcludeFromDescription().Open();
     }
 
-    private static Task DescribeShown(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken stop)
+    private static Task DescribeShown(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken ct)
     {
         if (context.Description.ActionDescriptor.EndpointMetadata.OfType<DeclaredList>().FirstOrDefault() is { } list)
             (operation.Extensions ??= new Dictionary<string, IOpenApiExtension>())["x-shown"] = new JsonNodeExtension(

@@ -34,7 +34,7 @@ internal static class StableDescription
     }
 
     /// <summary>Says of each operation in the full description whether other programs may rely on it.</summary>
-    public static Task MarkOperation(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken stop)
+    public static Task MarkOperation(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken ct)
     {
         var stable = StableOperations.Contains(context.Description);
         (operation.Extensions ??= new Dictionary<string, IOpenApiExtension>())["x-stable"] = new JsonNodeExtension(JsonValue.Create(stable));
@@ -46,7 +46,7 @@ internal static class StableDescription
     private static string? FindSchemaName(Type type) =>
         type.GetCustomAttribute<StableSchemaAttribute>() is { } schema ? string.Concat(type.GetGenericArguments().Select(FindSchemaName)) + schema.Name : null;
 
-    private static Task TrimSchema(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken stop)
+    private static Task TrimSchema(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken ct)
     {
         foreach (var field in context.JsonTypeInfo.Properties.Where(each => each.AttributeProvider?.IsDefined(typeof(PagesOnlyAttribute), false) == true))
         {

@@ -47,9 +47,9 @@ internal static class BackupSettings
         backup.MapPut("/key", UseKey).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("启用已经保管好的备份密钥");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, FolderTrial trial, IOptions<BackupOptions> options, CancellationToken stop)
+    private static async Task<Ok<View>> Show(SettingsDesk desk, FolderTrial trial, IOptions<BackupOptions> options, CancellationToken ct)
     {
-        var (folders, key) = (await desk.StateOf(Folders, stop), await desk.StateOf(Key, stop));
+        var (folders, key) = (await desk.StateOf(Folders, ct), await desk.StateOf(Key, ct));
         var now = options.Value;
         string[] places = [now.Folder ?? "", now.SecondFolder ?? ""];
         var beside = places[0].Length > 0 && places.Where(place => place.Length > 0).All(trial.IsBesideData);
@@ -60,12 +60,12 @@ internal static class BackupSettings
         OneFolder request,
         FolderTrial trial,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!trial.Try(request.Folder, "folder", 0).Try(out var passed, out var why))
             return why.ToProblem();
-        await trail.Note(new Act("setting.try", "setting", Folders.Id, $"试写目录：{passed.Folder}"), stop);
+        await trail.Note(new Act("setting.try", "setting", Folders.Id, $"试写目录：{passed.Folder}"), ct);
         return TypedResults.Ok(passed);
     }
 
@@ -74,10 +74,10 @@ internal static class BackupSettings
         SettingsDesk desk,
         FolderTrial trial,
         IOptions<BackupOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await desk.Barred(Folders, request.Version, stop) is { } barred)
+        if (await desk.Barred(Folders, request.Version, ct) is { } barred)
             return barred;
         if (options.Value.Cipher() is null)
             return Refusal.OfField("backup-key-unset", "key", "请先生成并保管好备份密钥。").ToProblem();
@@ -85,7 +85,7 @@ internal static class BackupSettings
         if (!trial.Try(request.Folder, "folder", request.Folder == options.Value.Folder ? 0 : room).Try(out var first, out var why))
             return why.ToProblem();
         if (Typed.Text(request.SecondFolder).Length == 0)
-            return await desk.Save(Folders, new(request.Version, first.Folder) { Values = { ["Backup:Folder"] = first.Folder } }, stop);
+            return await desk.Save(Folders, new(request.Version, first.Folder) { Values = { ["Backup:Folder"] = first.Folder } }, ct);
         if (!trial.Try(request.SecondFolder, "secondFolder", request.SecondFolder == options.Value.SecondFolder ? 0 : room).Try(out var second, out why))
             return why.ToProblem();
         if (FolderTrial.Overlap(first.Folder, second.Folder))
@@ -94,17 +94,17 @@ internal static class BackupSettings
         {
             Values = { ["Backup:Folder"] = first.Folder, ["Backup:SecondFolder"] = second.Folder },
         };
-        return await desk.Save(Folders, change, stop);
+        return await desk.Save(Folders, change, ct);
     }
 
-    private static async Task<Ok<MadeKey>> MakeKey(AuditTrail trail, CancellationToken stop)
+    private static async Task<Ok<MadeKey>> MakeKey(AuditTrail trail, CancellationToken ct)
     {
         var key = BackupKey.Make();
-        await trail.Note(new Act("backup.key", "setting", Key.Id, $"生成备份密钥，编号 {NumberOf(key)}"), stop);
+        await trail.Note(new Act("backup.key", "setting", Key.Id, $"生成备份密钥，编号 {NumberOf(key)}"), ct);
         return TypedResults.Ok(new MadeKey(key, NumberOf(key)));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> UseKey(KeptKey request, SettingsDesk desk, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> UseKey(KeptKey request, SettingsDesk desk, CancellationToken ct)
     {
         if (BackupKey.Parse(request.Key) is null)
             return Refusal.OfField("backup-key-unfit", "key", "备份密钥应当是 44 个字符。请重新生成。").ToProblem();
@@ -113,7 +113,7 @@ internal static class BackupSettings
             Values = { ["Backup:KeyNumber"] = NumberOf(request.Key) },
             Secrets = { ["Backup:Secret"] = request.Key },
         };
-        return await desk.Save(Key, change, stop);
+        return await desk.Save(Key, change, ct);
     }
 
     private static string NumberOf(string key) => BackupOptions.NumberOf(Envelope.Of(BackupKey.Written("备份密钥", key)).Fingerprint!);

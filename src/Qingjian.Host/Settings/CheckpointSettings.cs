@@ -23,7 +23,7 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
         settings.MapPut("/checkpoint", Set).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("设置存证检查点的第二存放处");
     }
 
-    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
+    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<HealthPart>>(
             options.Value.ChosenPlaceOf(house) is { } place
                 ?
@@ -37,9 +37,9 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
                 : []
         );
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<LogOptions> options, HouseStore house, CancellationToken stop)
+    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<LogOptions> options, HouseStore house, CancellationToken ct)
     {
-        var state = await desk.StateOf(Group, stop);
+        var state = await desk.StateOf(Group, ct);
         var chosen = options.Value.ChosenPlaceOf(house);
         return TypedResults.Ok(
             new View(
@@ -59,15 +59,15 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
         FolderTrial trial,
         IOptions<LogOptions> options,
         HouseStore house,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await desk.Barred(Group, request.Version, stop) is { } barred)
+        if (await desk.Barred(Group, request.Version, ct) is { } barred)
             return barred;
         if (house.Shared)
             return Refusal.Of("checkpoint-cluster", "集群的每台机器各有自己的第二存放处。请在各台机器的配置文件里设置。").ToProblem();
         if (Typed.Text(request.Folder).Length == 0)
-            return await desk.Save(Group, new(request.Version, "不另存"), stop);
+            return await desk.Save(Group, new(request.Version, "不另存"), ct);
         if (!trial.Try(request.Folder, "folder", 0).Try(out var place, out var why))
             return why.ToProblem();
         // The checkpoint of another log would stop this one.
@@ -77,6 +77,6 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
         {
             Values = { ["Evidence:ChosenPlace"] = place.Folder, ["Evidence:ChosenFor"] = trial.Data },
         };
-        return await desk.Save(Group, change, stop);
+        return await desk.Save(Group, change, ct);
     }
 }

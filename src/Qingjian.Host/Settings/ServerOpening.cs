@@ -11,27 +11,27 @@ namespace Qingjian.Host.Settings;
 /// </summary>
 internal sealed class ServerOpening(SiteReadiness site, SettingsDesk desk, BackupBook book, BackupHealth backups, IOptions<MapOptions> maps) : IOpeningSource
 {
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var (map, good) = (await desk.StateOf(MapOptions.Setting, stop), await book.LastGood(stop));
+        var (map, good) = (await desk.StateOf(MapOptions.Setting, ct), await book.LastGood(ct));
         OpeningLack?[] all =
         [
-            await Backup(good, stop),
+            await Backup(good, ct),
             site.Address(),
-            await site.Fonts(stop),
+            await site.Fonts(ct),
             maps.Value.Base.Count > 0 || (map.IsDecided() && !map.Unreadable)
                 ? null
                 : SiteReadiness.Lack("没有底图", "地图上只有边界和点位，看不到道路、河流和地名。", "设置底图", "map"),
-            await site.Messages(stop),
+            await site.Messages(ct),
         ];
         var lacks = all.OfType<OpeningLack>().ToList();
         var summary = good is null ? "" : $"最近一次备份在{BeijingTime.ClockOf(good.At):M月d日 HH:mm}";
         return [new(OpeningStep.Server, all.Length - lacks.Count, all.Length, "项", summary, "/settings", Duty.ManageSettings, lacks)];
     }
 
-    private async Task<OpeningLack?> Backup(BackupNote? good, CancellationToken stop) =>
-        await book.Latest(1, stop) is [var last] && last.Id != good?.Id
+    private async Task<OpeningLack?> Backup(BackupNote? good, CancellationToken ct) =>
+        await book.Latest(1, ct) is [var last] && last.Id != good?.Id
             ? new("最近一次备份没有成功", "原因写在备份记录里，排除后请再备份一次。", "查看原因", "/backups", Duty.ManageSettings)
-        : !await backups.IsOnOtherDisk(stop) ? SiteReadiness.Lack("备份未存到另一块磁盘", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
+        : !await backups.IsOnOtherDisk(ct) ? SiteReadiness.Lack("备份未存到另一块磁盘", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
         : null;
 }

@@ -5,14 +5,14 @@ namespace Qingjian.Host.Telemetry;
 /// <summary>Where the memory of the program lies. Resident memory alone cannot tell a leak from a cache that fills or a heap with holes.</summary>
 internal sealed class MemoryMeters(IMeterFactory meters) : IHostedService
 {
-    public Task StartAsync(CancellationToken cancellationToken)
+    public Task StartAsync(CancellationToken ct)
     {
         SQLitePCL.Batteries_V2.Init();
         meters.Create("Qingjian.Memory").CreateObservableGauge("qingjian.memory", Parts, "By", "Memory of the program by what holds it");
         return Task.CompletedTask;
     }
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StopAsync(CancellationToken ct) => Task.CompletedTask;
 
     private static IEnumerable<Measurement<long>> Parts()
     {

@@ -20,10 +20,10 @@ internal static class AnalysisModule
     private static async Task<Results<Ok<AnalysisAnswer>, ProblemHttpResult>> Answer(
         [AsParameters] AnalysisAddress asked,
         Analyst analyst,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await analyst.Answer(asked.Question(), asked.Division, null, stop)).Try(out var answer, out var why))
+        if (!(await analyst.Answer(asked.Question(), asked.Division, null, ct)).Try(out var answer, out var why))
             return why.ToProblem();
         if (answer.Rows.Count <= MostRows)
             return TypedResults.Ok(answer);
@@ -40,13 +40,13 @@ internal static class AnalysisModule
         CallerContext caller,
         AuditTrail trail,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await analyst.Answer(asked.Question(), asked.Division, null, stop)).Try(out var answer, out var why))
+        if (!(await analyst.Answer(asked.Question(), asked.Division, null, ct)).Try(out var answer, out var why))
             return why.ToProblem();
-        await trail.Note(new Act("analysis.export", "list", asked.Dataset!, $"导出分析：{answer.Title}"), stop);
-        var agency = await AnalysisFile.AgencyOf(caller.Current, officers, stop);
+        await trail.Note(new Act("analysis.export", "list", asked.Dataset!, $"导出分析：{answer.Title}"), ct);
+        var agency = await AnalysisFile.AgencyOf(caller.Current, officers, ct);
         var file = new AnalysisFile(agency, divisions.Called(answer.Area) + answer.Title, null, [new(answer.Title, answer)], clock.GetUtcNow());
         return file.Download(format?.Value ?? AnalysisFormat.Xlsx);
     }

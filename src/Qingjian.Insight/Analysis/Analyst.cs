@@ -8,7 +8,7 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
 {
     /// <param name="division">Area; the caller's own when null.</param>
     /// <param name="until">Last day of a report, from which relative periods are counted; null for today.</param>
-    public async Task<Outcome<AnalysisAnswer>> Answer(AnalysisQuestion question, string? division, DateOnly? until, CancellationToken stop)
+    public async Task<Outcome<AnalysisAnswer>> Answer(AnalysisQuestion question, string? division, DateOnly? until, CancellationToken ct)
     {
         if (question.Fault() is { } fault)
             return fault;
@@ -25,13 +25,13 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
         )
             return why;
         var asked = new CountQuestion(question.Measures, question.By, question.Where, area, days?.From, days?.To, caller.Segment);
-        if (!(await counter.Select(question.Dataset, asked, stop)).Try(out var now, out why))
+        if (!(await counter.Select(question.Dataset, asked, ct)).Try(out var now, out why))
             return why;
         var earlier = days?.Against(question.Compare);
         Selection? before = null;
         if (
             earlier is not null
-            && !(await counter.Select(question.Dataset, asked with { From = earlier.From, To = earlier.To }, stop)).Try(out before, out why)
+            && !(await counter.Select(question.Dataset, asked with { From = earlier.From, To = earlier.To }, ct)).Try(out before, out why)
         )
             return why;
 

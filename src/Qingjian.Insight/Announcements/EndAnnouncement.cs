@@ -20,19 +20,19 @@ internal sealed class EndAnnouncement : ActOn<Announcement, EndAnnouncement.Why>
 [Job("公告到期检查")]
 internal sealed class WatchAnnouncements(InsightDb db, Desk<Announcement> desk, ICasePublicity cases) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        foreach (var notice in await db.Set<Announcement>().AsNoTracking().Running().ToListAsync(stop))
-            if (await Why(notice, stop) is { } why)
-                await desk.Each<EndAnnouncement, EndAnnouncement.Why>([notice.Id], now => now.State == notice.State ? why : null, stop);
+        foreach (var notice in await db.Set<Announcement>().AsNoTracking().Running().ToListAsync(ct))
+            if (await Why(notice, ct) is { } why)
+                await desk.Each<EndAnnouncement, EndAnnouncement.Why>([notice.Id], now => now.State == notice.State ? why : null, ct);
     }
 
-    private async Task<EndAnnouncement.Why?> Why(Announcement notice, CancellationToken stop)
+    private async Task<EndAnnouncement.Why?> Why(Announcement notice, CancellationToken ct)
     {
-        var (file, over) = (await cases.Announceable(notice.CaseId, stop), notice.LastDay < db.Today);
+        var (file, over) = (await cases.Announceable(notice.CaseId, ct), notice.LastDay < db.Today);
         var hearing = notice.Kind == AnnouncementKind.Hearing;
         var wanted = hearing ? file?.Hearing?.PaperId == notice.PaperId : file?.Unserved.Any(paper => paper.PaperId == notice.PaperId) == true;
-        if (!over && await db.Publications.Withholding(notice.CaseId).AnyAsync(stop))
+        if (!over && await db.Publications.Withholding(notice.CaseId).AnyAsync(ct))
             return new(AnnouncementState.TakenDown, "决定不予公开，撤下公告");
         return (hearing, over, wanted) switch
         {

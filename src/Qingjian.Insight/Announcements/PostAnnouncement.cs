@@ -15,20 +15,20 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
     public static void Map(RouteGroupBuilder ofCase)
     {
         ofCase
-            .MapPost("/{id}/hearing", (string id, OfHearing request, PostAnnouncement act, CancellationToken stop) => act.Hearing(id, request, stop))
+            .MapPost("/{id}/hearing", (string id, OfHearing request, PostAnnouncement act, CancellationToken ct) => act.Hearing(id, request, ct))
             .Requires(Duty.ServeDocuments)
             .WithSummary("发布听证公告");
         ofCase
-            .MapPost("/{id}/papers/{paper}", (string id, string paper, OfService request, PostAnnouncement act, CancellationToken stop) =>
-                act.Service(id, paper, request, stop)
+            .MapPost("/{id}/papers/{paper}", (string id, string paper, OfService request, PostAnnouncement act, CancellationToken ct) =>
+                act.Service(id, paper, request, ct)
             )
             .Requires(Duty.ServeDocuments)
             .WithSummary("发布送达公告");
     }
 
-    private async Task<Results<Ok<Posted>, ProblemHttpResult>> Hearing(string id, OfHearing request, CancellationToken stop)
+    private async Task<Results<Ok<Posted>, ProblemHttpResult>> Hearing(string id, OfHearing request, CancellationToken ct)
     {
-        if (await cases.Announceable(id, stop) is not { } file)
+        if (await cases.Announceable(id, ct) is not { } file)
             return Problems.NotFound();
         if (file.Hearing is not { } hearing || hearing.At <= db.Now)
             return Refusal.Of("no-hearing", "本案没有将要公开举行的听证。请先通知听证；不公开举行的不发公告（《行政处罚法》第六十四条）。").ToProblem();
@@ -40,12 +40,12 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
             $"依据《中华人民共和国行政处罚法》第六十四条，我局就{file.Title}公开举行听证。\n时间：{PaperWords.Of(hearing.At)}\n地点：{hearing.Place}\n"
             + $"需要旁听的，请在听证开始前与我局联系。\n联系电话：{file.Phone}";
         var words = new Words(AnnouncementKind.Hearing, hearing.PaperId, $"{file.Title}听证公告", text, BeijingTime.DayOf(hearing.At));
-        return await Post(id, file, words, null, stop);
+        return await Post(id, file, words, null, ct);
     }
 
-    private async Task<Results<Ok<Posted>, ProblemHttpResult>> Service(string id, string paperId, OfService request, CancellationToken stop)
+    private async Task<Results<Ok<Posted>, ProblemHttpResult>> Service(string id, string paperId, OfService request, CancellationToken ct)
     {
-        if (await cases.Announceable(id, stop) is not { } file)
+        if (await cases.Announceable(id, ct) is not { } file)
             return Problems.NotFound();
         if (file.Unserved.FirstOrDefault(each => each.PaperId == paperId) is not { } paper)
             return Refusal.Of("not-for-service", "这份文书没有等待期满的送达公告（《民事诉讼法》第九十五条）。请先在案件的文书旁点“公告”。").ToProblem();
@@ -58,16 +58,16 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
         var text =
             $"{file.PartyName}：\n因无法以其他方式送达，依据《中华人民共和国行政处罚法》第六十一条、《中华人民共和国民事诉讼法》第九十五条，现向{file.You}公告送达{paper.Name}。{paper.Gist}\n"
             + $"请到我局领取文书。自{PaperWords.Of(paper.AnnouncedOn)}公告之日起经过{time.Rule.LimitOnPaper}，即{PaperWords.Of(time.OpensOn)}，视为送达。\n地址：{file.Address}\n联系电话：{file.Phone}";
-        return await Post(id, file, new(AnnouncementKind.Service, paperId, $"向{file.PartyName}送达{paper.Name}的公告", text, time.End), request.Reason, stop);
+        return await Post(id, file, new(AnnouncementKind.Service, paperId, $"向{file.PartyName}送达{paper.Name}的公告", text, time.End), request.Reason, ct);
     }
 
     private sealed record Words(AnnouncementKind Kind, string PaperId, string Title, string Text, DateOnly LastDay);
 
-    private async Task<Results<Ok<Posted>, ProblemHttpResult>> Post(string caseId, CaseInPublic file, Words words, string? reason, CancellationToken stop)
+    private async Task<Results<Ok<Posted>, ProblemHttpResult>> Post(string caseId, CaseInPublic file, Words words, string? reason, CancellationToken ct)
     {
-        if (await db.Publications.Withholding(caseId).AnyAsync(stop))
+        if (await db.Publications.Withholding(caseId).AnyAsync(ct))
             return Refusal.Of("case-withheld", "本案的决定不予公开或者正在提请不予公开，不得在网站上公告（《生态环境行政处罚办法》第六十三条）。").ToProblem();
-        if (await db.Set<Announcement>().Running().AnyAsync(a => a.PaperId == words.PaperId && a.Kind == words.Kind, stop))
+        if (await db.Set<Announcement>().Running().AnyAsync(a => a.PaperId == words.PaperId && a.Kind == words.Kind, ct))
             return Refusal.Of("announced", "这份公告已经发布，不必再发。").ToProblem();
         var bytes = Encoding.UTF8.GetBytes($"{words.Title}\n{words.Text}");
         var notice = new Announcement
@@ -85,7 +85,7 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
             PostedAt = db.Now,
             LastDay = words.LastDay,
         };
-        var work = desk.Begin(notice, "post", "发布", stop).Because(reason).Fixed(notice.Sha256);
+        var work = desk.Begin(notice, "post", "发布", ct).Because(reason).Fixed(notice.Sha256);
         work.Act.Enter("publish", notice.Sha256, bytes.Length);
         await desk.Commit(notice, work);
         return TypedResults.Ok(new Posted(notice.Id));

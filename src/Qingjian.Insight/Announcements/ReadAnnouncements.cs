@@ -42,7 +42,7 @@ internal static class ReadAnnouncements
         all.Where(a => a.State == AnnouncementState.Shown || a.State == AnnouncementState.Ran);
 
     /// <summary>The day decides, not the job that ends them: none is shown a minute too long.</summary>
-    public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken stop)
+    public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken ct)
     {
         var today = db.Today;
         return TypedResults.Ok(
@@ -53,7 +53,7 @@ internal static class ReadAnnouncements
                 .Saying(query, a => a.Title)
                 .In(query.Division)
                 .Between(query, a => a.PostedAt)
-                .ToPage(query, Order, a => new Shown(a.Id, a.Kind, a.Title, a.Text, a.Agency, a.PostedAt, a.LastDay, a.Sha256), stop)
+                .ToPage(query, Order, a => new Shown(a.Id, a.Kind, a.Title, a.Text, a.Agency, a.PostedAt, a.LastDay, a.Sha256), ct)
         );
     }
 }

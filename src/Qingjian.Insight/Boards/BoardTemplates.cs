@@ -53,8 +53,8 @@ internal static class BoardTemplates
     ];
 
     /// <summary>A template, or somebody's board.</summary>
-    public static async Task<Board?> FindBoard(this InsightDb db, string id, CancellationToken stop) =>
-        All.FirstOrDefault(board => board.Id == id) ?? await db.Set<Board>().FirstOrDefaultAsync(board => board.Id == id, stop);
+    public static async Task<Board?> FindBoard(this InsightDb db, string id, CancellationToken ct) =>
+        All.FirstOrDefault(board => board.Id == id) ?? await db.Set<Board>().FirstOrDefaultAsync(board => board.Id == id, ct);
 
     private static BoardPiece[] Headlines(AnalysisCompare compare) =>
         [

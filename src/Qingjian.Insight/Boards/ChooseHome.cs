@@ -12,21 +12,21 @@ internal static class ChooseHome
         home.MapPut("/", Choose).Requires(Duty.ReadReports).WithSummary("把看板设为首页");
     }
 
-    private static async Task<Ok<Choice>> Read(InsightDb db, CancellationToken stop)
+    private static async Task<Ok<Choice>> Read(InsightDb db, CancellationToken ct)
     {
-        var home = await db.FindAsync<HomeBoard>([db.Caller.PersonId], stop) ?? await db.FindAsync<HomeBoard>([db.Caller.FormerPersonId], stop);
+        var home = await db.FindAsync<HomeBoard>([db.Caller.PersonId], ct) ?? await db.FindAsync<HomeBoard>([db.Caller.FormerPersonId], ct);
         return TypedResults.Ok(new Choice(home?.BoardId ?? ""));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Choose(Choice choice, InsightDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Choose(Choice choice, InsightDb db, CancellationToken ct)
     {
-        if (await db.FindBoard(choice.BoardId.Length > 0 ? choice.BoardId : BoardTemplates.All[0].Id, stop) is not { } board)
+        if (await db.FindBoard(choice.BoardId.Length > 0 ? choice.BoardId : BoardTemplates.All[0].Id, ct) is not { } board)
             return Problems.NotFound();
-        if (await db.FindAsync<HomeBoard>([db.Caller.PersonId], stop) is { } home)
+        if (await db.FindAsync<HomeBoard>([db.Caller.PersonId], ct) is { } home)
             home.BoardId = choice.BoardId;
         else
             db.Add(new HomeBoard { PersonId = db.Caller.PersonId, BoardId = choice.BoardId });
-        await db.Commit(new Act("board.home", Board.Type, board.Id, $"把“{board.Title}”设为首页"), stop);
+        await db.Commit(new Act("board.home", Board.Type, board.Id, $"把“{board.Title}”设为首页"), ct);
         return TypedResults.NoContent();
     }
 }

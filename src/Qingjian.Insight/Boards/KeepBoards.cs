@@ -23,17 +23,17 @@ internal static class KeepBoards
         boards.MapDelete("/{id}", Remove).Requires(Duty.ReadReports).WithSummary("删除看板");
     }
 
-    private static async Task<Ok<IEnumerable<View>>> List(InsightDb db, CancellationToken stop) =>
-        TypedResults.Ok((await Own(db).OrderBy(board => board.Title).ToListAsync(stop)).Concat(BoardTemplates.All).Select(board => Show(board, db.Caller)));
+    private static async Task<Ok<IEnumerable<View>>> List(InsightDb db, CancellationToken ct) =>
+        TypedResults.Ok((await Own(db).OrderBy(board => board.Title).ToListAsync(ct)).Concat(BoardTemplates.All).Select(board => Show(board, db.Caller)));
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken stop) =>
-        await db.FindBoard(id, stop) is { } board ? TypedResults.Ok(Show(board, db.Caller)) : Problems.NotFound();
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken ct) =>
+        await db.FindBoard(id, ct) is { } board ? TypedResults.Ok(Show(board, db.Caller)) : Problems.NotFound();
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Make(Request request, InsightDb db, CancellationToken stop)
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Make(Request request, InsightDb db, CancellationToken ct)
     {
         if (Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await Own(db).CountAsync(stop) >= MostBoards)
+        if (await Own(db).CountAsync(ct) >= MostBoards)
             return Refusal.Of("board-too-many", $"每人最多{MostBoards}个看板，请先删除不用的。").ToProblem();
         var board = new Board
         {
@@ -44,38 +44,38 @@ internal static class KeepBoards
             OwnerName = db.Caller.Name,
         };
         db.Add(board);
-        return await Keep(board, request, "make", "新建", db, stop);
+        return await Keep(board, request, "make", "新建", db, ct);
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Arrange(string id, Request request, InsightDb db, CancellationToken stop)
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Arrange(string id, Request request, InsightDb db, CancellationToken ct)
     {
-        if (await db.FindBoard(id, stop) is not { } board)
+        if (await db.FindBoard(id, ct) is not { } board)
             return Problems.NotFound();
         if ((Foreign(board, db.Caller) ?? Fault(request)) is { } why)
             return why.ToProblem();
         if (board.Version != request.Version)
             return Problems.ChangedByOther();
-        return await Keep(board, request, "arrange", "修改", db, stop);
+        return await Keep(board, request, "arrange", "修改", db, ct);
     }
 
     // Reports that were made of it stay.
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, InsightDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, InsightDb db, CancellationToken ct)
     {
-        if (await db.FindBoard(id, stop) is not { } board)
+        if (await db.FindBoard(id, ct) is not { } board)
             return Problems.NotFound();
         if (Foreign(board, db.Caller) is { } why)
             return why.ToProblem();
         db.Remove(board);
-        db.RemoveRange(await db.Set<HomeBoard>().Where(home => home.BoardId == id).ToListAsync(stop));
-        await db.Commit(new Act("board.remove", Board.Type, id, $"删除看板“{board.Title}”"), stop);
+        db.RemoveRange(await db.Set<HomeBoard>().Where(home => home.BoardId == id).ToListAsync(ct));
+        await db.Commit(new Act("board.remove", Board.Type, id, $"删除看板“{board.Title}”"), ct);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Ok<View>> Keep(Board board, Request request, string act, string word, InsightDb db, CancellationToken stop)
+    private static async Task<Ok<View>> Keep(Board board, Request request, string act, string word, InsightDb db, CancellationToken ct)
     {
         (board.Title, board.Period) = (Typed.Line(request.Title), request.Period);
         board.Pieces = [.. request.Pieces.Select(piece => piece with { Title = Typed.Line(piece.Title) })];
-        await db.Commit(new Act($"board.{act}", Board.Type, board.Id, $"{word}看板“{board.Title}”"), stop);
+        await db.Commit(new Act($"board.{act}", Board.Type, board.Id, $"{word}看板“{board.Title}”"), ct);
         return TypedResults.Ok(Show(board, db.Caller));
     }
 

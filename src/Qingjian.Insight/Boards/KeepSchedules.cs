@@ -17,21 +17,21 @@ internal static class KeepSchedules
         schedules.MapDelete("/{id}", End).Requires(Duty.ReadReports).WithSummary("取消定时报告的订阅");
     }
 
-    private static async Task<Ok<List<View>>> List(InsightDb db, CancellationToken stop) =>
-        TypedResults.Ok((await Own(db).OrderBy(each => each.DueOn).ThenBy(each => each.Title).ToListAsync(stop)).ConvertAll(Show));
+    private static async Task<Ok<List<View>>> List(InsightDb db, CancellationToken ct) =>
+        TypedResults.Ok((await Own(db).OrderBy(each => each.DueOn).ThenBy(each => each.Title).ToListAsync(ct)).ConvertAll(Show));
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Begin(
         Request request,
         HttpContext http,
         InsightDb db,
         MakeIssue issue,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!Enum.IsDefined(request.Rhythm) || await db.FindBoard(request.BoardId, stop) is not { } board)
+        if (!Enum.IsDefined(request.Rhythm) || await db.FindBoard(request.BoardId, ct) is not { } board)
             return Problems.NotFound();
         var post = db.Caller.PostId;
-        if (await Own(db).AnyAsync(each => each.PostId == post && each.BoardId == board.Id && each.Rhythm == request.Rhythm, stop))
+        if (await Own(db).AnyAsync(each => each.PostId == post && each.BoardId == board.Id && each.Rhythm == request.Rhythm, ct))
             return Refusal.OfField("schedule-exists", "rhythm", $"这个看板已经{request.Rhythm.InChinese()}生成报告，请在“定时报告”里查看。").ToProblem();
         var schedule = new BoardSchedule
         {
@@ -45,15 +45,15 @@ internal static class KeepSchedules
             DueOn = request.Rhythm.Around(db.Today).From,
         };
         db.Add(schedule);
-        return await issue.Of(schedule, stop) is { } why ? why.ToProblem() : TypedResults.Ok(Show(schedule));
+        return await issue.Of(schedule, ct) is { } why ? why.ToProblem() : TypedResults.Ok(Show(schedule));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, InsightDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, InsightDb db, CancellationToken ct)
     {
-        if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } schedule)
+        if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } schedule)
             return Problems.NotFound();
         db.Remove(schedule);
-        await db.Commit(new Act("board.unschedule", Board.Type, schedule.BoardId, $"取消定时报告“{schedule.Title}”"), stop);
+        await db.Commit(new Act("board.unschedule", Board.Type, schedule.BoardId, $"取消定时报告“{schedule.Title}”"), ct);
         return TypedResults.NoContent();
     }
 

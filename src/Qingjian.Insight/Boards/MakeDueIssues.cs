@@ -6,13 +6,13 @@ internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IService
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
-        foreach (var schedule in await db.Set<BoardSchedule>().AsNoTracking().Where(each => each.DueOn <= today).ToListAsync(stop))
+        foreach (var schedule in await db.Set<BoardSchedule>().AsNoTracking().Where(each => each.DueOn <= today).ToListAsync(ct))
             try
             {
-                await Make(schedule, stop);
+                await Make(schedule, ct);
             }
             catch (DbUpdateConcurrencyException)
             { /* another process made it, or its owner ended it */
@@ -23,20 +23,20 @@ internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IService
             }
     }
 
-    private async Task Make(BoardSchedule schedule, CancellationToken stop)
+    private async Task Make(BoardSchedule schedule, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var own = scope.ServiceProvider.GetRequiredService<InsightDb>();
         own.Attach(schedule);
         Refusal? why = Refusal.Of("schedule-post", "设定时所在的岗位已经结束，或者账号已停用。请取消这项定时，在现在的岗位上重新设定。");
-        if (await holders.Of(schedule.PostId, stop) is { } owner && owner.May(Duty.ReadReports))
+        if (await holders.Of(schedule.PostId, ct) is { } owner && owner.May(Duty.ReadReports))
         {
             scope.ServiceProvider.GetRequiredService<CallerContext>().Current = owner;
-            why = await scope.ServiceProvider.GetRequiredService<MakeIssue>().Of(schedule, stop);
+            why = await scope.ServiceProvider.GetRequiredService<MakeIssue>().Of(schedule, ct);
         }
         if (why is null || why.Message == schedule.Halted)
             return;
         schedule.Halted = why.Message;
-        await own.Commit(new Act("board.halt", Board.Type, schedule.BoardId, $"定时报告“{schedule.Title}”未能生成") { Reason = why.Message }, stop);
+        await own.Commit(new Act("board.halt", Board.Type, schedule.BoardId, $"定时报告“{schedule.Title}”未能生成") { Reason = why.Message }, ct);
     }
 }

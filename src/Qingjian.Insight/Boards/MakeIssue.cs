@@ -10,13 +10,13 @@ internal sealed class MakeIssue(InsightDb db, PutOutBoard output, LiveSignals li
         Topic = "board-issues";
 
     /// <returns>Why it cannot be made; null when it was.</returns>
-    public async Task<Refusal?> Of(BoardSchedule schedule, CancellationToken stop)
+    public async Task<Refusal?> Of(BoardSchedule schedule, CancellationToken ct)
     {
-        if (await db.FindBoard(schedule.BoardId, stop) is not { } board)
+        if (await db.FindBoard(schedule.BoardId, ct) is not { } board)
             return Refusal.Of("schedule-board", "看板已被删除。请取消这项定时，另选看板。");
         var (from, to) = schedule.Rhythm.Before(schedule.DueOn);
         var days = new AnalysisDays(from, to, to);
-        if (!(await output.Of(board, days, null, to, stop)).Try(out var file, out var why))
+        if (!(await output.Of(board, days, null, to, ct)).Try(out var file, out var why))
             return why;
         var issue = new BoardIssue
         {
@@ -41,7 +41,7 @@ internal sealed class MakeIssue(InsightDb db, PutOutBoard output, LiveSignals li
             PostId = schedule.PostId,
             Site = schedule.Site,
         };
-        await db.Commit(new Act("board.issue", Board.Type, board.Id, $"生成{schedule.Rhythm.InChinese()}的定时报告：{issue.Title}").Tell(notice), stop);
+        await db.Commit(new Act("board.issue", Board.Type, board.Id, $"生成{schedule.Rhythm.InChinese()}的定时报告：{issue.Title}").Tell(notice), ct);
         live.Raise(Topic);
         return null;
     }

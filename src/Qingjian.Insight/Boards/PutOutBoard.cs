@@ -22,24 +22,24 @@ internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divi
         [AsParameters] Request asked,
         InsightDb db,
         PutOutBoard output,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.FindBoard(id, stop) is not { } board)
+        if (await db.FindBoard(id, ct) is not { } board)
             return Problems.NotFound();
         var today = db.Today;
         if (
             !AnalysisDays.Of(asked.Period?.Value ?? board.Period, asked.From, asked.To, today, today).Try(out var days, out var why)
-            || !(await output.Of(board, days, asked.Division, null, stop)).Try(out var file, out why)
+            || !(await output.Of(board, days, asked.Division, null, ct)).Try(out var file, out why)
         )
             return why.ToProblem();
-        await db.Commit(new Act("board.export", Board.Type, board.Id, $"导出{file.Title}"), stop);
+        await db.Commit(new Act("board.export", Board.Type, board.Id, $"导出{file.Title}"), ct);
         return file.Download(asked.Format?.Value ?? AnalysisFormat.Docx);
     }
 
     /// <param name="days">Of the pieces that have no period of their own.</param>
     /// <param name="until">Last day from which the periods of the others are counted; null for today.</param>
-    public async Task<Outcome<AnalysisFile>> Of(Board board, AnalysisDays days, string? division, DateOnly? until, CancellationToken stop)
+    public async Task<Outcome<AnalysisFile>> Of(Board board, AnalysisDays days, string? division, DateOnly? until, CancellationToken ct)
     {
         if (!divisions.Within(db.Caller, division).Try(out var area, out var why))
             return why;
@@ -49,12 +49,12 @@ internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divi
             if (piece.Question is not { } question)
                 continue;
             var asked = piece.OwnPeriod ? question : question with { Period = AnalysisPeriod.Days, From = days.From, To = days.End };
-            var answer = await analyst.Answer(asked, area, until, stop);
+            var answer = await analyst.Answer(asked, area, until, ct);
             var called = answer.Try(out var given, out _) ? given.Title : "未能统计的一项";
             sections.Add(new(piece.Title.Length > 0 ? piece.Title : called, answer));
         }
         if (sections.Count == 0)
             return Refusal.Of("board-no-report", "这个看板上没有分析，总览的板块不进报告。请先添加一项分析。");
-        return new AnalysisFile(await AnalysisFile.AgencyOf(db.Caller, officers, stop), divisions.Called(area) + board.Title, days.InWords(), sections, db.Now);
+        return new AnalysisFile(await AnalysisFile.AgencyOf(db.Caller, officers, ct), divisions.Called(area) + board.Title, days.InWords(), sections, db.Now);
     }
 }

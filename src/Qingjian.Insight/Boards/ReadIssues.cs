@@ -38,19 +38,19 @@ internal static class ReadIssues
         issues.MapGet("/{id}/file", File).Requires(Duty.ReadReports).WithSummary("下载一期定时报告");
     }
 
-    private static async Task<Results<Ok<Row>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken stop) =>
-        await Own(db).Where(issue => issue.Id == id).Select(Register.View).FirstOrDefaultAsync(stop) is { } row ? TypedResults.Ok(row) : Problems.NotFound();
+    private static async Task<Results<Ok<Row>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken ct) =>
+        await Own(db).Where(issue => issue.Id == id).Select(Register.View).FirstOrDefaultAsync(ct) is { } row ? TypedResults.Ok(row) : Problems.NotFound();
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> File(
         string id,
         Word<AnalysisFormat>? format,
         InsightDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } issue)
+        if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } issue)
             return Problems.NotFound();
-        await db.Commit(new Act("board.export", Board.Type, issue.BoardId, $"下载{issue.Title}"), stop);
+        await db.Commit(new Act("board.export", Board.Type, issue.BoardId, $"下载{issue.Title}"), ct);
         var kind = format?.Value ?? AnalysisFormat.Docx;
         return AnalysisFile.Download(kind is AnalysisFormat.Xlsx ? issue.Xlsx : issue.Docx, issue.Title, kind);
     }

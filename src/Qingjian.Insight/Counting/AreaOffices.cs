@@ -4,15 +4,15 @@ namespace Qingjian.Insight.Counting;
 internal sealed class AreaOffices(IOfficers officers, IDivisions divisions)
 {
     /// <summary>The bureau or branch of exactly that area; null where none is registered.</summary>
-    public async Task<OrganisationCard?> Of(string division, CancellationToken stop)
+    public async Task<OrganisationCard?> Of(string division, CancellationToken ct)
     {
         foreach (var kind in (OrganisationKind[])[OrganisationKind.Bureau, OrganisationKind.Branch])
-            if (await officers.OrganisationFor(division, kind, stop) is { } office && office.Division == division)
+            if (await officers.OrganisationFor(division, kind, ct) is { } office && office.Division == division)
                 return office;
         return null;
     }
 
     /// <summary>Its name, or else one that names the area.</summary>
-    public async Task<string> NameOf(string division, CancellationToken stop) =>
-        (await Of(division, stop))?.Name ?? $"{divisions.NameOf(division)}生态环境部门";
+    public async Task<string> NameOf(string division, CancellationToken ct) =>
+        (await Of(division, ct))?.Name ?? $"{divisions.NameOf(division)}生态环境部门";
 }

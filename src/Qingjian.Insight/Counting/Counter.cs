@@ -27,8 +27,8 @@ internal sealed class Counter(
 
     public IEnumerable<DatasetModel> Models => datasets.Select(dataset => dataset.Model).Where(model => caller.Current.May(model.Needs));
 
-    public async Task<Outcome<CountedTable>> Table(string dataset, CountQuestion question, CancellationToken stop) =>
-        (await Select(dataset, question, stop)).Try(out var selection, out var why) ? selection.Table() : why;
+    public async Task<Outcome<CountedTable>> Table(string dataset, CountQuestion question, CancellationToken ct) =>
+        (await Select(dataset, question, ct)).Try(out var selection, out var why) ? selection.Table() : why;
 
     /// <summary>Announces a question, so that one query answers it and the others to the same area and days.</summary>
     public void Expect(string dataset, CountQuestion question)
@@ -40,10 +40,10 @@ internal sealed class Counter(
     }
 
     /// <summary>Reads what was announced, several queries side by side.</summary>
-    public async Task ReadExpected(CancellationToken stop)
+    public async Task ReadExpected(CancellationToken ct)
     {
         var (wanted, done) = (expected.ToList(), new Reading[expected.Count]);
-        await Parallel.ForAsync(0, done.Length, new ParallelOptions { MaxDegreeOfParallelism = SideBySide, CancellationToken = stop }, async (at, failed) =>
+        await Parallel.ForAsync(0, done.Length, new ParallelOptions { MaxDegreeOfParallelism = SideBySide, CancellationToken = ct }, async (at, failed) =>
         {
             await using var scope = scopes.CreateAsyncScope();
             var same = scope.ServiceProvider.GetRequiredService<CallerContext>();
@@ -56,12 +56,12 @@ internal sealed class Counter(
 
     /// <summary>The rows that meet the conditions of a question, as far as it tells them apart. Refuses what the dataset does not know, and more than
     /// <see cref="IDataset.Most"/> rows.</summary>
-    public Task<Outcome<Selection>> Select(string dataset, CountQuestion question, CancellationToken stop) => Select(dataset, question, null, stop);
+    public Task<Outcome<Selection>> Select(string dataset, CountQuestion question, CancellationToken ct) => Select(dataset, question, null, ct);
 
     /// <summary>The same rows one by one, with all their fields.</summary>
-    public Task<Outcome<Selection>> List(string dataset, CountQuestion question, CancellationToken stop) => Select(dataset, question, RowFields.All, stop);
+    public Task<Outcome<Selection>> List(string dataset, CountQuestion question, CancellationToken ct) => Select(dataset, question, RowFields.All, ct);
 
-    private async Task<Outcome<Selection>> Select(string dataset, CountQuestion question, RowFields? fields, CancellationToken stop)
+    private async Task<Outcome<Selection>> Select(string dataset, CountQuestion question, RowFields? fields, CancellationToken ct)
     {
         if (Models.FirstOrDefault(each => each.Key == dataset) is not { } model)
             return Unknown;
@@ -76,10 +76,10 @@ internal sealed class Counter(
             return Refusal.OfField("dataset-by", "by", "最多按两个不同的项目分组，请去掉多余的。");
 
         var plan = Plan(model, question);
-        var rows = await Rows(plan.Query, fields ?? plan.Fields, stop);
+        var rows = await Rows(plan.Query, fields ?? plan.Fields, ct);
         if (rows.Sum(row => row.Times) > IDataset.Most)
             return Refusal.Of("dataset-too-many", $"“{model.Title}”在这个范围内超过 {IDataset.Most / 10_000} 万条，请缩短时间或者选一个地区。");
-        await shared.Prepare(named.Select(key => dimensions[key]), rows, stop);
+        await shared.Prepare(named.Select(key => dimensions[key]), rows, ct);
         return new Selection(
             model,
             question,
@@ -89,16 +89,16 @@ internal sealed class Counter(
             db.Now
         )
         {
-            Known = model.DayWord is null ? null : await known.Of(model.Imported, question.Slice(), slice => DaysOf(model, slice, stop), stop),
+            Known = model.DayWord is null ? null : await known.Of(model.Imported, question.Slice(), slice => DaysOf(model, slice, ct), ct),
         };
     }
 
-    private async Task<IEnumerable<DateOnly>> DaysOf(DatasetModel model, ListQuery slice, CancellationToken stop)
+    private async Task<IEnumerable<DateOnly>> DaysOf(DatasetModel model, ListQuery slice, CancellationToken ct)
     {
         // Rows that speak of all days are made of today's registers, whatever days are asked.
         if (model.Grain == Grain.Whole || model.PartlyImported)
             return [];
-        var days = (await Rows(new(model.Key, slice, false), Periods.Day, stop)).Select(row => row.Day).OfType<DateOnly>();
+        var days = (await Rows(new(model.Key, slice, false), Periods.Day, ct)).Select(row => row.Day).OfType<DateOnly>();
         return model.Grain == Grain.Day ? days : days.SelectMany(day => new[] { day.AddDays(1 - day.Day), day.AddDays(1 - day.Day).AddMonths(1).AddDays(-1) });
     }
 
@@ -115,18 +115,18 @@ internal sealed class Counter(
         return (query, fields.And(expected.GetValueOrDefault(query, fields)));
     }
 
-    private async Task<IReadOnlyList<CountedRow>> Rows(Query query, RowFields fields, CancellationToken stop)
+    private async Task<IReadOnlyList<CountedRow>> Rows(Query query, RowFields fields, CancellationToken ct)
     {
         if (read.Find(each => each.Query.Dataset == query.Dataset && each.Query.Slice == query.Slice && each.Fields.Covers(fields)) is not { } known)
-            read.Add(known = await Read(datasets, query, fields, stop));
+            read.Add(known = await Read(datasets, query, fields, ct));
         return known.Rows;
     }
 
-    private static async Task<Reading> Read(IEnumerable<IDataset> among, Query query, RowFields fields, CancellationToken stop)
+    private static async Task<Reading> Read(IEnumerable<IDataset> among, Query query, RowFields fields, CancellationToken ct)
     {
         var dataset = among.First(each => each.Model.Key == query.Dataset);
         return dataset is IStoredDataset stored
-            ? new(query, fields, await stored.Read(query.Slice, fields, stop))
-            : new(query, RowFields.All, await dataset.Read(query.Slice, stop));
+            ? new(query, fields, await stored.Read(query.Slice, fields, ct))
+            : new(query, RowFields.All, await dataset.Read(query.Slice, ct));
     }
 }

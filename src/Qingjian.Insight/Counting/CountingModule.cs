@@ -34,6 +34,6 @@ internal static class CountingModule
         Counter counter,
         IDivisions divisions,
         CallerContext caller,
-        CancellationToken stop
-    ) => divisions.Within(caller.Current, question.Division).Try(out _, out var why) ? (await counter.Table(key, question, stop)).ToAnswer() : why.ToProblem();
+        CancellationToken ct
+    ) => divisions.Within(caller.Current, question.Division).Try(out _, out var why) ? (await counter.Table(key, question, ct)).ToAnswer() : why.ToProblem();
 }

@@ -21,10 +21,10 @@ internal static class ListCounted
         [AsParameters] Behind behind,
         Counter counter,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await Select(key, query, behind, counter, stop)).Try(out var selection, out var why))
+        if (!(await Select(key, query, behind, counter, ct)).Try(out var selection, out var why))
             return why.ToProblem();
         var (measure, found) = (selection.Measures[0], Found(selection, query));
         var counts = measure.How is Aggregate.Rate ? found.CountBy(row => Tab(measure, row)).ToDictionary() : null;
@@ -38,10 +38,10 @@ internal static class ListCounted
         [AsParameters] SheetRequest sheet,
         Counter counter,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await Select(key, query, behind, counter, stop)).Try(out var selection, out var why))
+        if (!(await Select(key, query, behind, counter, ct)).Try(out var selection, out var why))
             return why.ToProblem();
         var measure = selection.Measures[0];
         var (shown, title) = (Shown(Found(selection, query), measure, query), $"{measure.Title}明细");
@@ -56,11 +56,11 @@ internal static class ListCounted
             ["whole"] = new("基数", row => row.Whole),
         };
         var act = new Act("dataset.export", "list", key, $"导出{title} {shown.Count} 条");
-        return await sheet.Answer(title, query, columns, shown.Select(each => View(each, selection, divisions)), act, stop);
+        return await sheet.Answer(title, query, columns, shown.Select(each => View(each, selection, divisions)), act, ct);
     }
 
-    private static Task<Outcome<Selection>> Select(string key, ListQuery query, Behind behind, Counter counter, CancellationToken stop) =>
-        counter.List(key, new(behind.Measure, null, behind.Where, query.Division, query.From, query.To), stop);
+    private static Task<Outcome<Selection>> Select(string key, ListQuery query, Behind behind, Counter counter, CancellationToken ct) =>
+        counter.List(key, new(behind.Measure, null, behind.Where, query.Division, query.From, query.To), ct);
 
     private static List<CountedRow> Found(Selection selection, ListQuery query) =>
         [.. selection.Rows.Where(row => selection.Measures[0].Of(row) is not null && query.Says([row.Title, .. row.Officers.Select(one => one.Name)]))];

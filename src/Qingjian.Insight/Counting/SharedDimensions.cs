@@ -41,23 +41,23 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
     }
 
     /// <summary>Looks up the enterprises of some rows, where one of these dimensions needs them.</summary>
-    public async Task Prepare(IEnumerable<Dimension> used, IEnumerable<CountedRow> rows, CancellationToken stop)
+    public async Task Prepare(IEnumerable<Dimension> used, IEnumerable<CountedRow> rows, CancellationToken ct)
     {
         var keys = used.Select(dimension => dimension.Key).ToHashSet();
         var named = rows.Select(row => row.EnterpriseId).OfType<string>();
         if (keys.Overlaps(["industry", "industry-class"]) && named.Where(id => !industries.ContainsKey(id)).ToHashSet() is { Count: > 0 } unknown)
         {
-            foreach (var (id, code) in await sources.Industries(unknown, stop))
+            foreach (var (id, code) in await sources.Industries(unknown, ct))
                 industries[id] = code;
             foreach (var id in unknown)
                 industries.TryAdd(id, null);
         }
         if (!keys.Overlaps(["park", "enterprise"]))
             return;
-        drawn ??= await parks.All(stop);
+        drawn ??= await parks.All(ct);
         foreach (var ids in named.Except(enterprises.Keys).ToList().Chunk(2_000))
         {
-            var found = await sources.Enterprises(ids, stop);
+            var found = await sources.Enterprises(ids, ct);
             foreach (var id in ids)
                 enterprises[id] = found.GetValueOrDefault(id);
         }

@@ -13,28 +13,28 @@ internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, Repa
 
     internal sealed record Applied(string Id);
 
-    public static Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(string id, Request request, ApplyForRepair act, CancellationToken stop) =>
-        act.Do(id, request, stop);
+    public static Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(string id, Request request, ApplyForRepair act, CancellationToken ct) =>
+        act.Do(id, request, ct);
 
     /// <summary>Why it cannot be asked for now; null when it can.</summary>
-    public async Task<Refusal?> Not(Publication publication, CancellationToken stop) =>
-        await db.Set<CreditRepair>().AnyAsync(r => r.Id == publication.RepairId && r.State == CreditRepairState.Asked, stop)
+    public async Task<Refusal?> Not(Publication publication, CancellationToken ct) =>
+        await db.Set<CreditRepair>().AnyAsync(r => r.Id == publication.RepairId && r.State == CreditRepairState.Asked, ct)
             ? Refusal.Of("repair-pending", "这份决定已有一份修复申请在审核，请等待答复。")
-            : await conditions.Unmet(publication, stop);
+            : await conditions.Unmet(publication, ct);
 
     public void SetDue(CreditRepair repair) =>
         repair.DueAt = book.Calendar.DueAfter(repair.AskedAt, terms.On(BeijingTime.DayOf(repair.AskedAt)).Body.AnswerWorkingDays);
 
-    private async Task<Results<Ok<Applied>, ProblemHttpResult>> Do(string id, Request request, CancellationToken stop)
+    private async Task<Results<Ok<Applied>, ProblemHttpResult>> Do(string id, Request request, CancellationToken ct)
     {
-        if (await db.Publications.OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, stop) is not { } publication)
+        if (await db.Publications.OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Problems.NotFound();
-        if ((await Not(publication, stop) ?? AskedFields.Fault(request)) is { } why)
+        if ((await Not(publication, ct) ?? AskedFields.Fault(request)) is { } why)
             return why.ToProblem();
         if (!request.Promised)
             return Refusal.OfField("repair-promise", "promised", "申请信用修复须作出守信承诺。").ToProblem();
         IReadOnlyList<string> proofs = [.. (request.FileIds ?? []).Distinct()];
-        if ((await files.Find(proofs, stop)).Count < proofs.Count)
+        if ((await files.Find(proofs, ct)).Count < proofs.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。").ToProblem();
         var repair = new CreditRepair
         {
@@ -51,7 +51,7 @@ internal sealed class ApplyForRepair(InsightDb db, Desk<CreditRepair> desk, Repa
         SetDue(repair);
         // Of two applications at once, one finds the publication changed.
         publication.RepairId = repair.Id;
-        await desk.Commit(repair, desk.Begin(repair, "apply", db.Caller.EnterpriseId is null ? "登记书面申请" : "申请信用修复", stop));
+        await desk.Commit(repair, desk.Begin(repair, "apply", db.Caller.EnterpriseId is null ? "登记书面申请" : "申请信用修复", ct));
         return TypedResults.Ok(new Applied(repair.Id));
     }
 }

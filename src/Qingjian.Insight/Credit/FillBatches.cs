@@ -11,45 +11,45 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
     : IHear<PublicationMoved>,
         IHear<RowMended>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken stop)
+    public async Task Hear(PublicationMoved fact, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, stop);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
         if (publication.NoPenalty)
             return;
         foreach (var format in formats.On(db.Today))
         {
-            var last = await Last(publication, format, stop);
+            var last = await Last(publication, format, ct);
             var shown = publication.State is PublicationState.Published or PublicationState.Expired && publication.FellOn is null;
             // What has not left the house is simply taken out.
             if (last is { Purpose: CreditPurpose.Show } && (!shown || last.Sha256 != publication.Sha256))
-                last = await TakeOut(last, stop) ? await Last(publication, format, stop) : await TakeDown(publication, format, last, stop);
+                last = await TakeOut(last, ct) ? await Last(publication, format, ct) : await TakeDown(publication, format, last, ct);
             if (publication.State == PublicationState.Published && last is not { Purpose: CreditPurpose.Show })
-                await Show(publication, format, last, stop);
+                await Show(publication, format, last, ct);
         }
     }
 
     /// <summary>What a platform refused enters its next batch, unless something later was told of the decision.</summary>
-    public async Task Hear(RowMended fact, CancellationToken stop)
+    public async Task Hear(RowMended fact, CancellationToken ct)
     {
-        if (await db.Set<CreditEntry>().SingleOrDefaultAsync(e => e.Id == fact.RowId, stop) is not { } refused)
+        if (await db.Set<CreditEntry>().SingleOrDefaultAsync(e => e.Id == fact.RowId, ct) is not { } refused)
             return;
-        var (today, told) = (db.Today, await db.Set<CreditBatch>().SingleAsync(b => b.Id == refused.BatchId, stop));
-        var (publication, format) = (await db.Publications.AsNoTracking().SingleAsync(p => p.Id == refused.PublicationId, stop), formats.Of(told, today));
-        if ((await Last(publication, format, stop))?.Id != refused.Id || (refused.Purpose == CreditPurpose.Show && refused.Sha256 != publication.Sha256))
+        var (today, told) = (db.Today, await db.Set<CreditBatch>().SingleAsync(b => b.Id == refused.BatchId, ct));
+        var (publication, format) = (await db.Publications.AsNoTracking().SingleAsync(p => p.Id == refused.PublicationId, ct), formats.Of(told, today));
+        if ((await Last(publication, format, ct))?.Id != refused.Id || (refused.Purpose == CreditPurpose.Show && refused.Sha256 != publication.Sha256))
             return;
-        var batch = await Collecting(format, refused.Purpose, told.AgencyId, told.Agency, told.Division, stop);
-        await Add(batch, publication, refused, refused.Facts, refused.DueOn ?? today, stop);
+        var batch = await Collecting(format, refused.Purpose, told.AgencyId, told.Agency, told.Division, ct);
+        await Add(batch, publication, refused, refused.Facts, refused.DueOn ?? today, ct);
     }
 
-    private Task<CreditEntry?> Last(Publication publication, CreditFormat format, CancellationToken stop) =>
+    private Task<CreditEntry?> Last(Publication publication, CreditFormat format, CancellationToken ct) =>
         db.Set<CreditEntry>()
             .Where(e => e.PublicationId == publication.Id && e.Format == format.Code)
             .OrderByDescending(e => e.Ordinal)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
 
-    private async Task Show(Publication publication, CreditFormat format, CreditEntry? last, CancellationToken stop)
+    private async Task Show(Publication publication, CreditFormat format, CreditEntry? last, CancellationToken ct)
     {
-        if (await decisions.Find(publication.CaseId, stop) is not { } text || text.PaperId != publication.PaperId || !(text.IsOrganisation || format.Persons))
+        if (await decisions.Find(publication.CaseId, ct) is not { } text || text.PaperId != publication.PaperId || !(text.IsOrganisation || format.Persons))
             return;
         var said = publication.Fields;
         var facts = new CreditFacts(
@@ -78,17 +78,17 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
                 ? licence
                 : null
         );
-        var batch = await Collecting(format, CreditPurpose.Show, text.AgencyId, text.Agency, text.AgencyDivision, stop);
+        var batch = await Collecting(format, CreditPurpose.Show, text.AgencyId, text.Agency, text.AgencyDivision, ct);
         var from = last is null ? publication.DecidedOn : facts.PublishedOn;
-        await Add(batch, publication, last, facts, book.Calendar.WorkdaysAfter(from, format.Days).Day, stop);
+        await Add(batch, publication, last, facts, book.Calendar.WorkdaysAfter(from, format.Days).Day, ct);
     }
 
-    private async Task<CreditEntry> TakeDown(Publication publication, CreditFormat format, CreditEntry last, CancellationToken stop)
+    private async Task<CreditEntry> TakeDown(Publication publication, CreditFormat format, CreditEntry last, CancellationToken ct)
     {
-        var told = await db.Set<CreditBatch>().SingleAsync(b => b.Id == last.BatchId, stop);
-        var batch = await Collecting(format, CreditPurpose.TakeDown, told.AgencyId, told.Agency, told.Division, stop);
+        var told = await db.Set<CreditBatch>().SingleAsync(b => b.Id == last.BatchId, ct);
+        var batch = await Collecting(format, CreditPurpose.TakeDown, told.AgencyId, told.Agency, told.Division, ct);
         var remark = publication.FallReason ?? (publication.State == PublicationState.Repaired ? "已完成信用修复。" : "原公开信息已撤回。");
-        return await Add(batch, publication, last, last.Facts with { Remark = remark }, publication.UndoBy(book, db.Today), stop);
+        return await Add(batch, publication, last, last.Facts with { Remark = remark }, publication.UndoBy(book, db.Today), ct);
     }
 
     private async Task<CreditBatch> Collecting(
@@ -97,12 +97,12 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
         string agencyId,
         string agency,
         string division,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         await db.Set<CreditBatch>()
             .Where(b => b.State == CreditBatchState.Collecting && b.Format == format.Code && b.Purpose == purpose && b.AgencyId == agencyId)
             .OrderBy(b => b.OpenedAt)
-            .FirstOrDefaultAsync(b => b.Count < CreditBatch.Most, stop)
+            .FirstOrDefaultAsync(b => b.Count < CreditBatch.Most, ct)
         ?? new CreditBatch
         {
             Id = NewId.Make(),
@@ -115,7 +115,7 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
             OpenedAt = db.Now,
         };
 
-    private async Task<CreditEntry> Add(CreditBatch batch, Publication publication, CreditEntry? last, CreditFacts facts, DateOnly due, CancellationToken stop)
+    private async Task<CreditEntry> Add(CreditBatch batch, Publication publication, CreditEntry? last, CreditFacts facts, DateOnly due, CancellationToken ct)
     {
         var entry = new CreditEntry
         {
@@ -133,16 +133,16 @@ internal sealed class FillBatches(InsightDb db, Desk<CreditBatch> desk, IDecisio
         db.Add(entry);
         (batch.Count, batch.DueOn) = (batch.Count + 1, batch.DueOn < due ? batch.DueOn : due);
         var line = $"列入{facts.Number}";
-        var work = batch.Count == 1 ? desk.Begin(batch, "open", line, stop) : desk.BeginChange(batch, "enter", line, stop);
+        var work = batch.Count == 1 ? desk.Begin(batch, "open", line, ct) : desk.BeginChange(batch, "enter", line, ct);
         await desk.Commit(batch, work.Tell(new PublicationMoved(publication.Id)));
         return entry;
     }
 
-    private async Task<bool> TakeOut(CreditEntry entry, CancellationToken stop)
+    private async Task<bool> TakeOut(CreditEntry entry, CancellationToken ct)
     {
-        if (await db.Set<CreditBatch>().SingleAsync(b => b.Id == entry.BatchId, stop) is not { State: CreditBatchState.Collecting } batch)
+        if (await db.Set<CreditBatch>().SingleAsync(b => b.Id == entry.BatchId, ct) is not { State: CreditBatchState.Collecting } batch)
             return false;
-        await desk.Take<TakeOutOfBatch, CreditEntry>(batch, entry, stop);
+        await desk.Take<TakeOutOfBatch, CreditEntry>(batch, entry, ct);
         return true;
     }
 }

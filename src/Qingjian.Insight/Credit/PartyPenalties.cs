@@ -66,17 +66,17 @@ internal static class PartyPenalties
         InsightDb db,
         RepairConditions conditions,
         ApplyForRepair apply,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Publications.AsNoTracking().OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, stop) is not { } publication)
+        if (await db.Publications.AsNoTracking().OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Problems.NotFound();
-        var asked = await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == id).OrderByDescending(r => r.AskedAt).ToListAsync(stop);
+        var asked = await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == id).OrderByDescending(r => r.AskedAt).ToListAsync(ct);
         return TypedResults.Ok(
             new Outlook(
                 RowOf(publication),
-                publication is { State: PublicationState.Published, NoPenalty: false } ? await conditions.Of(publication, stop) : [],
-                (await apply.Not(publication, stop))?.Message,
+                publication is { State: PublicationState.Published, NoPenalty: false } ? await conditions.Of(publication, ct) : [],
+                (await apply.Not(publication, ct))?.Message,
                 asked.ConvertAll(ReadRepairs.RowOf)
             )
         );

@@ -50,15 +50,15 @@ internal static class ReadBatches
         CreditFormats formats,
         ICasePublicity cases,
         IOfficers people,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<CreditBatch>().AsNoTracking().SingleOrDefaultAsync(b => b.Id == id, stop) is not { } batch)
+        if (await db.Set<CreditBatch>().AsNoTracking().SingleOrDefaultAsync(b => b.Id == id, ct) is not { } batch)
             return Problems.NotFound();
         var format = formats.Of(batch, db.Today);
-        var code = batch.SealedOn is null ? (await people.Organisation(batch.AgencyId, stop))?.CreditCode : batch.AgencyCode;
+        var code = batch.SealedOn is null ? (await people.Organisation(batch.AgencyId, ct))?.CreditCode : batch.AgencyCode;
         return TypedResults.Ok<IReadOnlyList<Line>>([
-            .. from row in await Fill(batch, code, db, cases, stop)
+            .. from row in await Fill(batch, code, db, cases, ct)
             let facts = row.Entry.Facts
             select new Line(
                 row.Entry.PublicationId,
@@ -80,19 +80,19 @@ internal static class ReadBatches
         CreditFormats formats,
         ICasePublicity cases,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<CreditBatch>().AsNoTracking().SingleOrDefaultAsync(b => b.Id == id, stop) is not { } batch)
+        if (await db.Set<CreditBatch>().AsNoTracking().SingleOrDefaultAsync(b => b.Id == id, ct) is not { } batch)
             return Problems.NotFound();
         if (batch.SealedOn is not { } day)
             return Refusal.Of("batch-not-sealed", "请先定稿，再下载报送文件。").ToProblem();
-        var (list, rows) = (formats.Of(batch, day), await Fill(batch, batch.AgencyCode, db, cases, stop));
+        var (list, rows) = (formats.Of(batch, day), await Fill(batch, batch.AgencyCode, db, cases, ct));
         var identities = list.Columns.Any(column => column.Value == CreditValue.IdentityNumber) ? rows.Count(row => row.Identity is not null) : 0;
         if (identities > 0 && !db.Caller.May(Duty.ExportIdentities))
             return Refusal.Of("batch-identities", "这批文件含有自然人的证件号码，请由法制审核人员下载。").ToProblem();
         var said = $"下载{batch.FormatName}报送文件 {rows.Count} 条{(identities > 0 ? $"，含证件号码 {identities} 个" : "")}";
-        await trail.Note(new Act("credit-batch.export", "credit-batch", id, said), stop);
+        await trail.Note(new Act("credit-batch.export", "credit-batch", id, said), ct);
 
         using var file = new MemoryStream();
         var csv = string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase);
@@ -118,13 +118,13 @@ internal static class ReadBatches
         );
     }
 
-    private static async Task<List<Filled>> Fill(CreditBatch batch, string? agencyCode, InsightDb db, ICasePublicity cases, CancellationToken stop)
+    private static async Task<List<Filled>> Fill(CreditBatch batch, string? agencyCode, InsightDb db, ICasePublicity cases, CancellationToken ct)
     {
         var rows = new List<Filled>();
         foreach (
-            var entry in await db.Set<CreditEntry>().AsNoTracking().Where(e => e.BatchId == batch.Id).OrderBy(e => e.DueOn).ThenBy(e => e.Id).ToListAsync(stop)
+            var entry in await db.Set<CreditEntry>().AsNoTracking().Where(e => e.BatchId == batch.Id).OrderBy(e => e.DueOn).ThenBy(e => e.Id).ToListAsync(ct)
         )
-            rows.Add(new(entry, agencyCode, entry.Facts.IsOrganisation ? null : await cases.IdentityNumber(entry.CaseId, stop)));
+            rows.Add(new(entry, agencyCode, entry.Facts.IsOrganisation ? null : await cases.IdentityNumber(entry.CaseId, ct)));
         return rows;
     }
 }

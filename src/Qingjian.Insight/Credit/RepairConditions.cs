@@ -14,10 +14,10 @@ internal sealed record RepairCondition(string Name, bool Met, string Found);
 /// bureau grants.</summary>
 internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, ShowingTerms terms, IEnumerable<IConduct> conduct)
 {
-    public async Task<IReadOnlyList<RepairCondition>> Of(Publication publication, CancellationToken stop)
+    public async Task<IReadOnlyList<RepairCondition>> Of(Publication publication, CancellationToken ct)
     {
-        var (done, penalised) = (await cases.Performed(publication.CaseId, stop), publication.PenalisedOn());
-        var again = publication.PartyId is { } party ? await PenalisedAgain(party, penalised, stop) : null;
+        var (done, penalised) = (await cases.Performed(publication.CaseId, ct), publication.PenalisedOn());
+        var again = publication.PartyId is { } party ? await PenalisedAgain(party, penalised, ct) : null;
         return
         [
             publication.RepairFrom is { } from
@@ -39,25 +39,25 @@ internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, Showi
     }
 
     /// <summary>Why credit cannot be repaired now; null when it can.</summary>
-    public async Task<Refusal?> Unmet(Publication publication, CancellationToken stop)
+    public async Task<Refusal?> Unmet(Publication publication, CancellationToken ct)
     {
         if (publication is not { State: PublicationState.Published, NoPenalty: false })
             return Refusal.Of("repair-not-shown", "只有正在公示的处罚决定需要信用修复。");
-        var unmet = (await Of(publication, stop)).Where(each => !each.Met).Select(each => $"{each.Name}（{each.Found}）").ToList();
+        var unmet = (await Of(publication, ct)).Where(each => !each.Met).Select(each => $"{each.Name}（{each.Found}）").ToList();
         return unmet.Count == 0
             ? null
             : Refusal.Of("repair-unmet", $"尚不符合信用修复的条件：{string.Join('；', unmet)}。依据：{terms.On(publication.PenalisedOn()).Document}。");
     }
 
     // A new penalty counts wherever it was decided. An imported one has no publication, so the record of conduct is asked too.
-    private async Task<DateOnly?> PenalisedAgain(string party, DateOnly after, CancellationToken stop)
+    private async Task<DateOnly?> PenalisedAgain(string party, DateOnly after, CancellationToken ct)
     {
         var own = db.Publications.IgnoreQueryFilters().Where(p => p.PartyId == party && !p.NoPenalty);
-        var days = await own.Where(p => p.FellOn == null).Select(p => (DateOnly?)(p.FirstDecidedOn ?? p.DecidedOn)).ToListAsync(stop);
-        var fallen = await own.Where(p => p.FellOn != null).Select(p => p.Number).ToListAsync(stop);
+        var days = await own.Where(p => p.FellOn == null).Select(p => (DateOnly?)(p.FirstDecidedOn ?? p.DecidedOn)).ToListAsync(ct);
+        var fallen = await own.Where(p => p.FellOn != null).Select(p => p.Number).ToListAsync(ct);
         foreach (var source in conduct)
         {
-            var deeds = await source.Of("penalty", [party], after, db.Today, stop);
+            var deeds = await source.Of("penalty", [party], after, db.Today, ct);
             days.AddRange(deeds.Where(deed => !fallen.Contains(deed.What)).Select(deed => (DateOnly?)deed.On));
         }
         return days.Where(on => on > after).Min();

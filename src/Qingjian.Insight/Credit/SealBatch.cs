@@ -16,7 +16,7 @@ internal sealed class SealBatch(InsightDb db, IOfficers people) : ActOn<CreditBa
                 || (before.PublicationId != entry.PublicationId && before.Purpose == CreditPurpose.TakeDown && entry.Purpose == CreditPurpose.Show)
             orderby before.Id
             select before;
-        return await waiting.AsNoTracking().FirstOrDefaultAsync(work.Stop) is { } first
+        return await waiting.AsNoTracking().FirstOrDefaultAsync(work.Cancellation) is { } first
             ? Refusal.Of("batch-order", $"{first.Facts.Number}还有一批在先的“{first.Purpose.InChinese()}”没有报送，请先报送那一批。")
             : null;
     }
@@ -24,8 +24,8 @@ internal sealed class SealBatch(InsightDb db, IOfficers people) : ActOn<CreditBa
     public override async Task<Refusal?> Do(CreditBatch thing, Plain ask, Work work)
     {
         thing.FieldsOn = work.Today;
-        (thing.SealedOn, thing.AgencyCode) = (work.Today, (await people.Organisation(thing.AgencyId, work.Stop))?.CreditCode);
-        work.Say($"定稿，共{thing.Count}件").Keep(await db.Set<CreditEntry>().Where(e => e.BatchId == thing.Id).Select(e => e.Sha256).ToListAsync(work.Stop));
+        (thing.SealedOn, thing.AgencyCode) = (work.Today, (await people.Organisation(thing.AgencyId, work.Cancellation))?.CreditCode);
+        work.Say($"定稿，共{thing.Count}件").Keep(await db.Set<CreditEntry>().Where(e => e.BatchId == thing.Id).Select(e => e.Sha256).ToListAsync(work.Cancellation));
         return null;
     }
 }

@@ -5,14 +5,14 @@ namespace Qingjian.Insight.Credit;
 /// <summary>What the credit platforms were told, for their receipts, which name a decision by its number.</summary>
 internal sealed class SentDecisions(InsightDb db, CreditFormats formats) : ISentRows
 {
-    public Task<IReadOnlyList<SentForm>> Forms(CancellationToken stop) =>
+    public Task<IReadOnlyList<SentForm>> Forms(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<SentForm>>([
             .. from format in formats.On(db.Today)
             from key in format.Columns.Where(column => column.Value == CreditValue.Number).Take(1)
             select new SentForm(format.Name, key.Name, key.Code),
         ]);
 
-    public async Task<IReadOnlyList<SentRow>> Read(string form, CancellationToken stop)
+    public async Task<IReadOnlyList<SentRow>> Read(string form, CancellationToken ct)
     {
         if (!db.Caller.May(Duty.Publish))
             return [];
@@ -29,7 +29,7 @@ internal sealed class SentDecisions(InsightDb db, CreditFormats formats) : ISent
                 batch.Division,
                 batch.SentOn,
             };
-        return (await told.ToListAsync(stop)).ConvertAll(row => new SentRow(
+        return (await told.ToListAsync(ct)).ConvertAll(row => new SentRow(
             row.Id,
             row.Facts.Number,
             $"{BeijingTime.InChinese(row.SentOn!.Value)}报送的一批",

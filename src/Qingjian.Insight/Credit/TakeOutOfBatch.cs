@@ -8,7 +8,7 @@ internal sealed class TakeOutOfBatch(InsightDb db) : ActOn<CreditBatch, CreditEn
     public override async Task<Refusal?> Do(CreditBatch thing, CreditEntry ask, Work work)
     {
         db.Remove(ask);
-        var others = await db.Set<CreditEntry>().Where(e => e.BatchId == thing.Id && e.Id != ask.Id).Select(e => e.DueOn).ToListAsync(work.Stop);
+        var others = await db.Set<CreditEntry>().Where(e => e.BatchId == thing.Id && e.Id != ask.Id).Select(e => e.DueOn).ToListAsync(work.Cancellation);
         (thing.Count, thing.DueOn) = (others.Count, others.Min());
         if (thing.Count == 0)
             thing.State = CreditBatchState.Emptied;

@@ -24,10 +24,10 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
 
     public override async Task<Refusal?> Do(CanvassReply thing, Request ask, Work work)
     {
-        var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == thing.CanvassId, work.Stop);
+        var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == thing.CanvassId, work.Cancellation);
         if (ask.Cells.Count != canvass.Columns.Count || ask.Cells.Any(cell => cell is null))
             return Refusal.Of("canvass-cells", "填报的内容与调度表的列对不上，请刷新后重填。");
-        var counts = await prefill.Of(canvass, thing.Division, work.Stop);
+        var counts = await prefill.Of(canvass, thing.Division, work.Cancellation);
         var (cells, faults, said) = (new List<CanvassCell>(), new Dictionary<string, string[]>(), new List<string>());
         foreach (var (at, column) in canvass.Columns.Index())
             if (Read(column, ask.Cells[at], counts[at]).Try(out var cell, out var why))

@@ -29,10 +29,10 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
     /// <summary>Whom the caller can ask.</summary>
     public static Ok<IReadOnlyList<Division>> Areas(InsightDb db, IDivisions divisions) => TypedResults.Ok(divisions.PartsOf(db.Caller.DivisionCode));
 
-    public static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCounties ask, CancellationToken stop) =>
-        (await ask.Ask(request, stop)).ToAnswer();
+    public static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCounties ask, CancellationToken ct) =>
+        (await ask.Ask(request, ct)).ToAnswer();
 
-    private async Task<Outcome<Asked>> Ask(Request request, CancellationToken stop)
+    private async Task<Outcome<Asked>> Ask(Request request, CancellationToken ct)
     {
         var (own, today) = (db.Caller.DivisionCode, db.Today);
         var below = divisions.PartsOf(own);
@@ -53,15 +53,15 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
             );
 
         var areas = below.Where(area => request.Areas.Count == 0 || request.Areas.Contains(area.Code)).ToList();
-        var (offices, staffed) = (new Dictionary<string, List<string>>(), await holders.Staffed(Duty.HandleTasks, stop));
+        var (offices, staffed) = (new Dictionary<string, List<string>>(), await holders.Staffed(Duty.HandleTasks, ct));
         foreach (var area in areas)
-            offices[area.Code] = (await OfficesOf(area.Code, stop)).FindAll(staffed.Contains);
+            offices[area.Code] = (await OfficesOf(area.Code, ct)).FindAll(staffed.Contains);
         var canvass = new Canvass
         {
             Id = NewId.Make(),
             Division = own,
             Guests = NameList.Of(areas.Select(area => area.Code)),
-            Number = $"调度〔{today.Year}〕{await db.NextNumber("canvass", own, today.Year, stop)}号",
+            Number = $"调度〔{today.Year}〕{await db.NextNumber("canvass", own, today.Year, ct)}号",
             Title = Typed.Line(request.Title),
             Note = Typed.Text(request.Note),
             FromDay = request.From,
@@ -72,7 +72,7 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
             AskedAt = db.Now,
             DueAt = BeijingTime.EndOf(request.DueOn),
         };
-        var work = desk.Begin(canvass, "ask", $"下发给{areas.Count}个地区", stop);
+        var work = desk.Begin(canvass, "ask", $"下发给{areas.Count}个地区", ct);
         foreach (var reply in areas.Select(area => ReplyOf(canvass, area, offices[area.Code])))
             work.Begins(reply, "ask", "收到调度表").Tell(reply.Notice(CanvassLife.Asked));
         await desk.Commit(canvass, work);
@@ -97,11 +97,11 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
             : null;
     }
 
-    private async Task<List<string>> OfficesOf(string area, CancellationToken stop)
+    private async Task<List<string>> OfficesOf(string area, CancellationToken ct)
     {
         var found = new List<string>();
         foreach (var kind in (OrganisationKind[])[OrganisationKind.Bureau, OrganisationKind.Branch, OrganisationKind.Team])
-            if (await officers.OrganisationFor(area, kind, stop) is { } office && office.Division == area)
+            if (await officers.OrganisationFor(area, kind, ct) is { } office && office.Division == area)
                 found.Add(office.Id);
         return found;
     }

@@ -5,7 +5,7 @@ internal sealed class CloseCanvass(InsightDb db) : ActOn<Canvass, Plain>
 {
     public override async Task<Refusal?> Do(Canvass thing, Plain ask, Work work)
     {
-        var replies = await db.Set<CanvassReply>().Where(reply => reply.CanvassId == thing.Id).ToListAsync(work.Stop);
+        var replies = await db.Set<CanvassReply>().Where(reply => reply.CanvassId == thing.Id).ToListAsync(work.Cancellation);
         foreach (var reply in replies)
             if (await work.Along<CanvassReply, Moves<CanvassReply, Plain>, Plain>(reply, ask) is { } why)
                 return why;

@@ -29,18 +29,18 @@ internal static class MergeReplies
         IReadOnlyList<CanvassSum> Sums
     );
 
-    public static async Task<Results<Ok<Table>, ProblemHttpResult>> Read(string id, InsightDb db, Prefill prefill, CancellationToken stop) =>
-        await Merge(id, db, prefill, stop) is { } table ? TypedResults.Ok(table) : Problems.NotFound();
+    public static async Task<Results<Ok<Table>, ProblemHttpResult>> Read(string id, InsightDb db, Prefill prefill, CancellationToken ct) =>
+        await Merge(id, db, prefill, ct) is { } table ? TypedResults.Ok(table) : Problems.NotFound();
 
     public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
         string id,
         [AsParameters] SheetRequest sheet,
         InsightDb db,
         Prefill prefill,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Merge(id, db, prefill, stop) is not { } table)
+        if (await Merge(id, db, prefill, ct) is not { } table)
             return Problems.NotFound();
         // No row stands for the sums.
         var columns = new SheetColumns<Row?> { ["area"] = new("地区", row => row?.Area ?? "合计") };
@@ -58,7 +58,7 @@ internal static class MergeReplies
         columns["answeredAt"] = new("填报时间", row => row?.AnsweredAt, 20);
         columns["notes"] = new("说明", row => string.Join('；', Notes(table, row)), 60);
         var act = new Act("canvass.export", "canvass", id, $"导出调度表“{table.Title}”");
-        return await sheet.Answer<Row?>(table.Title, table.Days, columns, [.. table.Rows, null], act, stop);
+        return await sheet.Answer<Row?>(table.Title, table.Days, columns, [.. table.Rows, null], act, ct);
     }
 
     private static IEnumerable<string> Notes(Table table, Row? row) =>
@@ -71,12 +71,12 @@ internal static class MergeReplies
                     $"{each.First.Title}（系统数{(each.Second.Counted?.Value is { } was ? AnalysisWords.Number(was) : "为空")}）：{each.Second.Reason}"
                 );
 
-    private static async Task<Table?> Merge(string id, InsightDb db, Prefill prefill, CancellationToken stop)
+    private static async Task<Table?> Merge(string id, InsightDb db, Prefill prefill, CancellationToken ct)
     {
-        if (await db.Set<Canvass>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } canvass)
+        if (await db.Set<Canvass>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } canvass)
             return null;
         var rows = new List<Row>();
-        foreach (var reply in await db.Set<CanvassReply>().AsNoTracking().Where(each => each.CanvassId == id).OrderBy(each => each.Division).ToListAsync(stop))
+        foreach (var reply in await db.Set<CanvassReply>().AsNoTracking().Where(each => each.CanvassId == id).OrderBy(each => each.Division).ToListAsync(ct))
             rows.Add(
                 new(
                     reply.Id,
@@ -87,7 +87,7 @@ internal static class MergeReplies
                     reply.AnsweredBy,
                     reply.AnsweredAt,
                     reply.Cells,
-                    canvass.State is CanvassState.Open ? await prefill.Of(canvass, reply.Division, stop) : []
+                    canvass.State is CanvassState.Open ? await prefill.Of(canvass, reply.Division, ct) : []
                 )
             );
         return new(

@@ -10,7 +10,7 @@ internal sealed class Prefill(IServiceScopeFactory scopes) : IDisposable
     public void Dispose() => reader?.Dispose();
 
     /// <returns>One for each column; null for a free one, and for one that cannot be counted.</returns>
-    public async Task<IReadOnlyList<CanvassCount?>> Of(Canvass canvass, string area, CancellationToken stop)
+    public async Task<IReadOnlyList<CanvassCount?>> Of(Canvass canvass, string area, CancellationToken ct)
     {
         reader ??= scopes.AsReaderOf(canvass.Division);
         var counter = reader.Value.ServiceProvider.GetRequiredService<Counter>();
@@ -19,7 +19,7 @@ internal sealed class Prefill(IServiceScopeFactory scopes) : IDisposable
         {
             // Asked of the whole area, so that the rows of a dataset are read once for all its parts.
             var question = new CountQuestion(column.Measure, Division: canvass.Division, From: canvass.FromDay, To: canvass.ToDay);
-            if (column.Kind is not CanvassKind.Counted || !(await counter.Select(column.Dataset, question, stop)).Try(out var all, out _))
+            if (column.Kind is not CanvassKind.Counted || !(await counter.Select(column.Dataset, question, ct)).Try(out var all, out _))
             {
                 counts.Add(null);
                 continue;

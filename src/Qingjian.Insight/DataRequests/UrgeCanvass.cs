@@ -4,11 +4,11 @@ namespace Qingjian.Insight.DataRequests;
 internal sealed class UrgeCanvass(InsightDb db) : ActOn<Canvass, Plain>
 {
     public override async Task<Refusal?> Not(Canvass thing, Work work) =>
-        await Waiting(thing).AnyAsync(work.Stop) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
+        await Waiting(thing).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
 
     public override async Task<Refusal?> Do(Canvass thing, Plain ask, Work work)
     {
-        var late = await Waiting(thing).OrderBy(reply => reply.Division).ToListAsync(work.Stop);
+        var late = await Waiting(thing).OrderBy(reply => reply.Division).ToListAsync(work.Cancellation);
         foreach (var reply in late)
             if (await work.Along<CanvassReply, UrgeReply, Plain>(reply, ask) is { } why)
                 return why;
@@ -37,13 +37,13 @@ internal sealed class UrgeLateReplies(InsightDb db, Desk<CanvassReply> desk) : I
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
         var late = await db.Set<CanvassReply>()
             .Where(reply => reply.State == CanvassReplyState.Waiting && reply.DueAt < now && (reply.UrgedAt == null || reply.UrgedAt <= reply.DueAt))
             .Select(reply => reply.Id)
-            .ToListAsync(stop);
-        await desk.Each<UrgeReply, Plain>(late, reply => reply.UrgedAt > reply.DueAt ? null : new(reply.Version), stop);
+            .ToListAsync(ct);
+        await desk.Each<UrgeReply, Plain>(late, reply => reply.UrgedAt > reply.DueAt ? null : new(reply.Version), ct);
     }
 }

@@ -31,7 +31,7 @@ internal sealed class DecideDoubt(IDecisions decisions) : ActOn<Publication, Dec
 
     public override async Task<Refusal?> Do(Publication thing, Request ask, Work work)
     {
-        if (await decisions.Find(thing.CaseId, work.Stop) is not { } text)
+        if (await decisions.Find(thing.CaseId, work.Cancellation) is not { } text)
             return PublishDecision.Foreign;
         if (ask.NoDoubt(thing.Fields) is { } why)
             return why;

@@ -27,7 +27,7 @@ internal sealed class EditPublication(IDecisions decisions) : ActOn<Publication,
             return Refusal.OfField("fixed-field", "key", "文号、代码、机关、日期和处罚结果取自决定书，不能改写。");
         if (string.IsNullOrWhiteSpace(ask.Text))
             return Refusal.OfField("required", "text", "公开内容不能为空。");
-        if (await decisions.Find(thing.CaseId, work.Stop) is not { } text)
+        if (await decisions.Find(thing.CaseId, work.Cancellation) is not { } text)
             return PublishDecision.Foreign;
         var worded = thing.Fields.Select(each => each == field ? each with { Worded = ask.Text.Trim(), Edited = true } : each);
         thing.Fields = PublicText.Masked(worded, text, thing.Decided);

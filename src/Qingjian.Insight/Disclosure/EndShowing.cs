@@ -8,7 +8,7 @@ internal sealed class EndShowing(InsightDb db) : ActOn<Publication, EndShowing.W
 
     public override async Task<Refusal?> Do(Publication thing, Why ask, Work work)
     {
-        var shown = await db.Decisions.SingleAsync(decision => decision.Id == thing.Id, work.Stop);
+        var shown = await db.Decisions.SingleAsync(decision => decision.Id == thing.Id, work.Cancellation);
         (shown.EndedAt, shown.EndNote) = (work.Now, ask.Repaired ? "当事人已履行处罚决定，经申请完成信用修复，提前停止公示。" : "公示期已满，停止公示。");
         if (ask.Repaired)
             thing.State = PublicationState.Repaired;

@@ -6,9 +6,9 @@ namespace Qingjian.Insight.Disclosure;
 [StoredName("Qingjian.Insight.Disclosure.KeepPublicityClocks", Title = "起算和结束公开、撤回的期限")]
 internal sealed class KeepPublicityClocks(InsightDb db, ICasePublicity cases, LiveSignals live) : IHear<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken stop)
+    public async Task Hear(PublicationMoved fact, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, stop);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
         var since = publication.State switch
         {
             PublicationState.Published or PublicationState.Fallen => publication.PublishedAt,
@@ -22,7 +22,7 @@ internal sealed class KeepPublicityClocks(InsightDb db, ICasePublicity cases, Li
             BeijingTime.DayOf(since ?? db.Now),
             publication.State.InChinese()
         );
-        await cases.NoteDue(publication.CaseId, due, stop);
+        await cases.NoteDue(publication.CaseId, due, ct);
         live.Raise("cases");
     }
 }

@@ -37,15 +37,15 @@ internal sealed class NoteFall(Rulebook book) : ActOn<Publication, CaseDecisionU
 internal sealed class HearFall(InsightDb db, Desk<Publication> desk) : IHear<CaseDecisionUndone>, IHear<CaseDecisionRestored>
 {
     /// <summary>A change that was entered wrongly falls when the first decision is restored.</summary>
-    public async Task Hear(CaseDecisionRestored fact, CancellationToken stop)
+    public async Task Hear(CaseDecisionRestored fact, CancellationToken ct)
     {
-        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.VoidedPaperId, stop) is { } change)
-            await Hear(new CaseDecisionUndone(fact.CaseId, change.PaperId, change.Number, change.Division, db.Today, "撤销", "本机关", "登记有误"), stop);
+        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.VoidedPaperId, ct) is { } change)
+            await Hear(new CaseDecisionUndone(fact.CaseId, change.PaperId, change.Number, change.Division, db.Today, "撤销", "本机关", "登记有误"), ct);
     }
 
-    public async Task Hear(CaseDecisionUndone fact, CancellationToken stop)
+    public async Task Hear(CaseDecisionUndone fact, CancellationToken ct)
     {
-        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.PaperId && p.FellOn == null, stop) is { } publication)
-            await desk.Take<NoteFall, CaseDecisionUndone>(publication, fact, stop);
+        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.PaperId && p.FellOn == null, ct) is { } publication)
+            await desk.Take<NoteFall, CaseDecisionUndone>(publication, fact, ct);
     }
 }

@@ -12,17 +12,17 @@ internal sealed record PublicationMoved(string PublicationId);
 [StoredName("Qingjian.Insight.Disclosure.NoteInCaseFile", Title = "把公开情况记入案卷")]
 internal sealed class NoteInCaseFile(InsightDb db, IDecisions decisions, LiveSignals live) : IHear<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken stop)
+    public async Task Hear(PublicationMoved fact, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, stop);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
         if (publication.State == PublicationState.Fallen)
             return;
         // Where the case was decided anew, the publication of the new decision speaks.
-        if (await decisions.Find(publication.CaseId, stop) is { } standing && standing.PaperId != publication.PaperId)
+        if (await decisions.Find(publication.CaseId, ct) is { } standing && standing.PaperId != publication.PaperId)
             return;
         var shown = publication is { PublishedAt: not null, WithdrawnAt: null };
         var by = (shown ? publication.ConfirmedByName : publication.WithdrawnByName) ?? "";
-        await decisions.NotePublished(publication.CaseId, shown ? BeijingTime.DayOf(publication.PublishedAt!.Value) : null, by, stop);
+        await decisions.NotePublished(publication.CaseId, shown ? BeijingTime.DayOf(publication.PublishedAt!.Value) : null, by, ct);
         live.Raise("cases");
     }
 }
@@ -31,10 +31,10 @@ internal sealed class NoteInCaseFile(InsightDb db, IDecisions decisions, LiveSig
 [StoredName("Qingjian.Insight.Disclosure.NoteUnpublished", Title = "把不予公开的情形记入案卷")]
 internal sealed class NoteUnpublished(InsightDb db, IDecisions decisions, ICasePublicity cases) : IHear<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken stop)
+    public async Task Hear(PublicationMoved fact, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, stop);
-        if ((await decisions.Find(publication.CaseId, stop))?.PaperId != publication.PaperId)
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
+        if ((await decisions.Find(publication.CaseId, ct))?.PaperId != publication.PaperId)
             return;
         var why = publication switch
         {
@@ -42,6 +42,6 @@ internal sealed class NoteUnpublished(InsightDb db, IDecisions decisions, ICaseP
             { State: PublicationState.Withdrawn or PublicationState.NotPublished, FellHow: { } how } => $"决定已被{how}",
             _ => null,
         };
-        await cases.NoteUnpublished(publication.CaseId, why, stop);
+        await cases.NoteUnpublished(publication.CaseId, why, ct);
     }
 }

@@ -7,12 +7,12 @@ namespace Qingjian.Insight.Disclosure;
 [StoredName("Qingjian.Insight.Disclosure.PreparePublication", Title = "准备处罚决定公开")]
 internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rulebook book, ShowingTerms terms, Desk<Publication> desk) : IHear<CaseDecided>
 {
-    public async Task Hear(CaseDecided fact, CancellationToken stop)
+    public async Task Hear(CaseDecided fact, CancellationToken ct)
     {
-        if (await db.Publications.AnyAsync(p => p.PaperId == fact.PaperId, stop))
+        if (await db.Publications.AnyAsync(p => p.PaperId == fact.PaperId, ct))
             return;
         // A decision that fell or was replaced before this was heard has nothing to publish.
-        if (await decisions.Find(fact.CaseId, stop) is not { } text || text.PaperId != fact.PaperId)
+        if (await decisions.Find(fact.CaseId, ct) is not { } text || text.PaperId != fact.PaperId)
             return;
         var shown = IsShown(fact, book);
         var publication = new Publication
@@ -36,7 +36,7 @@ internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rul
         db.Add(publication);
         await desk.Commit(
             publication,
-            desk.Begin(publication, "prepare", shown ? "准备公开" : "不予处罚，不公开", stop).Tell(new PublicationMoved(publication.Id))
+            desk.Begin(publication, "prepare", shown ? "准备公开" : "不予处罚，不公开", ct).Tell(new PublicationMoved(publication.Id))
         );
     }
 

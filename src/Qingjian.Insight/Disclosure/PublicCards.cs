@@ -20,9 +20,9 @@ internal sealed class PublicCard
 [StoredName("Qingjian.Insight.Disclosure.ShowCards", Title = "公示黄红牌")]
 internal sealed class ShowCards(InsightDb db) : IHear<CardListed>, IHear<CardLifted>
 {
-    public async Task Hear(CardListed fact, CancellationToken stop)
+    public async Task Hear(CardListed fact, CancellationToken ct)
     {
-        if (await db.Set<PublicCard>().AnyAsync(card => card.Id == fact.CardId, stop))
+        if (await db.Set<PublicCard>().AnyAsync(card => card.Id == fact.CardId, ct))
             return;
         db.Add(
             new PublicCard
@@ -37,15 +37,15 @@ internal sealed class ShowCards(InsightDb db) : IHear<CardListed>, IHear<CardLif
                 ListedAt = fact.At,
             }
         );
-        await db.Commit(new Act("card.shown", "card", fact.CardId, $"公布{fact.Period}{fact.Colour}：{fact.EnterpriseName}"), stop);
+        await db.Commit(new Act("card.shown", "card", fact.CardId, $"公布{fact.Period}{fact.Colour}：{fact.EnterpriseName}"), ct);
     }
 
-    public async Task Hear(CardLifted fact, CancellationToken stop)
+    public async Task Hear(CardLifted fact, CancellationToken ct)
     {
-        if (await db.Set<PublicCard>().FirstOrDefaultAsync(each => each.Id == fact.CardId, stop) is not { } card)
+        if (await db.Set<PublicCard>().FirstOrDefaultAsync(each => each.Id == fact.CardId, ct) is not { } card)
             return;
         card.LiftedAt = fact.At;
-        await db.Commit(new Act("card.lifted", "card", fact.CardId, $"解除{card.Period}{card.Colour}：{card.EnterpriseName}"), stop);
+        await db.Commit(new Act("card.lifted", "card", fact.CardId, $"解除{card.Period}{card.Colour}：{card.EnterpriseName}"), ct);
     }
 }
 
@@ -67,11 +67,11 @@ internal static class PublicCards
 
     public static void Map(RouteGroupBuilder cards) => cards.MapGet("/", List).Open().WithSummary("列出公开的黄红牌");
 
-    private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, InsightDb db, CancellationToken stop) =>
+    private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db.Set<PublicCard>()
                 .AsNoTracking()
                 .Saying(query, c => c.EnterpriseName, c => c.Period)
-                .ToPage(query, Orders, c => new Row(c.Id, c.Period, c.Colour, c.EnterpriseName, c.Basis, c.Measure, c.ListedAt, c.LiftedAt), stop)
+                .ToPage(query, Orders, c => new Row(c.Id, c.Period, c.Colour, c.EnterpriseName, c.Basis, c.Measure, c.ListedAt, c.LiftedAt), ct)
         );
 }

@@ -59,7 +59,7 @@ internal static class PublicDecisions
         decisions.MapGet("/{id}", Read).Open().WithSummary("公开的行政处罚决定全文");
     }
 
-    private static async Task<Ok<Page<PublicRow>>> List([AsParameters] ListQuery query, InsightDb db, CancellationToken stop)
+    private static async Task<Ok<Page<PublicRow>>> List([AsParameters] ListQuery query, InsightDb db, CancellationToken ct)
     {
         var found = db
             .Decisions.AsNoTracking()
@@ -68,12 +68,12 @@ internal static class PublicDecisions
             .In(query.Division, d => d.AreaCode)
             .Between(query, d => d.DecidedOn);
         return TypedResults.Ok(
-            await found.ToPage(query, Order, d => new PublicRow(d.Id, d.Number, d.Party, d.Cause, d.Result, d.Agency, d.DecidedOn, d.PublishedAt, false), stop)
+            await found.ToPage(query, Order, d => new PublicRow(d.Id, d.Number, d.Party, d.Cause, d.Result, d.Agency, d.DecidedOn, d.PublishedAt, false), ct)
         );
     }
 
     // Found by its number alone: a search for the party must not tell that there once was a decision.
-    private static async Task<Ok<Page<Withdrawal>>> Withdrawn([AsParameters] ListQuery query, InsightDb db, CancellationToken stop) =>
+    private static async Task<Ok<Page<Withdrawal>>> Withdrawn([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db
                 .Decisions.AsNoTracking()
@@ -81,12 +81,12 @@ internal static class PublicDecisions
                 .Saying(query, d => d.Number)
                 .In(query.Division, d => d.AreaCode)
                 .Between(query, d => d.WithdrawnAt)
-                .ToPage(query, LastWithdrawn, d => new Withdrawal(d.Id, d.Number, d.Agency, d.DecidedOn, d.WithdrawnAt, d.WithdrawnReason), stop)
+                .ToPage(query, LastWithdrawn, d => new Withdrawal(d.Id, d.Number, d.Agency, d.DecidedOn, d.WithdrawnAt, d.WithdrawnReason), ct)
         );
 
-    private static async Task<Results<Ok<PublicPage>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken stop)
+    private static async Task<Results<Ok<PublicPage>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken ct)
     {
-        if (await db.Decisions.AsNoTracking().SingleOrDefaultAsync(d => d.Id == id, stop) is not { } d)
+        if (await db.Decisions.AsNoTracking().SingleOrDefaultAsync(d => d.Id == id, ct) is not { } d)
             return Problems.NotFound();
         return TypedResults.Ok(
             d is { WithdrawnAt: null, EndedAt: null }

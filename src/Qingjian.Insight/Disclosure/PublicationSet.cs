@@ -21,7 +21,7 @@ internal sealed class PublicationSet(InsightDb db) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var today = db.Today;
         return db
@@ -55,7 +55,7 @@ internal sealed class PublicationSet(InsightDb db) : IStoredDataset
                 {
                     EnterpriseId = one.PartyId,
                 },
-                stop
+                ct
             );
     }
 

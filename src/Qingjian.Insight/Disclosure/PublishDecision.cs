@@ -21,7 +21,7 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActO
     public override async Task<Refusal?> Not(Publication thing, Work work) =>
         thing.Fell()
         ?? (
-            await decisions.Find(thing.CaseId, work.Stop) is not { } text ? Foreign
+            await decisions.Find(thing.CaseId, work.Cancellation) is not { } text ? Foreign
             : text.PaperId != thing.PaperId ? Replaced
             : null
         );
@@ -37,13 +37,13 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActO
             return Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再公开。");
         if (await WithdrawEarlier(thing, work) is { } why)
             return why;
-        var text = (await decisions.Find(thing.CaseId, work.Stop))!;
+        var text = (await decisions.Find(thing.CaseId, work.Cancellation))!;
         thing.Fields = PublicText.Masked(thing.Fields, text, thing.Decided);
         thing.Sha256 = work.Publishes(thing.Fields);
         (thing.PublishedAt, thing.ConfirmedBy, thing.ConfirmedByName) = (work.Now, work.Caller.PersonId, work.Caller.Name);
         (thing.WithdrawnAt, thing.WithdrawnByName, thing.WithdrawnReason) = (null, null, null);
         var shown = Project(thing, text);
-        if (await db.Decisions.SingleOrDefaultAsync(each => each.Id == thing.Id, work.Stop) is { } withdrawn)
+        if (await db.Decisions.SingleOrDefaultAsync(each => each.Id == thing.Id, work.Cancellation) is { } withdrawn)
             db.Entry(withdrawn).CurrentValues.SetValues(shown);
         else
             db.Add(shown);
@@ -59,7 +59,7 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActO
         var shown = db.Publications.Where(p =>
             p.CaseId == thing.CaseId && p.Id != thing.Id && (p.State == PublicationState.Published || p.State == PublicationState.Fallen)
         );
-        foreach (var earlier in await shown.ToListAsync(work.Stop))
+        foreach (var earlier in await shown.ToListAsync(work.Cancellation))
         {
             if (earlier.FallReason is not { } reason)
                 return Refusal.Of("earlier-shown", $"{earlier.Number}仍在公开，请先撤回，再公开新的决定（《行政处罚法》第四十八条）。");

@@ -72,9 +72,9 @@ internal static class ReadPublications
         publications.MapGet("/{id}", Read).Requires(Duty.ReadPublicity).WithSummary("决定公开的详情");
     }
 
-    private static async Task<Results<Ok<PublicationFile>, ProblemHttpResult>> Read(string id, InsightDb db, Desk<Publication> desk, CancellationToken stop)
+    private static async Task<Results<Ok<PublicationFile>, ProblemHttpResult>> Read(string id, InsightDb db, Desk<Publication> desk, CancellationToken ct)
     {
-        if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop) is not { } p)
+        if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } p)
             return Problems.NotFound();
         return TypedResults.Ok(
             new PublicationFile(
@@ -86,8 +86,8 @@ internal static class ReadPublications
                 p.WithdrawnAt,
                 p.WithdrawnByName,
                 p.WithdrawnReason,
-                await db.Steps.AsNoTracking().Of([id]).ToListAsync(stop),
-                await desk.Next(p, stop)
+                await db.Steps.AsNoTracking().Of([id]).ToListAsync(ct),
+                await desk.Next(p, ct)
             )
             {
                 NoPenalty = p.NoPenalty,

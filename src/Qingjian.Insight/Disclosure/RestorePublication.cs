@@ -24,15 +24,15 @@ internal sealed class RestorePublication : ActOn<Publication, Plain>
 [StoredName("Qingjian.Insight.Disclosure.HearRestoration", Title = "决定恢复后恢复公开")]
 internal sealed class HearRestoration(InsightDb db, IDecisions decisions, Desk<Publication> desk) : IHear<CaseDecisionRestored>
 {
-    public async Task Hear(CaseDecisionRestored fact, CancellationToken stop)
+    public async Task Hear(CaseDecisionRestored fact, CancellationToken ct)
     {
         // The right result may have undone it again before this is heard.
-        if (fact.StillUnlawful || (await decisions.Find(fact.CaseId, stop))?.PaperId != fact.PaperId)
+        if (fact.StillUnlawful || (await decisions.Find(fact.CaseId, ct))?.PaperId != fact.PaperId)
             return;
-        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.PaperId, stop) is not { } publication)
+        if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == fact.PaperId, ct) is not { } publication)
             return;
         if (publication.FellOn is null)
             throw new InvalidOperationException("“决定被变更、撤销后撤回公开”还没有处理，等它完成后再恢复。");
-        await desk.Take<RestorePublication, Plain>(publication, new(publication.Version), stop);
+        await desk.Take<RestorePublication, Plain>(publication, new(publication.Version), ct);
     }
 }

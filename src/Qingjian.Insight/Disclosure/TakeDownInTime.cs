@@ -6,12 +6,12 @@ internal sealed class TakeDownInTime(InsightDb db, Desk<Publication> desk) : IRe
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var (today, soon) = (db.Today, BeijingTime.DayOf(db.Now.AddHours(1)));
-        var fallen = await db.Publications.Where(p => p.State == PublicationState.Fallen && p.WithdrawBy < soon).Select(p => p.Id).ToListAsync(stop);
-        await desk.Each<WithdrawDecision, Reasoned>(fallen, p => new(p.Version, p.FallReason!), stop);
-        var over = await db.Publications.Where(p => p.State == PublicationState.Published && p.ShownUntil < today).Select(p => p.Id).ToListAsync(stop);
-        await desk.Each<EndShowing, EndShowing.Why>(over, _ => new(Repaired: false), stop);
+        var fallen = await db.Publications.Where(p => p.State == PublicationState.Fallen && p.WithdrawBy < soon).Select(p => p.Id).ToListAsync(ct);
+        await desk.Each<WithdrawDecision, Reasoned>(fallen, p => new(p.Version, p.FallReason!), ct);
+        var over = await db.Publications.Where(p => p.State == PublicationState.Published && p.ShownUntil < today).Select(p => p.Id).ToListAsync(ct);
+        await desk.Each<EndShowing, EndShowing.Why>(over, _ => new(Repaired: false), ct);
     }
 }

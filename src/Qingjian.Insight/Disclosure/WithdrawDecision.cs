@@ -12,9 +12,9 @@ internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : Act
     {
         var reason = work.Act.Reason!;
         (thing.WithdrawnAt, thing.WithdrawnByName, thing.WithdrawnReason) = (work.Now, work.Caller.Name, reason);
-        var shown = await db.Decisions.SingleAsync(decision => decision.Id == thing.Id, work.Stop);
+        var shown = await db.Decisions.SingleAsync(decision => decision.Id == thing.Id, work.Cancellation);
         // Everybody reads the reason.
-        var rules = await decisions.Find(thing.CaseId, work.Stop) is { } text ? PublicText.Rules(text) : new([], []);
+        var rules = await decisions.Find(thing.CaseId, work.Cancellation) is { } text ? PublicText.Rules(text) : new([], []);
         if (thing.FallReason is { } fall)
             rules = rules with { Keep = [.. rules.Keep, fall] };
         (shown.WithdrawnAt, shown.WithdrawnReason) = (work.Now, Mask.Text(reason, rules).After);

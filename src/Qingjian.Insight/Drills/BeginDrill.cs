@@ -10,7 +10,7 @@ internal static class BeginDrill
         InsightDb db,
         DrillForm form,
         Desk<Drill> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var drill = new Drill
@@ -20,9 +20,9 @@ internal static class BeginDrill
             OrganiserId = db.Caller.OrganisationId,
             BegunAt = db.Now,
         };
-        if (await form.Fill(drill, plan, stop) is { } why)
+        if (await form.Fill(drill, plan, ct) is { } why)
             return why.ToProblem();
-        await desk.Commit(drill, desk.Begin(drill, "begin", $"发起，{drill.Participants.Count}人参加", stop).Keep(drill.Items));
+        await desk.Commit(drill, desk.Begin(drill, "begin", $"发起，{drill.Participants.Count}人参加", ct).Keep(drill.Items));
         return TypedResults.Ok(new Begun(drill.Id));
     }
 }

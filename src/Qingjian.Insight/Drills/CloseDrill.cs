@@ -20,7 +20,7 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : ActOn<Drill, Cl
     {
         if (ask.Officers < 0 || ask.Units < 0)
             return Refusal.OfField("drill-honours", ask.Officers < 0 ? "officers" : "units", "名额不能是负数，请改正。");
-        if (!(await rank.Of(thing, work.Stop)).Try(out var counted, out var why))
+        if (!(await rank.Of(thing, work.Cancellation)).Try(out var counted, out var why))
             return why;
         var ranks = counted with
         {

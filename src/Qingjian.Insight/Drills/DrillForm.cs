@@ -23,7 +23,7 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
             Key = $"{model.Key}.{measure.Key}",
         };
 
-    public async Task<Refusal?> Fill(Drill drill, DrillPlan plan, CancellationToken stop)
+    public async Task<Refusal?> Fill(Drill drill, DrillPlan plan, CancellationToken ct)
     {
         var title = Typed.Line(plan.Title);
         if (title.Length is 0 or > 60)
@@ -38,14 +38,14 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
             return Refusal.OfField("drill-items", "items", fault);
 
         var area = DivisionScope.Prefix(drill.Division);
-        var present = (await personnel.Present(stop)).Where(person => person.Division.StartsWith(area, StringComparison.Ordinal)).ToList();
+        var present = (await personnel.Present(ct)).Where(person => person.Division.StartsWith(area, StringComparison.Ordinal)).ToList();
         // Who was entered stays as he was, also after he has moved or left.
         var known = drill
             .Participants.UnionBy(present.Select(one => new DrillParticipant(one.Id, one.Name, one.Division, one.OrganisationId, one.Organisation)), one =>
                 one.Id
             )
             .ToDictionary(one => one.Id);
-        var certified = (await roll.On(BeijingTime.DayOf(clock.GetUtcNow()), stop)).Select(officer => officer.PersonId);
+        var certified = (await roll.On(BeijingTime.DayOf(clock.GetUtcNow()), ct)).Select(officer => officer.PersonId);
         var ids = (plan.PersonIds.Count > 0 ? plan.PersonIds : present.Select(person => person.Id).Intersect(certified)).Distinct().ToList();
         if (ids.Count == 0 || !ids.TrueForAll(known.ContainsKey))
             return Refusal.OfField("drill-people", "personIds", "请从本地区的在岗人员中选择参加人员。");

@@ -23,7 +23,7 @@ internal sealed class EnterDrillScore(InsightDb db) : ActOn<Drill, EnterDrillSco
         if (DrillScore.Unfit(item, person.Id, ask.Score, work.Caller) is { } unfit)
             return unfit;
         var kept = await db.Set<DrillScore>()
-            .SingleOrDefaultAsync(each => each.DrillId == thing.Id && each.PersonId == person.Id && each.Item == item.Title, work.Stop);
+            .SingleOrDefaultAsync(each => each.DrillId == thing.Id && each.PersonId == person.Id && each.Item == item.Title, work.Cancellation);
         var was = kept is null ? "" : $"（原为{Gauge.Number(kept.Score)}分）";
         if (ask.Score is { } score)
         {

@@ -22,9 +22,9 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
     public int Order => 96;
     public ModuleDb Db => db;
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
-        var drills = await Running(stop);
+        var drills = await Running(ct);
         return
         [
             new(Activity, "进行中的活动的名称。只有一项活动时可以不填；不填的与上一行相同。", Example: drills.FirstOrDefault()?.Title ?? "", Width: 28)
@@ -41,14 +41,14 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
         ];
     }
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var drills = await Running(stop);
+        var drills = await Running(ct);
         var ids = drills.ConvertAll(each => each.Id);
         var known = await db.Set<DrillScore>()
             .AsNoTracking()
             .Where(each => ids.Contains(each.DrillId))
-            .ToDictionaryAsync(each => (each.DrillId, each.PersonId, each.Item), each => each.Score, stop);
+            .ToDictionaryAsync(each => (each.DrillId, each.PersonId, each.Item), each => each.Score, ct);
         var drill = drills is [var only] ? only : null;
         return row =>
         {
@@ -71,20 +71,20 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(DrillsModule.Life.Topic);
         return Task.CompletedTask;
     }
 
     // Guests only watch.
-    private Task<List<Drill>> Running(CancellationToken stop) =>
+    private Task<List<Drill>> Running(CancellationToken ct) =>
         db.Set<Drill>()
             .AsNoTracking()
             .In(db.Caller.DivisionCode)
             .Where(each => each.State == DrillState.Running)
             .OrderBy(each => each.BegunAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     private static IEnumerable<string> Entered(List<Drill> drills) =>
         drills.SelectMany(drill => drill.Items).Where(item => item.Measure is null).Select(item => item.Title).Distinct();

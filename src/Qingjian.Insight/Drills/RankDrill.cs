@@ -6,19 +6,19 @@ namespace Qingjian.Insight.Drills;
 /// <summary>Ranks a drill by the records as they stand, the same for whoever asks.</summary>
 internal sealed class RankDrill(InsightDb db, IServiceScopeFactory scopes)
 {
-    public async Task<Outcome<DrillRanks>> Of(Drill drill, CancellationToken stop)
+    public async Task<Outcome<DrillRanks>> Of(Drill drill, CancellationToken ct)
     {
         await using var reader = scopes.AsReaderOf(drill.Division);
         var (reckoner, extent) = (reader.ServiceProvider.GetRequiredService<Reckoner>(), new Extent(drill.Division, drill.FromDay, drill.ToDay));
-        if (await reckoner.Read(drill.Items.Select(item => item.Measure).OfType<string>(), extent, stop) is { } why)
+        if (await reckoner.Read(drill.Items.Select(item => item.Measure).OfType<string>(), extent, ct) is { } why)
             return why;
         var entered = await db.Set<DrillScore>()
             .AsNoTracking()
             .Where(score => score.DrillId == drill.Id)
-            .ToDictionaryAsync(score => (score.PersonId, score.Item), score => (decimal?)score.Score, stop);
+            .ToDictionaryAsync(score => (score.PersonId, score.Item), score => (decimal?)score.Score, ct);
         var measured = new Dictionary<string, Reckoned>();
         foreach (var item in drill.Items.Where(item => item.Measure is not null))
-            measured[item.Title] = await reckoner.Of(item.Measure!, extent, "officer", null, stop);
+            measured[item.Title] = await reckoner.Of(item.Measure!, extent, "officer", null, ct);
 
         var officers = (
             from person in drill.Participants

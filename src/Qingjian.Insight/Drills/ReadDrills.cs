@@ -29,16 +29,16 @@ internal static class ReadDrills
 
     private static Row RowOf(Drill drill) => new(drill.Id, drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants.Count, drill.State);
 
-    private static async Task<Ok<Choices>> Offer(DrillForm form, IPersonnel personnel, CancellationToken stop) =>
+    private static async Task<Ok<Choices>> Offer(DrillForm form, IPersonnel personnel, CancellationToken ct) =>
         TypedResults.Ok(
-            new Choices([.. form.Measures], (await personnel.Present(stop)).Select(person => new Candidate(person.Id, person.Name, person.Organisation)))
+            new Choices([.. form.Measures], (await personnel.Present(ct)).Select(person => new Candidate(person.Id, person.Name, person.Organisation)))
         );
 
-    private static async Task<Results<Ok<DrillRanks>, ProblemHttpResult>> Ranks(string id, InsightDb db, RankDrill rank, CancellationToken stop)
+    private static async Task<Results<Ok<DrillRanks>, ProblemHttpResult>> Ranks(string id, InsightDb db, RankDrill rank, CancellationToken ct)
     {
-        if (await Find(id, db, stop) is not { } drill)
+        if (await Find(id, db, ct) is not { } drill)
             return Problems.NotFound();
-        if (!(await RanksOf(drill, db, rank, stop)).Try(out var ranks, out var why))
+        if (!(await RanksOf(drill, db, rank, ct)).Try(out var ranks, out var why))
             return why.ToProblem();
         // A guest sees all points, and the rows of his own area's people alone.
         var officers = ranks.Officers.Select(one =>
@@ -57,12 +57,12 @@ internal static class ReadDrills
         [AsParameters] SheetRequest sheet,
         InsightDb db,
         RankDrill rank,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, stop) is not { } drill)
+        if (await Find(id, db, ct) is not { } drill)
             return Problems.NotFound();
-        if (!(await RanksOf(drill, db, rank, stop)).Try(out var ranks, out var why))
+        if (!(await RanksOf(drill, db, rank, ct)).Try(out var ranks, out var why))
             return why.ToProblem();
         var units = ranks.Units.ToDictionary(unit => unit.Id);
         var columns = new SheetColumns<OfficerRank>
@@ -82,14 +82,14 @@ internal static class ReadDrills
             columns[$"points{at}"] = new($"{item.Title}计分", row => row.Marks[at].Points);
         }
         var act = new Act("drill.export", "drill", id, $"导出{drill.Title}的名次");
-        return await sheet.Answer($"{drill.Title}名次", drill.State.InChinese(), columns, ranks.Officers, act, stop);
+        return await sheet.Answer($"{drill.Title}名次", drill.State.InChinese(), columns, ranks.Officers, act, ct);
     }
 
-    private static Task<Drill?> Find(string id, InsightDb db, CancellationToken stop) =>
-        db.Set<Drill>().AsNoTracking().SingleOrDefaultAsync(drill => drill.Id == id, stop);
+    private static Task<Drill?> Find(string id, InsightDb db, CancellationToken ct) =>
+        db.Set<Drill>().AsNoTracking().SingleOrDefaultAsync(drill => drill.Id == id, ct);
 
-    private static async Task<Outcome<DrillRanks>> RanksOf(Drill drill, InsightDb db, RankDrill rank, CancellationToken stop) =>
+    private static async Task<Outcome<DrillRanks>> RanksOf(Drill drill, InsightDb db, RankDrill rank, CancellationToken ct) =>
         drill.State == DrillState.Closed
-            ? (await db.Set<KeptRanks>().AsNoTracking().SingleAsync(kept => kept.Id == drill.Id, stop)).Ranks
-            : await rank.Of(drill, stop);
+            ? (await db.Set<KeptRanks>().AsNoTracking().SingleAsync(kept => kept.Id == drill.Id, ct)).Ranks
+            : await rank.Of(drill, ct);
 }

@@ -7,7 +7,7 @@ namespace Qingjian.Insight.Evaluation;
 /// <summary>Counts an evaluation. What the caller may not read is left out.</summary>
 internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisions divisions, IWorkplaces workplaces, Counter counter, InsightDb db)
 {
-    public async Task<Outcome<EvaluationSheet>> Of(Extent extent, CancellationToken stop)
+    public async Task<Outcome<EvaluationSheet>> Of(Extent extent, CancellationToken ct)
     {
         var (listed, before) = (Gauges.All.Where(each => reckoner.Offers(each.Key)).ToList(), extent.Before());
         var keys = listed.ConvertAll(each => each.Key);
@@ -18,8 +18,8 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
         foreach (var key in keys)
         foreach (var period in new[] { extent, before })
             reckoner.Expect(key, period, null);
-        await counter.ReadExpected(stop);
-        if ((await reckoner.Read(keys, extent, stop) ?? await reckoner.Read(keys, before, stop)) is { } tooMany)
+        await counter.ReadExpected(ct);
+        if ((await reckoner.Read(keys, extent, ct) ?? await reckoner.Read(keys, before, ct)) is { } tooMany)
             return tooMany;
 
         var (thresholds, reference) = (law.Thresholds.On(extent.To), law.Sources.On(extent.To));
@@ -29,13 +29,13 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
             rules.Add(new(reference.Title, reference.From, reference.Sha256));
         var breakdowns = new List<Breakdown>();
         foreach (var table in Gauges.Tables.Where(table => table.Measures.Any(reckoner.Offers)))
-            breakdowns.Add(await Break(table, extent, stop));
+            breakdowns.Add(await Break(table, extent, ct));
         foreach (var table in Gauges.Blind)
-            breakdowns.Add(BlindSpots.Mark(await Break(table, extent, stop), thresholds.Body));
+            breakdowns.Add(BlindSpots.Mark(await Break(table, extent, ct), thresholds.Body));
         var gauges = new List<Gauge>();
         foreach (var (group, key, better) in listed)
         {
-            var (now, then) = (await reckoner.Of(key, extent, null, null, stop), await reckoner.Of(key, before, null, null, stop, baseline: true));
+            var (now, then) = (await reckoner.Of(key, extent, null, null, ct), await reckoner.Of(key, before, null, null, ct, baseline: true));
             gauges.Add(new(group, now.Head, better, now.Total, then.Total, Gauge.WorkingOf(now.Head, now.Total), now.Known, !now.IsCovered));
         }
         return new EvaluationSheet(
@@ -53,13 +53,13 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
             ],
             rules,
             gauges.Exists(gauge => gauge.Known is not null)
-                ? $"{FirstDays.InWords(await db.FirstDay(stop) ?? db.Today)}，此前只有导入和补登的记录。没有数据的时间不算作0，缺得多的指标不与上期比较。"
+                ? $"{FirstDays.InWords(await db.FirstDay(ct) ?? db.Today)}，此前只有导入和补登的记录。没有数据的时间不算作0，缺得多的指标不与上期比较。"
                 : null
         );
 
         async Task<SourceLevel> Sources(string level, string? where, Func<ReferenceSource, int> cases)
         {
-            var (own, theirs) = (await reckoner.Of("cases.count", extent, "source", where, stop), reference.Body.Sources);
+            var (own, theirs) = (await reckoner.Of("cases.count", extent, "source", where, ct), reference.Body.Sources);
             var shares =
                 from source in theirs.Select(each => new Member(each.Code, each.Name)).UnionBy(own.Members, member => member.Key)
                 let cell = own.Of(source)
@@ -73,12 +73,12 @@ internal sealed class DrawUpSheet(Reckoner reckoner, EvaluationLaw law, IDivisio
         }
     }
 
-    private async Task<Breakdown> Break(Gauges.Table table, Extent extent, CancellationToken stop)
+    private async Task<Breakdown> Break(Gauges.Table table, Extent extent, CancellationToken ct)
     {
         var columns = new List<Reckoned>();
         foreach (var key in table.Measures.Where(reckoner.Offers))
-            columns.Add(await reckoner.Of(key, extent, Gauges.DimensionOf(table, key), null, stop));
-        var places = table.By == "officer" ? await workplaces.OfPeople(stop) : null;
+            columns.Add(await reckoner.Of(key, extent, Gauges.DimensionOf(table, key), null, ct));
+        var places = table.By == "officer" ? await workplaces.OfPeople(ct) : null;
         var lines = columns
             .SelectMany(column => column.Members)
             .DistinctBy(member => member.Key)

@@ -16,31 +16,31 @@ internal sealed class IntegrityHints(Reckoner reckoner, EvaluationLaw law)
     // Nobody chose the crew of a draw, and a case or a problem is rightly followed up by those who know it.
     private static readonly string[] Unchosen = ["double_random", "recheck", "case"];
 
-    public async Task<Outcome<Found>> Of(Extent extent, CancellationToken stop)
+    public async Task<Outcome<Found>> Of(Extent extent, CancellationToken ct)
     {
         reckoner.Expect("inspections.count", extent, "officer,enterprise,trigger");
         reckoner.Expect("discretion.count", extent, "officer,place");
-        if (await reckoner.Read(["inspections.count", "discretion.count"], extent, stop) is { } why)
+        if (await reckoner.Read(["inspections.count", "discretion.count"], extent, ct) is { } why)
             return why;
         var rule = law.Thresholds.On(extent.To).Body;
         return new Found(
             $"一人检查同一企业{rule.RepeatVisits}次以上，且占该企业检查的{rule.RepeatPercent}%以上（双随机、回头看和案件调查不计）；"
                 + $"一人承办的罚款决定有{rule.OneEndDecisions}件以上，且{rule.OneEndPercent}%以上在法定幅度的同一端。",
             [
-                .. (await Repeated(extent, rule, stop))
-                    .Concat(await AtOneEnd(extent, rule, stop))
+                .. (await Repeated(extent, rule, ct))
+                    .Concat(await AtOneEnd(extent, rule, ct))
                     .OrderByDescending(hint => hint.Rows.Rows)
                     .ThenBy(hint => hint.Rows.Path, StringComparer.Ordinal),
             ]
         );
     }
 
-    private async Task<IEnumerable<Hint>> Repeated(Extent extent, Thresholds rule, CancellationToken stop)
+    private async Task<IEnumerable<Hint>> Repeated(Extent extent, Thresholds rule, CancellationToken ct)
     {
-        var triggers = (await reckoner.Of("inspections.count", extent, "trigger", null, stop)).Members.Select(member => member.Key).Except(Unchosen);
+        var triggers = (await reckoner.Of("inspections.count", extent, "trigger", null, ct)).Members.Select(member => member.Key).Except(Unchosen);
         var chosen = $"trigger:{string.Join('|', triggers.Order(StringComparer.Ordinal))}";
-        var all = await reckoner.Of("inspections.count", extent, "enterprise", chosen, stop);
-        var pairs = await reckoner.Select("inspections", extent.Question("count", "officer,enterprise", chosen), stop);
+        var all = await reckoner.Of("inspections.count", extent, "enterprise", chosen, ct);
+        var pairs = await reckoner.Select("inspections", extent.Question("count", "officer,enterprise", chosen), ct);
         return from pair in pairs.Parts()
             let his = pair.Rows.Sum(row => row.Times)
             where his >= rule.RepeatVisits && pair.Members.All(member => member.Key.Length > 0)
@@ -55,10 +55,10 @@ internal sealed class IntegrityHints(Reckoner reckoner, EvaluationLaw law)
             );
     }
 
-    private async Task<IEnumerable<Hint>> AtOneEnd(Extent extent, Thresholds rule, CancellationToken stop)
+    private async Task<IEnumerable<Hint>> AtOneEnd(Extent extent, Thresholds rule, CancellationToken ct)
     {
-        var all = await reckoner.Of("discretion.count", extent, "officer", null, stop);
-        var pairs = await reckoner.Select("discretion", extent.Question("count", "officer,place", "place:lowest|highest"), stop);
+        var all = await reckoner.Of("discretion.count", extent, "officer", null, ct);
+        var pairs = await reckoner.Select("discretion", extent.Question("count", "officer,place", "place:lowest|highest"), ct);
         return from pair in pairs.Parts()
             let atEnd = pair.Rows.Sum(row => row.Times)
             let fines = all.Of(pair.Members[0]).Rows

@@ -15,8 +15,8 @@ internal static class ReadEvaluation
         InsightDb db,
         IDivisions divisions,
         DrawUpSheet draw,
-        CancellationToken stop
-    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? (await draw.Of(extent, stop)).ToAnswer() : why.ToProblem();
+        CancellationToken ct
+    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? (await draw.Of(extent, ct)).ToAnswer() : why.ToProblem();
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
         [AsParameters] AskedExtent asked,
@@ -24,10 +24,10 @@ internal static class ReadEvaluation
         InsightDb db,
         IDivisions divisions,
         DrawUpSheet draw,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        asked.Settle(db, divisions).Try(out var extent, out var why) && (await draw.Of(extent, stop)).Try(out var sheet, out why)
-            ? await SheetLines.Export(sheet, "执法效能评估", "list", request, stop)
+        asked.Settle(db, divisions).Try(out var extent, out var why) && (await draw.Of(extent, ct)).Try(out var sheet, out why)
+            ? await SheetLines.Export(sheet, "执法效能评估", "list", request, ct)
             : why.ToProblem();
 
     private static async Task<Results<Ok<IntegrityHints.Found>, ProblemHttpResult>> Hints(
@@ -35,6 +35,6 @@ internal static class ReadEvaluation
         InsightDb db,
         IDivisions divisions,
         IntegrityHints hints,
-        CancellationToken stop
-    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? (await hints.Of(extent, stop)).ToAnswer() : why.ToProblem();
+        CancellationToken ct
+    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? (await hints.Of(extent, ct)).ToAnswer() : why.ToProblem();
 }

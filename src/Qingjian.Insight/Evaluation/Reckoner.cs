@@ -34,23 +34,23 @@ internal sealed class Reckoner(Counter counter)
     }
 
     /// <summary>Reads the datasets of some measures, each once; says why not. Comes before <see cref="Of"/>.</summary>
-    public async Task<Refusal?> Read(IEnumerable<string> asked, Extent extent, CancellationToken stop)
+    public async Task<Refusal?> Read(IEnumerable<string> asked, Extent extent, CancellationToken ct)
     {
         var keys = asked.ToList();
         foreach (var key in keys)
             Expect(key, extent, null);
         foreach (var dataset in keys.SelectMany(key => key == PerHead ? [Decisions, Heads] : new[] { key }).Select(key => Parts(key).Dataset).Distinct())
-            if (!(await counter.Select(dataset, extent.Question(""), stop)).Try(out _, out var why))
+            if (!(await counter.Select(dataset, extent.Question(""), ct)).Try(out _, out var why))
                 return why;
         return null;
     }
 
-    public async Task<Reckoned> Of(string key, Extent extent, string? by, string? where, CancellationToken stop, bool baseline = false)
+    public async Task<Reckoned> Of(string key, Extent extent, string? by, string? where, CancellationToken ct, bool baseline = false)
     {
         if (key == PerHead)
-            return Divide(await Of(Decisions, extent, by, where, stop, baseline), await Of(Heads, extent, by, where, stop, baseline));
+            return Divide(await Of(Decisions, extent, by, where, ct, baseline), await Of(Heads, extent, by, where, ct, baseline));
         var (dataset, measure) = Parts(key);
-        var selection = await Select(dataset, extent.Question(measure, by, where), stop) with { IsBaseline = baseline };
+        var selection = await Select(dataset, extent.Question(measure, by, where), ct) with { IsBaseline = baseline };
         var parts = selection.Parts().ToDictionary(part => part.Members[0].Key);
         return new(
             MeasureHead.Of(selection.Measures[0]) with
@@ -68,8 +68,8 @@ internal sealed class Reckoner(Counter counter)
     }
 
     /// <summary>The rows of a dataset that has been read.</summary>
-    public async Task<Selection> Select(string dataset, CountQuestion question, CancellationToken stop) =>
-        (await counter.Select(dataset, question, stop)).Try(out var selection, out var why) ? selection : throw new InvalidOperationException(why.Message);
+    public async Task<Selection> Select(string dataset, CountQuestion question, CancellationToken ct) =>
+        (await counter.Select(dataset, question, ct)).Try(out var selection, out var why) ? selection : throw new InvalidOperationException(why.Message);
 
     private static (string Dataset, string Measure) Parts(string key) => key.Split('.', 2) is [var dataset, var measure] ? (dataset, measure) : (key, "");
 

@@ -18,7 +18,7 @@ internal static class SheetLines
 
     public static string Days(Extent extent) => $"{BeijingTime.InChinese(extent.From)}至{BeijingTime.InChinese(extent.To)}";
 
-    public static Task<FileStreamHttpResult> Export(EvaluationSheet sheet, string title, string id, SheetRequest request, CancellationToken stop) =>
+    public static Task<FileStreamHttpResult> Export(EvaluationSheet sheet, string title, string id, SheetRequest request, CancellationToken ct) =>
         request.Answer(
             title,
             $"{sheet.Area}{(sheet.Extent.Segment is { Length: > 0 } label ? $"（{label}）" : "")}，{Days(sheet.Extent)}，上期为{Days(sheet.Before)}，统计于{PaperWords.Of(sheet.AsOf)}"
@@ -26,7 +26,7 @@ internal static class SheetLines
             Columns,
             Of(sheet),
             new Act("evaluation.export", "evaluation", id, $"导出{title}"),
-            stop
+            ct
         );
 
     private static IEnumerable<Line> Of(EvaluationSheet sheet) =>

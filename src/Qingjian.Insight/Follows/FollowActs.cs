@@ -25,8 +25,8 @@ internal static class FollowActs
     public static void Map(RouteGroupBuilder follows)
     {
         follows
-            .MapGet("/", async (IOptions<PublicOptions> house, PublicMail mail, CancellationToken stop) =>
-                TypedResults.Ok(new Ways(house.Value.Address.Length > 0 && await mail.IsThere(stop)))
+            .MapGet("/", async (IOptions<PublicOptions> house, PublicMail mail, CancellationToken ct) =>
+                TypedResults.Ok(new Ways(house.Value.Address.Length > 0 && await mail.IsThere(ct)))
             )
             .Open()
             .WithSummary("关注企业的可用方式");
@@ -41,7 +41,7 @@ internal static class FollowActs
         PublicSources sources,
         IOptions<PublicOptions> house,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -50,12 +50,12 @@ internal static class FollowActs
             return Refusal.OfField("follow-address", "address", "请填写完整的邮箱地址，如name@example.com。").ToProblem();
         await using var scope = scopes.AsHouse();
         var ask = scope.ServiceProvider;
-        if (house.Value.Address.Length == 0 || !await ask.GetRequiredService<PublicMail>().IsThere(stop))
+        if (house.Value.Address.Length == 0 || !await ask.GetRequiredService<PublicMail>().IsThere(ct))
             return Refusal.Of("follow-no-mail", "现在不能用邮件关注，请改用订阅地址。").ToProblem();
-        if (await sources.In(request.EnterpriseId, request.Division, stop) is not [var known, ..])
+        if (await sources.In(request.EnterpriseId, request.Division, ct) is not [var known, ..])
             return Problems.NotFound();
         var (db, box) = (ask.GetRequiredService<InsightDb>(), ask.GetRequiredService<SecretBox>());
-        var open = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt == null).Select(f => f.SealedAddress).ToListAsync(stop);
+        var open = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt == null).Select(f => f.SealedAddress).ToListAsync(ct);
         if (open.Count >= MostOpen)
             return Refusal.Of("follow-many", "现在申请的人太多，请过一天再试，或者改用订阅地址。").ToProblem();
         // Whoever asks too often is told nothing else: the answer would say that the address is known.
@@ -73,20 +73,20 @@ internal static class FollowActs
             ToldAt = db.Now,
         };
         db.Add(made);
-        await db.Commit(new Act("follow.ask", "follow", made.Id, "有人申请用邮件关注"), stop);
+        await db.Commit(new Act("follow.ask", "follow", made.Id, "有人申请用邮件关注"), ct);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken stop)
+    private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        return await Find(scope, code, stop) is { } follow ? TypedResults.Ok(new Seen(follow.Name, follow.ConfirmedAt is not null)) : Unknown();
+        return await Find(scope, code, ct) is { } follow ? TypedResults.Ok(new Seen(follow.Name, follow.ConfirmedAt is not null)) : Unknown();
     }
 
-    private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Confirm(string code, IServiceScopeFactory scopes, CancellationToken stop)
+    private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Confirm(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        if (await Find(scope, code, stop) is not { } follow)
+        if (await Find(scope, code, ct) is not { } follow)
             return Unknown();
         var (db, box) = (scope.ServiceProvider.GetRequiredService<InsightDb>(), scope.ServiceProvider.GetRequiredService<SecretBox>());
         if (follow.ConfirmedAt is null)
@@ -96,28 +96,28 @@ internal static class FollowActs
             var address = box.Open(follow.SealedAddress);
             var same = await db
                 .Follows.Where(f => f.Id != follow.Id && f.EnterpriseId == follow.EnterpriseId && f.Division == follow.Division)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             db.RemoveRange(same.Where(each => box.Open(each.SealedAddress) == address));
-            await db.Commit(new Act("follow.confirm", "follow", follow.Id, "确认用邮件关注"), stop);
+            await db.Commit(new Act("follow.confirm", "follow", follow.Id, "确认用邮件关注"), ct);
         }
         return TypedResults.Ok(new Seen(follow.Name, true));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string code, IServiceScopeFactory scopes, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         // Who ends it twice has ended it.
-        if (await Find(scope, code, stop) is { } follow)
+        if (await Find(scope, code, ct) is { } follow)
         {
             var db = scope.ServiceProvider.GetRequiredService<InsightDb>();
             db.Remove(follow);
-            await db.Commit(new Act("follow.end", "follow", follow.Id, "取消用邮件关注"), stop);
+            await db.Commit(new Act("follow.end", "follow", follow.Id, "取消用邮件关注"), ct);
         }
         return TypedResults.NoContent();
     }
 
-    private static Task<Follow?> Find(AsyncServiceScope scope, string code, CancellationToken stop) =>
-        scope.ServiceProvider.GetRequiredService<InsightDb>().Follows.SingleOrDefaultAsync(f => f.Code == code, stop);
+    private static Task<Follow?> Find(AsyncServiceScope scope, string code, CancellationToken ct) =>
+        scope.ServiceProvider.GetRequiredService<InsightDb>().Follows.SingleOrDefaultAsync(f => f.Code == code, ct);
 
     private static ProblemHttpResult Unknown() =>
         Refusal.Of("follow-unknown", "这个链接已经失效：关注已经取消，或者24小时内没有确认。可以重新申请。").ToProblem(404);

@@ -14,39 +14,39 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
 
     private string Site => house.Value.Address.TrimEnd('/');
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
-        await db.Follows.Where(f => f.ConfirmedAt == null && f.MadeAt < now.AddDays(-1)).ExecuteDeleteAsync(stop);
-        if (Site.Length == 0 || !await mail.IsThere(stop))
+        await db.Follows.Where(f => f.ConfirmedAt == null && f.MadeAt < now.AddDays(-1)).ExecuteDeleteAsync(ct);
+        if (Site.Length == 0 || !await mail.IsThere(ct))
             return;
-        foreach (var follow in await db.Follows.AsNoTracking().Where(f => f.AskedAt == null).ToListAsync(stop))
-            if (await Send(follow, "请确认关注", Question(follow), stop))
-                await db.Follows.Where(f => f.Id == follow.Id).ExecuteUpdateAsync(set => set.SetProperty(f => f.AskedAt, now), stop);
+        foreach (var follow in await db.Follows.AsNoTracking().Where(f => f.AskedAt == null).ToListAsync(ct))
+            if (await Send(follow, "请确认关注", Question(follow), ct))
+                await db.Follows.Where(f => f.Id == follow.Id).ExecuteUpdateAsync(set => set.SetProperty(f => f.AskedAt, now), ct);
 
         var morning = BeijingTime.StartOf(BeijingTime.DayOf(now)) + Morning;
         if (now < morning)
             return;
-        var due = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt != null && f.ToldAt < morning).ToListAsync(stop);
+        var due = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt != null && f.ToldAt < morning).ToListAsync(ct);
         foreach (var same in due.GroupBy(f => (f.EnterpriseId, f.Division)))
         {
-            var news = await News(same.Key.EnterpriseId, same.Key.Division, same.Min(f => f.ToldAt), now, stop);
+            var news = await News(same.Key.EnterpriseId, same.Key.Division, same.Min(f => f.ToldAt), now, ct);
             foreach (var follow in same)
             {
                 var fresh = news.FindAll(line => line.Known > follow.ToldAt);
-                if (fresh.Count == 0 || await Send(follow, $"{follow.Name}有新的环境信息", Letter(follow, fresh), stop))
-                    await db.Follows.Where(f => f.Id == follow.Id).ExecuteUpdateAsync(set => set.SetProperty(f => f.ToldAt, now), stop);
+                if (fresh.Count == 0 || await Send(follow, $"{follow.Name}有新的环境信息", Letter(follow, fresh), ct))
+                    await db.Follows.Where(f => f.Id == follow.Id).ExecuteUpdateAsync(set => set.SetProperty(f => f.ToldAt, now), ct);
             }
         }
     }
 
     private sealed record Line(DateTimeOffset Known, string Text);
 
-    private async Task<List<Line>> News(string? enterprise, string? division, DateTimeOffset since, DateTimeOffset now, CancellationToken stop)
+    private async Task<List<Line>> News(string? enterprise, string? division, DateTimeOffset since, DateTimeOffset now, CancellationToken ct)
     {
         var lines = new List<Line>();
-        foreach (var row in await sources.In(enterprise, division, stop))
-            if (await sources.Find(row.Id, stop) is { } page)
+        foreach (var row in await sources.In(enterprise, division, ct))
+            if (await sources.Find(row.Id, ct) is { } page)
                 lines.AddRange(
                     EventFeed
                         .Lines(page)
@@ -60,11 +60,11 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
     }
 
     /// <summary>False when it has to be tried again. Where no mailbox is, nobody follows.</summary>
-    private async Task<bool> Send(Follow follow, string subject, string text, CancellationToken stop)
+    private async Task<bool> Send(Follow follow, string subject, string text, CancellationToken ct)
     {
-        var posted = await mail.Send(box.Open(follow.SealedAddress), subject, text, stop);
+        var posted = await mail.Send(box.Open(follow.SealedAddress), subject, text, ct);
         if (posted == Posted.Never)
-            await db.Follows.Where(f => f.Id == follow.Id).ExecuteDeleteAsync(stop);
+            await db.Follows.Where(f => f.Id == follow.Id).ExecuteDeleteAsync(ct);
         return posted == Posted.Taken;
     }
 

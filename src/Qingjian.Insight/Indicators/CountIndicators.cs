@@ -9,7 +9,7 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
 {
     private readonly DateOnly today = BeijingTime.DayOf(clock.GetUtcNow());
 
-    public async Task<Outcome<ReadIndicators.View>> All(ReadIndicators.Scope scope, CancellationToken stop)
+    public async Task<Outcome<ReadIndicators.View>> All(ReadIndicators.Scope scope, CancellationToken ct)
     {
         var year = scope.Year ?? today.Year;
         var all = law.Of(LawPlaces.HoldsIn(caller.Current.DivisionCode));
@@ -25,14 +25,14 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
             var readings = new List<IndicatorReading>();
             foreach (var indicator in plan.Body.Indicators)
                 readings.Add(
-                    await Read(indicator, plan.Body, new(indicator.Measure, "county", indicator.Where, scope.Division, null, last, scope.Segment), stop)
+                    await Read(indicator, plan.Body, new(indicator.Measure, "county", indicator.Where, scope.Division, null, last, scope.Segment), ct)
                 );
             plans.Add(new(plan.Title, plan.Document, plan.Sha256, readings));
         }
         return new ReadIndicators.View(year, plans, clock.GetUtcNow());
     }
 
-    private async Task<IndicatorReading> Read(Indicator indicator, IndicatorPlan plan, CountQuestion question, CancellationToken stop)
+    private async Task<IndicatorReading> Read(Indicator indicator, IndicatorPlan plan, CountQuestion question, CancellationToken ct)
     {
         var last = question.To!.Value;
         question = indicator.Span switch
@@ -57,7 +57,7 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
             return reading;
         if (indicator.Span is IndicatorSpan.Standing && last != today)
             return reading with { Definition = "这项指标按今天的现状统计，没有以往年度的数值" };
-        if (!(await counter.Select(dataset, question, stop)).Try(out var rows, out var why) || !rows.Table().Try(out var table, out why))
+        if (!(await counter.Select(dataset, question, ct)).Try(out var rows, out var why) || !rows.Table().Try(out var table, out why))
             return reading with { Definition = why.Message };
 
         var (cell, measure) = (table.Total[0], table.Measures[0]);
@@ -78,7 +78,7 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
                 : IndicatorStanding.Short,
         };
         return last == today
-            ? await Foreseen(reading, indicator, plan, question with { By = null }, known is null ? null : rows.KnownDaysOf(rows.Measures[0], []), stop)
+            ? await Foreseen(reading, indicator, plan, question with { By = null }, known is null ? null : rows.KnownDaysOf(rows.Measures[0], []), ct)
             : reading;
     }
 
@@ -88,13 +88,13 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
         IndicatorPlan plan,
         CountQuestion question,
         int? knownDays,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (value, met) = (reading.Cell!.Value!.Value, reading.Standing is IndicatorStanding.Met);
         if (
             indicator.Forecast is { } measure
-            && (await counter.Table(indicator.Dataset!, question with { Measures = measure }, stop)).Try(out var table, out _)
+            && (await counter.Table(indicator.Dataset!, question with { Measures = measure }, ct)).Try(out var table, out _)
         )
             return reading with
             {

@@ -34,23 +34,23 @@ internal static class ReadIndicators
         indicators.MapGet("/export", Export).Requires(Duty.ReadReports);
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle([AsParameters] Scope scope, CountIndicators count, CancellationToken stop) =>
-        (await count.All(scope, stop)).ToAnswer();
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle([AsParameters] Scope scope, CountIndicators count, CancellationToken ct) =>
+        (await count.All(scope, ct)).ToAnswer();
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
         [AsParameters] Scope scope,
         [AsParameters] SheetRequest sheet,
         CountIndicators count,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        (await count.All(scope, stop)).Try(out var view, out var why)
+        (await count.All(scope, ct)).Try(out var view, out var why)
             ? await sheet.Answer(
                 $"{view.Year}年规划指标",
                 new ListQuery(Division: scope.Division, Segment: scope.Segment),
                 Columns,
                 view.Plans.SelectMany(plan => plan.Indicators.Select(row => (plan.Title, row))),
                 new Act("dataset.export", "list", "indicators", $"导出{view.Year}年规划指标"),
-                stop
+                ct
             )
             : why.ToProblem();
 }

@@ -28,10 +28,10 @@ internal static class DraftLetter
         Request request,
         InsightDb db,
         Desk<JointLetter> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop) is not { } publication)
+        if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Problems.NotFound();
         if ((Unfounded(publication) ?? AskedFields.Fault(request)) is { } why)
             return why.ToProblem();
@@ -51,7 +51,7 @@ internal static class DraftLetter
             DraftedBy = db.Caller.PersonId,
             DraftedAt = db.Now,
         };
-        await desk.Commit(letter, desk.Begin(letter, "draft", "起草", stop));
+        await desk.Commit(letter, desk.Begin(letter, "draft", "起草", ct));
         return TypedResults.Ok(new Drafted(letter.Id));
     }
 }

@@ -25,9 +25,9 @@ internal sealed class LoseGround : ActOn<JointLetter, LoseGround.Why>
 [StoredName("Qingjian.Insight.Letters.WatchLetters", Title = "决定不再公示时停止联合惩戒")]
 internal sealed class WatchLetters(InsightDb db, Desk<JointLetter> desk, Rulebook book) : IHear<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken stop)
+    public async Task Hear(PublicationMoved fact, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, stop);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
         var reason = publication switch
         {
             { FallReason: { } fall } => fall,
@@ -39,8 +39,8 @@ internal sealed class WatchLetters(InsightDb db, Desk<JointLetter> desk, Ruleboo
             return;
         var standing = await db.Set<JointLetter>()
             .Where(l => l.PublicationId == publication.Id && l.RecallReason == null && l.State != JointLetterState.Dropped)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var letter in standing)
-            await desk.Take<LoseGround, LoseGround.Why>(letter, new(reason, publication.UndoBy(book, db.Today)), stop);
+            await desk.Take<LoseGround, LoseGround.Why>(letter, new(reason, publication.UndoBy(book, db.Today)), ct);
     }
 }

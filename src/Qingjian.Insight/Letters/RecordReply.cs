@@ -15,7 +15,7 @@ internal sealed class RecordReply(FileStore files) : ActOn<JointLetter, RecordRe
         if (ask.RepliedOn < BeijingTime.DayOf(thing.DraftedAt))
             return Refusal.OfField("reply-day", "repliedOn", "回复日期不能早于去函，也不能晚于今天。");
         IReadOnlyList<string> proofs = [.. (ask.FileIds ?? []).Distinct()];
-        if ((await files.Find(proofs, work.Stop)).Count < proofs.Count)
+        if ((await files.Find(proofs, work.Cancellation)).Count < proofs.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。");
         (thing.RepliedOn, thing.Reply, thing.FileIds) = (ask.RepliedOn, ask.Reply.Trim(), proofs);
         return null;

@@ -45,5 +45,5 @@ internal sealed class SignLetter(InsightDb db) : ActOn<JointLetter, Plain>
     }
 
     private Task<Publication> Publication(JointLetter letter, Work work) =>
-        db.Publications.AsNoTracking().SingleAsync(p => p.Id == letter.PublicationId, work.Stop);
+        db.Publications.AsNoTracking().SingleAsync(p => p.Id == letter.PublicationId, work.Cancellation);
 }

@@ -67,13 +67,13 @@ internal static class ModelResults
         IDivisions divisions,
         Counter counter,
         IModelClues clues,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (
             !asked.Settle(db, divisions).Try(out var extent, out var why)
-            || !(await counter.Table("inspections", extent.Question("find-rate", where: Routine), stop)).Try(out var routine, out why)
-            || !(await counter.Table("inspections", extent.Question("find-rate", where: "trigger:list_ranked"), stop)).Try(out var ranked, out why)
+            || !(await counter.Table("inspections", extent.Question("find-rate", where: Routine), ct)).Try(out var routine, out why)
+            || !(await counter.Table("inspections", extent.Question("find-rate", where: "trigger:list_ranked"), ct)).Try(out var ranked, out why)
         )
             return why.ToProblem();
         var (rule, groupings) = (clues.Rule, new List<Grouping>());
@@ -82,8 +82,8 @@ internal static class ModelResults
         foreach (var (key, title) in Groupings)
         {
             if (
-                !(await counter.Select("model-hits", extent.Question("count,aside", key), stop)).Try(out var hits, out why)
-                || !(await counter.Select("model-clues", extent.Question("count,pending,filed,precision,yield", key), stop)).Try(out var raised, out why)
+                !(await counter.Select("model-hits", extent.Question("count,aside", key), ct)).Try(out var hits, out why)
+                || !(await counter.Select("model-clues", extent.Question("count,pending,filed,precision,yield", key), ct)).Try(out var raised, out why)
             )
                 return why.ToProblem();
             var (ofHits, ofClues) = (ByKey(hits), ByKey(raised));

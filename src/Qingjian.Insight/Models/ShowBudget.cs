@@ -29,14 +29,14 @@ internal static class ShowBudget
         IReadOnlyList<Month> Months
     );
 
-    public static async Task<Ok<Answer>> Handle(InsightDb db, ISources sources, IModelClues clues, Rulebook book, CancellationToken stop)
+    public static async Task<Ok<Answer>> Handle(InsightDb db, ISources sources, IModelClues clues, Rulebook book, CancellationToken ct)
     {
         var (newest, running) = (book.PatternVersions[^1], FirstOf(db.Today));
-        var outlets = (await sources.MonitoredOutlets(stop)).Count;
-        var raised = (await clues.Of(new(From: running.AddMonths(1 - MonthsShown)), stop))
+        var outlets = (await sources.MonitoredOutlets(ct)).Count;
+        var raised = (await clues.Of(new(From: running.AddMonths(1 - MonthsShown)), ct))
             .Where(clue => clue.ToldAt is not null)
             .ToLookup(clue => FirstOf(BeijingTime.DayOf(clue.RegisteredAt)));
-        var opened = FirstOf(await db.FirstDay(stop) ?? db.Today);
+        var opened = FirstOf(await db.FirstDay(ct) ?? db.Today);
         var months = Enumerable.Range(0, MonthsShown).Select(back => running.AddMonths(-back)).Where(first => first >= opened || raised.Contains(first));
         return TypedResults.Ok(
             new Answer(

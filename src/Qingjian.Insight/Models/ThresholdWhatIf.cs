@@ -48,7 +48,7 @@ internal static class ThresholdWhatIf
         IModelThresholds models,
         IModelClues clues,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (book.PatternVersions[^1].Find(code) is not { } check || models.Of(check).Count == 0)
@@ -56,14 +56,14 @@ internal static class ThresholdWhatIf
         if (!asked.Settle(db, divisions).Try(out var extent, out var why))
             return why.ToProblem();
         var behind = (
-            from clue in await clues.Of(new(Division: extent.Division, From: extent.From), stop)
+            from clue in await clues.Of(new(Division: extent.Division, From: extent.From), ct)
             from hit in clue.Hits
             where hit.Code == code && hit.HitId is not null
             orderby clue.Found descending
             select (HitId: hit.HitId!, Clue: clue)
         ).ToLookup(each => each.HitId, each => each.Clue);
         var answered = behind.Where(same => same.First().Found is not null).Select(same => same.Key).ToHashSet();
-        if (!(await models.Try(code, WhatIf.NumbersOf(thresholds), extent.Division, extent.From, extent.To, answered, stop)).Try(out var trial, out why))
+        if (!(await models.Try(code, WhatIf.NumbersOf(thresholds), extent.Division, extent.From, extent.To, answered, ct)).Try(out var trial, out why))
             return why.ToProblem();
 
         var (past, sampled) = (trial.Past.ToLookup(hit => hit.Fate), trial.Sampled.ToLookup(hit => hit.Fate));

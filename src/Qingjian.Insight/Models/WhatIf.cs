@@ -66,18 +66,18 @@ internal static class WhatIf
         IModelThresholds thresholds,
         IModelClues clues,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var present = book.PatternVersions[^1];
         if (
             !asked.Settle(db, divisions).Try(out var extent, out var why)
             || !present.Tuned(settings.ClueFrom, NumbersOf(settings.Weights)).Try(out var rule, out why)
-            || !(await hits.Past(extent.Division, extent.From, extent.To, rule, stop)).Try(out var past, out why)
+            || !(await hits.Past(extent.Division, extent.From, extent.To, rule, ct)).Try(out var past, out why)
         )
             return why.ToProblem();
         // A clue is registered a moment after it is told, which may be the next day.
-        var raised = (await clues.Of(new(Division: extent.Division, From: extent.From), stop)).ToLookup(clue => (clue.OutletId, clue.ToldAt));
+        var raised = (await clues.Of(new(Division: extent.Division, From: extent.From), ct)).ToLookup(clue => (clue.OutletId, clue.ToldAt));
         var weighed = Weighed(rule);
         var chosen = weighed(rule.ClueFrom);
         var steps = Enumerable.Range(0, Steps + 1).Select(step => (decimal)step / Steps);

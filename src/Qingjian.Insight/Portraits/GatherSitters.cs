@@ -18,23 +18,23 @@ internal sealed class GatherSitters(ISources sources, IParks parks, IDivisions d
     /// <summary>An industry with fewer is too small a field: its enterprises are compared with those of all such industries.</summary>
     private const int LeastOfIndustry = 5;
 
-    public async Task<Outcome<List<Sitter>>> Of(PortraitKind kind, Extent extent, CancellationToken stop)
+    public async Task<Outcome<List<Sitter>>> Of(PortraitKind kind, Extent extent, CancellationToken ct)
     {
         if (kind.Traits.Select(trait => trait.Dataset).Except(counter.Models.Select(model => model.Key)).Any())
             return Counter.Unknown;
         if (kind == PortraitKind.Agency)
-            return await Agencies(extent, stop);
+            return await Agencies(extent, ct);
         var area = DivisionScope.Prefix(extent.Division);
-        var firms = (await sources.AllEnterprises(stop))
+        var firms = (await sources.AllEnterprises(ct))
             .Where(firm => firm.Industry.Length > 1 && firm.State != EnterpriseState.Closed && firm.Division.StartsWith(area, StringComparison.Ordinal))
             .ToList();
-        var monitored = (await sources.MonitoredOutlets(stop)).Select(outlet => outlet.EnterpriseId).ToHashSet();
+        var monitored = (await sources.MonitoredOutlets(ct)).Select(outlet => outlet.EnterpriseId).ToHashSet();
         var industries = firms.ToLookup(firm => firm.Industry[..2]);
         if (kind == PortraitKind.Industry)
             return industries.Select(same => Group(same.Key, divisions.IndustryName(same.Key), "行业", [.. same])).ToList();
         if (kind == PortraitKind.Park)
         {
-            var all = await parks.All(stop);
+            var all = await parks.All(ct);
             var within = firms.ToLookup(firm => all.FirstOrDefault(park => park.Holds(firm)));
             return all.Where(within.Contains).Select(park => Group(park.Id, park.Name, "园区", [.. within[park]])).ToList();
         }
@@ -56,9 +56,9 @@ internal sealed class GatherSitters(ISources sources, IParks parks, IDivisions d
         }
     }
 
-    private async Task<Outcome<List<Sitter>>> Agencies(Extent extent, CancellationToken stop)
+    private async Task<Outcome<List<Sitter>>> Agencies(Extent extent, CancellationToken ct)
     {
-        if (!(await counter.Table("head-count", extent.Question("average", "unit"), stop)).Try(out var table, out var why))
+        if (!(await counter.Table("head-count", extent.Question("average", "unit"), ct)).Try(out var table, out var why))
             return why;
         return (
             from unit in table.Groups

@@ -23,20 +23,20 @@ internal static class ListPortraits
         IDivisions divisions,
         GatherSitters gather,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (PortraitKind.Find(kind) is not { } of)
             return Problems.NotFound();
-        if (!asked.Settle(db, divisions).Try(out var extent, out var why) || !(await gather.Of(of, extent, stop)).Try(out var shown, out why))
+        if (!asked.Settle(db, divisions).Try(out var extent, out var why) || !(await gather.Of(of, extent, ct)).Try(out var shown, out why))
             return why.ToProblem();
         var (keys, cards) = (shown.Select(sitter => sitter.Key).ToHashSet(), new List<(Card Card, decimal Members)>());
         foreach (var division in shown.Select(sitter => sitter.Area).Distinct())
         {
             await using var area = new PeerArea(scopes, extent with { Division = division });
             if (
-                !(await area.Gather.Of(of, area.Extent, stop)).Try(out var sitters, out why)
-                || !(await area.Measure.Of(of, area.Extent, stop)).Try(out var traits, out why)
+                !(await area.Gather.Of(of, area.Extent, ct)).Try(out var sitters, out why)
+                || !(await area.Measure.Of(of, area.Extent, ct)).Try(out var traits, out why)
             )
                 return why.ToProblem();
             cards.AddRange(

@@ -39,14 +39,14 @@ internal sealed class TraitValues(Trait trait, Selection selection)
 /// <summary>Counts the traits of a kind over some days.</summary>
 internal sealed class MeasureSitters(Counter counter)
 {
-    public async Task<Outcome<List<TraitValues>>> Of(PortraitKind kind, Extent extent, CancellationToken stop)
+    public async Task<Outcome<List<TraitValues>>> Of(PortraitKind kind, Extent extent, CancellationToken ct)
     {
         var all = new List<TraitValues>();
         foreach (var trait in kind.Traits)
             counter.Expect(trait.Dataset, extent.Question(trait.Measure, kind.DimensionOf(trait)));
         foreach (var trait in kind.Traits)
         {
-            if (!(await counter.Select(trait.Dataset, extent.Question(trait.Measure, kind.DimensionOf(trait)), stop)).Try(out var selection, out var why))
+            if (!(await counter.Select(trait.Dataset, extent.Question(trait.Measure, kind.DimensionOf(trait)), ct)).Try(out var selection, out var why))
                 return why;
             all.Add(new(trait, selection));
         }

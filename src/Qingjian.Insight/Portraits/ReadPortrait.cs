@@ -60,28 +60,28 @@ internal static class ReadPortrait
         IDivisions divisions,
         GatherSitters gather,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (PortraitKind.Find(kind) is not { } of)
             return Problems.NotFound();
-        if (!asked.Settle(db, divisions).Try(out var own, out var why) || !(await gather.Of(of, own, stop)).Try(out var shown, out why))
+        if (!asked.Settle(db, divisions).Try(out var own, out var why) || !(await gather.Of(of, own, ct)).Try(out var shown, out why))
             return why.ToProblem();
-        if (of == PortraitKind.Agency && own.To < await db.FirstDay(stop))
+        if (of == PortraitKind.Agency && own.To < await db.FirstDay(ct))
             return Refusal.OfField("portrait-early", "from", "启用本系统以前的在岗人数不详，不能为机构画像。请改选启用以后的时间。").ToProblem();
         if (shown.Find(each => each.Key == key) is not { } found)
             return Problems.NotFound();
         var extent = own with { Division = found.Area };
         await using var area = new PeerArea(scopes, extent);
-        if (!(await area.Gather.Of(of, extent, stop)).Try(out var sitters, out why))
+        if (!(await area.Gather.Of(of, extent, ct)).Try(out var sitters, out why))
             return why.ToProblem();
         if (sitters.Find(each => each.Key == key) is not { } sitter)
             return Problems.NotFound();
         var earlier = extent.Before();
         if (
-            !(await area.Measure.Of(of, extent, stop)).Try(out var traits, out why)
-            || !(await area.Measure.Of(of, earlier, stop)).Try(out var past, out why)
-            || !(of == PortraitKind.Agency ? await area.Gather.Of(of, earlier, stop) : sitters).Try(out var then, out why)
+            !(await area.Measure.Of(of, extent, ct)).Try(out var traits, out why)
+            || !(await area.Measure.Of(of, earlier, ct)).Try(out var past, out why)
+            || !(of == PortraitKind.Agency ? await area.Gather.Of(of, earlier, ct) : sitters).Try(out var then, out why)
         )
             return why.ToProblem();
 
@@ -113,7 +113,7 @@ internal static class ReadPortrait
         foreach (var makeup in of.Makeups)
         {
             var question = extent.Question(makeup.Of.Measure, makeup.Dimension).Narrowed(of.DimensionOf(makeup.Of), key);
-            if (!(await area.Counter.Table(makeup.Of.Dataset, question, stop)).Try(out var table, out why))
+            if (!(await area.Counter.Table(makeup.Of.Dataset, question, ct)).Try(out var table, out why))
                 return why.ToProblem();
             var parts = table.Groups.Where(group => group.Cells[0].Rows > 0).Take(MostParts).Select(group => new Part(group.Members[0].Name, group.Cells[0]));
             makeups.Add(new(makeup.Title, table.Measures[0].Unit, [.. parts]));

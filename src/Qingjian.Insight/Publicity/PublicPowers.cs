@@ -46,12 +46,12 @@ internal static class PublicPowers
         enforcement.MapGet("/officers", Officers).Open().WithSummary("列出公示的执法人员");
     }
 
-    private static async Task<Ok<Charter>> Read(IServiceScopeFactory scopes, Rulebook book, IDivisions divisions, TimeProvider clock, CancellationToken stop)
+    private static async Task<Ok<Charter>> Read(IServiceScopeFactory scopes, Rulebook book, IDivisions divisions, TimeProvider clock, CancellationToken ct)
     {
         await using var house = scopes.AsHouse();
         var today = BeijingTime.DayOf(clock.GetUtcNow());
-        var agencies = await house.ServiceProvider.GetRequiredService<IOfficers>().Agencies(stop);
-        var plans = await house.ServiceProvider.GetRequiredService<IVisitPlans>().Of(today.Year, stop);
+        var agencies = await house.ServiceProvider.GetRequiredService<IOfficers>().Agencies(ct);
+        var plans = await house.ServiceProvider.GetRequiredService<IVisitPlans>().Of(today.Year, ct);
         var causes = book.Causes(today).For(today).Where(cause => !cause.Basis.HigherLevel).ToList();
         // An example is nobody's benchmark.
         var tables = causes.DistinctBy(cause => cause.Code).SelectMany(cause => book.DiscretionFor(cause.Code, today)).Where(table => !table.ExampleOnly);
@@ -82,11 +82,11 @@ internal static class PublicPowers
         [AsParameters] ListQuery query,
         IServiceScopeFactory scopes,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         await using var house = scopes.AsHouse();
-        var roll = await house.ServiceProvider.GetRequiredService<IOfficerRoll>().On(BeijingTime.DayOf(clock.GetUtcNow()), stop);
+        var roll = await house.ServiceProvider.GetRequiredService<IOfficerRoll>().On(BeijingTime.DayOf(clock.GetUtcNow()), ct);
         List<Officer> found = [.. roll.Where(each => query.Says(each.Name, each.CertificateNumber, each.OrganisationName))];
         return TypedResults.Ok(found.ToPage(query, null, each => new Holder(each.Name, each.OrganisationName, each.CertificateNumber, each.CertificateTo)));
     }

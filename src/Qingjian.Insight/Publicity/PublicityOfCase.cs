@@ -32,13 +32,13 @@ internal static class PublicityOfCase
     /// <param name="Unserved">Papers that can be served by a notice.</param>
     internal sealed record View(IReadOnlyList<Line> Lines, DateTimeOffset? Hearing, IReadOnlyList<UnservedPaper> Unserved);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, InsightDb db, ICasePublicity cases, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, InsightDb db, ICasePublicity cases, CancellationToken ct)
     {
-        if (await cases.Announceable(id, stop) is not { } file)
+        if (await cases.Announceable(id, ct) is not { } file)
             return Problems.NotFound();
-        var notices = await db.Set<Announcement>().AsNoTracking().Where(a => a.CaseId == id).OrderBy(a => a.PostedAt).ToListAsync(stop);
+        var notices = await db.Set<Announcement>().AsNoTracking().Where(a => a.CaseId == id).OrderBy(a => a.PostedAt).ToListAsync(ct);
         var lines = notices.ConvertAll(notice => LineOf(notice, null));
-        foreach (var publication in await db.Publications.AsNoTracking().Where(p => p.CaseId == id).OrderBy(p => p.PreparedAt).ToListAsync(stop))
+        foreach (var publication in await db.Publications.AsNoTracking().Where(p => p.CaseId == id).OrderBy(p => p.PreparedAt).ToListAsync(ct))
         {
             var of = publication.Id;
             var batches = db.Set<CreditEntry>().Where(e => e.PublicationId == of).Select(e => e.BatchId);
@@ -50,10 +50,10 @@ internal static class PublicityOfCase
                     .Where(b => batches.Contains(b.Id))
                     .OrderBy(b => b.OpenedAt)
                     .ThenBy(b => b.Format)
-                    .ToListAsync(stop),
-                .. await db.Set<JointLetter>().AsNoTracking().Where(l => l.PublicationId == of).OrderBy(l => l.DraftedAt).ToListAsync(stop),
-                .. await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == of).OrderBy(r => r.AskedAt).ToListAsync(stop),
-                .. await db.Set<TypicalCase>().AsNoTracking().Where(t => t.PublicationId == of).ToListAsync(stop),
+                    .ToListAsync(ct),
+                .. await db.Set<JointLetter>().AsNoTracking().Where(l => l.PublicationId == of).OrderBy(l => l.DraftedAt).ToListAsync(ct),
+                .. await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == of).OrderBy(r => r.AskedAt).ToListAsync(ct),
+                .. await db.Set<TypicalCase>().AsNoTracking().Where(t => t.PublicationId == of).ToListAsync(ct),
             ];
             lines.AddRange(things.Select(thing => LineOf(thing, of)));
         }

@@ -6,12 +6,12 @@ namespace Qingjian.Insight.Reports;
 internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDivisions divisions, AreaOffices offices)
 {
     /// <summary>The draft of the period that begins on a day; not yet written.</summary>
-    public async Task<Report> Of(ReportKind kind, string division, DateOnly day, CancellationToken stop)
+    public async Task<Report> Of(ReportKind kind, string division, DateOnly day, CancellationToken ct)
     {
         var (from, to) = ReportPeriod.Of(kind, day);
-        var agency = await offices.Of(division, stop);
+        var agency = await offices.Of(division, ct);
         var area = divisions.NameOf(division);
-        var (counted, sections) = await Count(kind, division, from, to, stop);
+        var (counted, sections) = await Count(kind, division, from, to, ct);
         return new Report
         {
             Id = NewId.Make(),
@@ -19,7 +19,7 @@ internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDi
             Number = ReportPeriod.Number(kind, agency?.DocumentPrefix ?? area, from),
             Title = ReportPeriod.Title(kind, area, from, to),
             Division = division,
-            Agency = await offices.NameOf(division, stop),
+            Agency = await offices.NameOf(division, ct),
             FromDay = from,
             ToDay = to,
             Figures = counted,
@@ -37,12 +37,12 @@ internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDi
         string division,
         DateOnly from,
         DateOnly to,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var counted = await figures.Of(division, from, to, stop);
+        var counted = await figures.Of(division, from, to, ct);
         var (beforeFrom, beforeTo) = ReportPeriod.Of(kind, from.AddDays(-1));
-        return (counted, ReportWords.Of(kind, divisions.NameOf(division), from, to, counted, await figures.Of(division, beforeFrom, beforeTo, stop)));
+        return (counted, ReportWords.Of(kind, divisions.NameOf(division), from, to, counted, await figures.Of(division, beforeFrom, beforeTo, ct)));
     }
 }
 
@@ -57,32 +57,32 @@ public sealed class ReportOptions
 [Job("起草日报、周报和月报")]
 internal sealed class DraftDueReports(InsightDb db, DraftReport draft, IOptions<ReportOptions> options, Desk<Report> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
         foreach (var division in options.Value.Divisions)
         foreach (var kind in Enum.GetValues<ReportKind>())
         {
             var last = ReportPeriod.Of(kind, ReportPeriod.Of(kind, today).From.AddDays(-1)).From;
-            if (await db.Reports.FirstOrDefaultAsync(r => r.Kind == kind && r.Division == division && r.FromDay == last, stop) is { } there)
+            if (await db.Reports.FirstOrDefaultAsync(r => r.Kind == kind && r.Division == division && r.FromDay == last, ct) is { } there)
             {
-                if (await Untouched(there, stop))
-                    await Follow(there, stop);
+                if (await Untouched(there, ct))
+                    await Follow(there, ct);
                 continue;
             }
-            var report = await draft.Of(kind, division, last, stop);
+            var report = await draft.Of(kind, division, last, ct);
             db.Reports.Add(report);
-            await desk.Commit(report, desk.Begin(report, "make", "到期自动编制草稿", stop));
+            await desk.Commit(report, desk.Begin(report, "make", "到期自动编制草稿", ct));
         }
     }
 
-    private async Task<bool> Untouched(Report report, CancellationToken stop) =>
-        report.State == ReportState.Draft && !await db.Steps.AnyAsync(step => step.ObjectId == report.Id && step.PersonId != Caller.System.PersonId, stop);
+    private async Task<bool> Untouched(Report report, CancellationToken ct) =>
+        report.State == ReportState.Draft && !await db.Steps.AnyAsync(step => step.ObjectId == report.Id && step.PersonId != Caller.System.PersonId, ct);
 
-    private async Task Follow(Report report, CancellationToken stop)
+    private async Task Follow(Report report, CancellationToken ct)
     {
-        var (counted, sections) = await draft.Count(report.Kind, report.Division, report.FromDay, report.ToDay, stop);
+        var (counted, sections) = await draft.Count(report.Kind, report.Division, report.FromDay, report.ToDay, ct);
         if (!sections.SequenceEqual(report.Sections))
-            await desk.Take<FollowData, FollowData.Counted>(report, new(counted, sections), stop);
+            await desk.Take<FollowData, FollowData.Counted>(report, new(counted, sections), ct);
     }
 }

@@ -18,7 +18,7 @@ internal static class MakeReport
         DraftReport draft,
         IDivisions divisions,
         Desk<Report> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var division = string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division;
@@ -31,16 +31,16 @@ internal static class MakeReport
             return Refusal
                 .OfField("period-running", "day", $"这一期尚未结束，请在{BeijingTime.InChinese(to.AddDays(1))}或以后编制，或改选已结束的一期。")
                 .ToProblem();
-        var there = await db.Reports.FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, stop);
+        var there = await db.Reports.FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, ct);
         if (there is { State: ReportState.Approved or ReportState.Sent } && there.IsPartial())
-            return await desk.Take<RedoReport, Plain>(there, new(there.Version), stop) is { } why
+            return await desk.Take<RedoReport, Plain>(there, new(there.Version), ct) is { } why
                 ? why.ToProblem()
                 : TypedResults.Ok(new Changed(there.Id, there.Version));
         if (there is not null)
             return Refusal.OfField("report-exists", "day", $"这一期已有{there.Number}（{there.State.InChinese()}），请打开它修改或者重新统计。").ToProblem();
-        var report = await draft.Of(request.Kind, division, from, stop);
+        var report = await draft.Of(request.Kind, division, from, ct);
         db.Reports.Add(report);
-        await desk.Commit(report, desk.Begin(report, "make", "编制草稿", stop));
+        await desk.Commit(report, desk.Begin(report, "make", "编制草稿", ct));
         return TypedResults.Ok(new Changed(report.Id, report.Version));
     }
 }

@@ -73,18 +73,18 @@ internal static class ReadReports
         InsightDb db,
         ISupervisionFigures figures,
         Desk<Report> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Reports.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, stop) is not { } r)
+        if (await db.Reports.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } r)
             return Problems.NotFound();
         var steps = await db
             .Steps.AsNoTracking()
             .Where(step => step.ObjectId == id)
             .OrderBy(step => step.Position)
             .Select(step => new StepView(step.At, step.PersonName, step.Post, step.Title, step.Reason))
-            .ToListAsync(stop);
-        var next = await desk.Next(r, stop);
+            .ToListAsync(ct);
+        var next = await desk.Next(r, ct);
         return TypedResults.Ok(
             new ReportView(
                 Show(r),
@@ -101,11 +101,11 @@ internal static class ReadReports
         );
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, InsightDb db, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, InsightDb db, CancellationToken ct)
     {
-        if (await db.Reports.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, stop) is not { } report)
+        if (await db.Reports.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } report)
             return Problems.NotFound();
-        var kept = await db.ReportFiles.AsNoTracking().FirstOrDefaultAsync(f => f.ReportId == id, stop);
+        var kept = await db.ReportFiles.AsNoTracking().FirstOrDefaultAsync(f => f.ReportId == id, ct);
         if (kept is not null && Convert.ToHexStringLower(SHA256.HashData(kept.Docx)) != report.DocxSha256)
             throw new InvalidDataException($"The archived bytes of report {id} do not have the digest that was logged.");
         return TypedResults.File(

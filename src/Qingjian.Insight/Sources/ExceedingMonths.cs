@@ -28,9 +28,9 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
     );
 
     public static void Map(RouteGroupBuilder months) =>
-        months.MapGet("/", (string? month, ExceedingMonths all, CancellationToken stop) => all.Read(month, stop)).Open().WithSummary("每月超标的企业");
+        months.MapGet("/", (string? month, ExceedingMonths all, CancellationToken ct) => all.Read(month, ct)).Open().WithSummary("每月超标的企业");
 
-    private async Task<Results<Ok<Month>, ProblemHttpResult>> Read(string? asked, CancellationToken stop)
+    private async Task<Results<Ok<Month>, ProblemHttpResult>> Read(string? asked, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var yesterday = BeijingTime.DayOf(now).AddDays(-1);
@@ -40,15 +40,15 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
         if (months.IndexOf(key) is not (>= 0 and var back))
             return Refusal.OfField("exceeding-month", "month", $"只公开最近{Offered}个月的名单，请改选月份。").ToProblem();
         var until = back == 0 ? yesterday : latest.AddMonths(1 - back).AddDays(-1);
-        return TypedResults.Ok(await kept.Of(key, async () => new(key, until, now, months, await Rows(latest.AddMonths(-back), until, stop)), stop));
+        return TypedResults.Ok(await kept.Of(key, async () => new(key, until, now, months, await Rows(latest.AddMonths(-back), until, ct)), ct));
     }
 
-    private async Task<IReadOnlyList<Row>> Rows(DateOnly first, DateOnly until, CancellationToken stop)
+    private async Task<IReadOnlyList<Row>> Rows(DateOnly first, DateOnly until, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var (ask, start) = (scope.ServiceProvider, BeijingTime.StartOf(first));
-        var over = await ask.GetRequiredService<IPublicFigures>().Exceeding(first, until, stop);
-        var sources = await ask.GetRequiredService<ISources>().Enterprises([.. over.Select(each => each.EnterpriseId)], stop);
+        var over = await ask.GetRequiredService<IPublicFigures>().Exceeding(first, until, ct);
+        var sources = await ask.GetRequiredService<ISources>().Enterprises([.. over.Select(each => each.EnterpriseId)], ct);
         var (names, codes) = (
             sources.Values.SelectMany(each => new[] { each.Name, each.PartyName }).Distinct().ToList(),
             sources.Values.Select(each => each.CreditCode).OfType<string>().ToList()
@@ -58,7 +58,7 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
             .Decisions.AsNoTracking()
             .Where(d => d.WithdrawnAt == null && d.EndedAt == null && d.DecidedOn >= first)
             .Where(d => d.CreditCode == null ? names.Contains(d.Party) : codes.Contains(d.CreditCode))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // A decision names the company. Of its plants it follows only on the exceedance of the one that the case was about.
         var decided = decisions.ConvertAll(d => d.Id);
         var plants = new Dictionary<string, string?>();
@@ -66,10 +66,10 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
             var one in await db.Set<Publication>()
                 .Where(p => decided.Contains(p.Id) && p.PartyId != null)
                 .Select(p => new { p.Id, p.PartyId })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
-            plants[one.Id] = (await ask.GetRequiredService<ISources>().Enterprise(one.PartyId!, stop))?.Id;
-        var cards = await db.Set<PublicCard>().AsNoTracking().Where(c => c.ListedAt >= start && names.Contains(c.EnterpriseName)).ToListAsync(stop);
+            plants[one.Id] = (await ask.GetRequiredService<ISources>().Enterprise(one.PartyId!, ct))?.Id;
+        var cards = await db.Set<PublicCard>().AsNoTracking().Where(c => c.ListedAt >= start && names.Contains(c.EnterpriseName)).ToListAsync(ct);
         List<Row> rows = [];
         foreach (var each in over)
         {
@@ -82,7 +82,7 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
                 .Concat(cards.Where(c => c.EnterpriseName == source.Name).Select(PublicSources.Event.Of))
                 .Where(line => line.On >= each.Days[0])
                 .OrderBy(line => line.On);
-            var id = await known.In(source.Id, null, stop) is [var page] ? page.Id : null;
+            var id = await known.In(source.Id, null, ct) is [var page] ? page.Id : null;
             rows.Add(new(id, source.Name, source.DivisionName, each.Days, each.Say, each.Orders, each.Answered, each.Closed, [.. since]));
         }
         return [.. rows.OrderByDescending(row => row.Days.Count).ThenBy(row => row.Name, StringComparer.Ordinal)];

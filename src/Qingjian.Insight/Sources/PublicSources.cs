@@ -45,26 +45,26 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
     public static void Map(RouteGroupBuilder sources)
     {
         sources
-            .MapGet("/", ([AsParameters] ListQuery query, string? near, PublicSources all, CancellationToken stop) => all.List(query, near, stop))
+            .MapGet("/", ([AsParameters] ListQuery query, string? near, PublicSources all, CancellationToken ct) => all.List(query, near, ct))
             .Open()
             .WithSummary("列出公开信息的企业");
-        sources.MapGet("/{id}", (string id, PublicSources all, CancellationToken stop) => all.Read(id, stop)).Open().WithSummary("企业的公开信息");
+        sources.MapGet("/{id}", (string id, PublicSources all, CancellationToken ct) => all.Read(id, ct)).Open().WithSummary("企业的公开信息");
         sources
-            .MapGet("/{id}/feed", (string id, PublicSources all, HttpContext http, CancellationToken stop) => all.Feed(id, http, stop))
+            .MapGet("/{id}/feed", (string id, PublicSources all, HttpContext http, CancellationToken ct) => all.Feed(id, http, ct))
             .Open()
             .WithSummary("企业公开信息的订阅源");
     }
 
     /// <param name="near">Longitude and latitude: the nearest within three kilometres.</param>
-    private async Task<Ok<Page<Row>>> List(ListQuery query, string? near, CancellationToken stop)
+    private async Task<Ok<Page<Row>>> List(ListQuery query, string? near, CancellationToken ct)
     {
         if (!string.IsNullOrEmpty(near))
-            return TypedResults.Ok(Around(await All(stop), near).ToPage(query));
+            return TypedResults.Ok(Around(await All(ct), near).ToPage(query));
         // Each word may stand anywhere: 水泥 山阳.
         var words = (query.Text ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Typed.NameKey).ToList();
         var area = string.IsNullOrEmpty(query.Division) ? "" : DivisionScope.Prefix(query.Division);
         return TypedResults.Ok(
-            (await All(stop))
+            (await All(ct))
                 .ById.Values.Where(row => row.Division.StartsWith(area, StringComparison.Ordinal))
                 .Where(row => words.Count == 0 || Typed.NameKey(row.Name + row.DivisionName + row.IndustryName) is var all && words.TrueForAll(all.Contains))
                 .OrderByDescending(row => row.Standing == "高于限值")
@@ -86,26 +86,26 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         return [.. from place in all.Places let metres = place.Value.MetresTo(new(lon, lat)) where metres <= 3000 orderby metres select all.ById[place.Key]];
     }
 
-    private async Task<Results<Ok<PublicSource>, ProblemHttpResult>> Read(string id, CancellationToken stop) =>
-        await Find(id, stop) is { } page ? TypedResults.Ok(page) : Problems.NotFound();
+    private async Task<Results<Ok<PublicSource>, ProblemHttpResult>> Read(string id, CancellationToken ct) =>
+        await Find(id, ct) is { } page ? TypedResults.Ok(page) : Problems.NotFound();
 
-    private async Task<Results<ContentHttpResult, ProblemHttpResult>> Feed(string id, HttpContext http, CancellationToken stop) =>
-        await Find(id, stop) is { } page
+    private async Task<Results<ContentHttpResult, ProblemHttpResult>> Feed(string id, HttpContext http, CancellationToken ct) =>
+        await Find(id, ct) is { } page
             ? TypedResults.Content(EventFeed.Write(page, $"{http.Request.Scheme}://{http.Request.Host}"), "application/atom+xml; charset=utf-8")
             : Problems.NotFound();
 
     /// <summary>One public enterprise, or null. Any other id costs nothing.</summary>
-    public async Task<PublicSource?> Find(string id, CancellationToken stop) =>
-        (await All(stop)).ById.TryGetValue(id, out var row) ? await pages.Of(id, () => Look(row, stop), stop) : null;
+    public async Task<PublicSource?> Find(string id, CancellationToken ct) =>
+        (await All(ct)).ById.TryGetValue(id, out var row) ? await pages.Of(id, () => Look(row, ct), ct) : null;
 
-    private async Task<PublicSource?> Look(Row row, CancellationToken stop)
+    private async Task<PublicSource?> Look(Row row, CancellationToken ct)
     {
         var (id, now) = (row.Id, clock.GetUtcNow());
         await using var scope = scopes.AsHouse();
         var ask = scope.ServiceProvider;
-        if (await ask.GetRequiredService<ISources>().Enterprise(id, stop) is not { } source)
+        if (await ask.GetRequiredService<ISources>().Enterprise(id, ct) is not { } source)
             return null;
-        var figures = await ask.GetRequiredService<IPublicFigures>().Of(id, stop);
+        var figures = await ask.GetRequiredService<IPublicFigures>().Of(id, ct);
         return new(
             id,
             row.Name,
@@ -114,15 +114,15 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
             source.Address,
             now,
             figures,
-            await Events(ask, source, stop),
+            await Events(ask, source, ct),
             new(source.Division[..6], ask.GetRequiredService<IDivisions>().NameOf(source.Division[..6]))
         );
     }
 
     /// <summary>One public enterprise, or all of a county; none for others.</summary>
-    public async Task<IReadOnlyList<Row>> In(string? id, string? division, CancellationToken stop)
+    public async Task<IReadOnlyList<Row>> In(string? id, string? division, CancellationToken ct)
     {
-        var all = (await All(stop)).ById;
+        var all = (await All(ct)).ById;
         return id is not null
             ? all.TryGetValue(id, out var row)
                 ? [row]
@@ -132,13 +132,13 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
                 : [];
     }
 
-    private Task<Names> All(CancellationToken stop) => names.Of(() => Gather(stop), stop);
+    private Task<Names> All(CancellationToken ct) => names.Of(() => Gather(ct), ct);
 
-    private async Task<Names> Gather(CancellationToken stop)
+    private async Task<Names> Gather(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        var standing = await scope.ServiceProvider.GetRequiredService<IPublicFigures>().Standing(stop);
-        var known = (await scope.ServiceProvider.GetRequiredService<ISources>().Enterprises([.. standing.Keys], stop)).Values.OrderBy(
+        var standing = await scope.ServiceProvider.GetRequiredService<IPublicFigures>().Standing(ct);
+        var known = (await scope.ServiceProvider.GetRequiredService<ISources>().Enterprises([.. standing.Keys], ct)).Values.OrderBy(
             each => each.Name,
             StringComparer.Ordinal
         );
@@ -150,7 +150,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         );
     }
 
-    private static async Task<IReadOnlyList<Event>> Events(IServiceProvider ask, SourceEnterprise source, CancellationToken stop)
+    private static async Task<IReadOnlyList<Event>> Events(IServiceProvider ask, SourceEnterprise source, CancellationToken ct)
     {
         var db = ask.GetRequiredService<InsightDb>();
         var decisions = await db
@@ -160,10 +160,10 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
                 && d.EndedAt == null
                 && ((d.CreditCode == null && d.Party == source.PartyName) || (d.CreditCode != null && d.CreditCode == source.CreditCode))
             )
-            .ToListAsync(stop);
-        var cards = await db.Set<PublicCard>().AsNoTracking().Where(c => c.EnterpriseName == source.Name).ToListAsync(stop);
-        var credits = await ask.GetRequiredService<ICredit>().Of(source.Id, stop);
-        var answers = await db.Doubts.AsNoTracking().Where(d => d.EnterpriseId == source.Id && d.State == DoubtState.Answered).ToListAsync(stop);
+            .ToListAsync(ct);
+        var cards = await db.Set<PublicCard>().AsNoTracking().Where(c => c.EnterpriseName == source.Name).ToListAsync(ct);
+        var credits = await ask.GetRequiredService<ICredit>().Of(source.Id, ct);
+        var answers = await db.Doubts.AsNoTracking().Where(d => d.EnterpriseId == source.Id && d.State == DoubtState.Answered).ToListAsync(ct);
         return
         [
             .. decisions

@@ -48,19 +48,19 @@ internal static class RaiseDoubt
         Request request,
         PublicSources sources,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await sources.Find(request.EnterpriseId, stop) is not { } page)
+        if (await sources.Find(request.EnterpriseId, ct) is not { } page)
             return Problems.NotFound();
         await using var scope = scopes.AsHouse();
         var ask = scope.ServiceProvider;
         var db = ask.GetRequiredService<InsightDb>();
-        if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, stop) >= MostOpen)
+        if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, ct) >= MostOpen)
             return Refusal.Of("doubt-many", $"对这家企业的数据已有{MostOpen}条质疑正在处理，请过几天再来看答复。").ToProblem();
-        var source = (await ask.GetRequiredService<ISources>().Enterprise(page.Id, stop))!;
+        var source = (await ask.GetRequiredService<ISources>().Enterprise(page.Id, ct))!;
         var doubt = new FigureDoubt
         {
             Id = NewId.Make(),
@@ -75,7 +75,7 @@ internal static class RaiseDoubt
         };
         SetDue(doubt, ask.GetRequiredService<Rulebook>());
         var desk = ask.GetRequiredService<Desk<FigureDoubt>>();
-        await desk.Commit(doubt, desk.Begin(doubt, "raise", $"公众质疑“{doubt.Figure}”", stop));
+        await desk.Commit(doubt, desk.Begin(doubt, "raise", $"公众质疑“{doubt.Figure}”", ct));
         return TypedResults.Ok(new Raised(doubt.Code, doubt.DueAt));
     }
 
@@ -94,11 +94,11 @@ internal static class RaiseDoubt
         static string Limit(PublicValue value) => value.Limit is { } limit ? $"（限值 {limit:0.####}）" : "";
     }
 
-    private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken stop)
+    private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var typed = CodeText.Normalise(code, out _);
-        return await scope.ServiceProvider.GetRequiredService<InsightDb>().Doubts.AsNoTracking().SingleOrDefaultAsync(d => d.Code == typed, stop) is { } d
+        return await scope.ServiceProvider.GetRequiredService<InsightDb>().Doubts.AsNoTracking().SingleOrDefaultAsync(d => d.Code == typed, ct) is { } d
             ? TypedResults.Ok(new Seen(d.EnterpriseName, d.Figure, d.Text, d.RaisedAt, d.DueAt, d.State, d.Answer, d.AnsweredAt, d.AnsweredBy))
             : Problems.NotFound();
     }

@@ -7,9 +7,9 @@ namespace Qingjian.Insight.Typical;
 internal sealed class TypicalSource(InsightDb db, IDecisions decisions)
 {
     /// <summary>Its text, or why it may not be retold: it has to stand, and to have been cleared for the public.</summary>
-    public async Task<Outcome<DecisionText>> Of(string publicationId, CancellationToken stop)
+    public async Task<Outcome<DecisionText>> Of(string publicationId, CancellationToken ct)
     {
-        if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == publicationId, stop) is not { } publication)
+        if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == publicationId, ct) is not { } publication)
             return PublishDecision.Foreign;
         if (publication.Fell() is { } fell)
             return fell;
@@ -17,7 +17,7 @@ internal sealed class TypicalSource(InsightDb db, IDecisions decisions)
             return Refusal.Of("typical-withheld", "不予公开的决定不得编为典型案例（《生态环境行政处罚办法》第六十三条）。");
         if (publication.State is PublicationState.Prepared or PublicationState.Withdrawn)
             return Refusal.Of("typical-unpublished", "请先公开处罚决定，再编为典型案例。");
-        return await decisions.Find(publication.CaseId, stop) is { } text && text.PaperId == publication.PaperId ? text : PublishDecision.Replaced;
+        return await decisions.Find(publication.CaseId, ct) is { } text && text.PaperId == publication.PaperId ? text : PublishDecision.Replaced;
     }
 }
 
@@ -25,10 +25,10 @@ internal sealed class TypicalSource(InsightDb db, IDecisions decisions)
 internal abstract class ActOnTypical<TAsk>(TypicalSource source) : ActOn<TypicalCase, TAsk>
 {
     public override async Task<Refusal?> Not(TypicalCase thing, Work work) =>
-        (await source.Of(thing.PublicationId, work.Stop)).Try(out _, out var why) ? null : why;
+        (await source.Of(thing.PublicationId, work.Cancellation)).Try(out _, out var why) ? null : why;
 
     public sealed override async Task<Refusal?> Do(TypicalCase thing, TAsk ask, Work work) =>
-        (await source.Of(thing.PublicationId, work.Stop)).Try(out var text, out var why) ? await Do(thing, ask, text, work) : why;
+        (await source.Of(thing.PublicationId, work.Cancellation)).Try(out var text, out var why) ? await Do(thing, ask, text, work) : why;
 
     protected abstract Task<Refusal?> Do(TypicalCase thing, TAsk ask, DecisionText text, Work work);
 }

@@ -25,7 +25,7 @@ internal sealed class ApproveTypical(InsightDb db, TypicalSource source) : ActOn
             PublishedAt = work.Now,
             Sha256 = work.Publishes(thing.Fields),
         };
-        if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == thing.Id, work.Stop) is { } withdrawn)
+        if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == thing.Id, work.Cancellation) is { } withdrawn)
             db.Entry(withdrawn).CurrentValues.SetValues(shown);
         else
             db.Add(shown);

@@ -13,14 +13,14 @@ internal static class PromoteCase
         InsightDb db,
         TypicalSource source,
         Desk<TypicalCase> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop) is not { } publication)
+        if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
             return Problems.NotFound();
-        if (!(await source.Of(id, stop)).Try(out var text, out var why))
+        if (!(await source.Of(id, ct)).Try(out var text, out var why))
             return why.ToProblem();
-        if (await db.Set<TypicalCase>().AnyAsync(t => t.PublicationId == id, stop))
+        if (await db.Set<TypicalCase>().AnyAsync(t => t.PublicationId == id, ct))
             return Refusal.Of("typical-exists", "这份决定已经编为典型案例，请在典型案例中修改。").ToProblem();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
@@ -40,7 +40,7 @@ internal static class PromoteCase
         var facts = publication.Fields.Find(field => field.Key == "facts")?.Typed() ?? text.Facts;
         var handling = $"{(text.Basis.Length > 0 ? $"该行为{text.Basis}，" : "")}{text.Agency}决定：{text.Result}。";
         typical.Word(EditTypical.Fields(text.Title, facts, handling, ""), text, db.Caller.PersonId);
-        await desk.Commit(typical, desk.Begin(typical, "promote", "编为典型案例", stop).Because(request.Reason));
+        await desk.Commit(typical, desk.Begin(typical, "promote", "编为典型案例", ct).Because(request.Reason));
         return TypedResults.Ok(new Promoted(typical.Id));
     }
 }

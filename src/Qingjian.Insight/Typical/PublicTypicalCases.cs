@@ -27,7 +27,7 @@ internal static class PublicTypicalCases
         typical.MapGet("/{id}", Read).Open().WithSummary("典型案例全文");
     }
 
-    private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, InsightDb db, CancellationToken stop) =>
+    private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db.Set<PublicTypicalCase>()
                 .AsNoTracking()
@@ -35,11 +35,11 @@ internal static class PublicTypicalCases
                 .Saying(query, t => t.Title, t => t.Cause, t => t.Facts, t => t.Handling, t => t.Lesson)
                 .In(query.Division, t => t.AreaCode)
                 .Between(query, t => t.PublishedAt)
-                .ToPage(query, Order, t => new Row(t.Id, t.Title, t.Cause, t.Lesson, t.Agency, t.PublishedAt), stop)
+                .ToPage(query, Order, t => new Row(t.Id, t.Title, t.Cause, t.Lesson, t.Agency, t.PublishedAt), ct)
         );
 
-    private static async Task<Results<Ok<Shown>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken stop) =>
-        await db.Set<PublicTypicalCase>().AsNoTracking().SingleOrDefaultAsync(t => t.Id == id, stop) is { } t
+    private static async Task<Results<Ok<Shown>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken ct) =>
+        await db.Set<PublicTypicalCase>().AsNoTracking().SingleOrDefaultAsync(t => t.Id == id, ct) is { } t
             ? TypedResults.Ok(
                 new Shown(
                     t.WithdrawnReason is null ? new(t.Title, t.Cause, t.Facts, t.Handling, t.Lesson, t.Agency, t.PublishedAt, t.Sha256) : null,

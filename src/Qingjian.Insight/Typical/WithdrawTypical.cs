@@ -7,8 +7,8 @@ internal sealed class WithdrawTypical(InsightDb db) : ActOn<TypicalCase, Reasone
 {
     public override async Task<Refusal?> Do(TypicalCase thing, Reasoned ask, Work work)
     {
-        var how = await db.Publications.Where(p => p.Id == thing.PublicationId).Select(p => p.FellHow).SingleOrDefaultAsync(work.Stop);
-        if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == thing.Id, work.Stop) is { } shown)
+        var how = await db.Publications.Where(p => p.Id == thing.PublicationId).Select(p => p.FellHow).SingleOrDefaultAsync(work.Cancellation);
+        if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == thing.Id, work.Cancellation) is { } shown)
             shown.WithdrawnReason = how is null ? "本案例已由发布单位撤下。" : $"本案例所依据的决定已被依法{how}，案例已撤下。";
         return null;
     }
@@ -18,14 +18,14 @@ internal sealed class WithdrawTypical(InsightDb db) : ActOn<TypicalCase, Reasone
 [StoredName("Qingjian.Insight.Typical.WatchTypical", Title = "决定被撤销时撤下典型案例")]
 internal sealed class WatchTypical(InsightDb db, Desk<TypicalCase> desk) : IHear<PublicationMoved>
 {
-    public async Task Hear(PublicationMoved fact, CancellationToken stop)
+    public async Task Hear(PublicationMoved fact, CancellationToken ct)
     {
-        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, stop);
+        var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == fact.PublicationId, ct);
         if (
             (publication.FallReason ?? (publication.State == PublicationState.Withheld ? "该决定不予公开。" : null)) is { } reason
-            && await db.Set<TypicalCase>().SingleOrDefaultAsync(t => t.PublicationId == publication.Id && t.State != TypicalCaseState.Withdrawn, stop)
+            && await db.Set<TypicalCase>().SingleOrDefaultAsync(t => t.PublicationId == publication.Id && t.State != TypicalCaseState.Withdrawn, ct)
                 is { } typical
         )
-            await desk.Take<WithdrawTypical, Reasoned>(typical, new(typical.Version, reason), stop);
+            await desk.Take<WithdrawTypical, Reasoned>(typical, new(typical.Version, reason), ct);
     }
 }

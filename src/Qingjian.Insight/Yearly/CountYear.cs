@@ -35,7 +35,7 @@ internal sealed class YearlyLaw(IOptions<HouseOptions> house)
 internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, InsightDb db)
 {
     /// <summary>The tables as the rows stand now, with what was typed.</summary>
-    public async Task<Outcome<List<YearTable>>> Tables(YearlyReport report, CancellationToken stop)
+    public async Task<Outcome<List<YearTable>>> Tables(YearlyReport report, CancellationToken ct)
     {
         await using var reader = scopes.AsReaderOf(report.Division);
         var (counter, former) = (reader.ServiceProvider.GetRequiredService<Counter>(), report.Figures().ToDictionary(each => each.Key));
@@ -53,7 +53,7 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
                 {
                     var where = string.Join(';', new[] { column.Where, report.WithRevoked ? null : column.Standing }.OfType<string>());
                     var question = Asked(report, column.Measure) with { Where = where };
-                    if (!(await counter.Select(dataset, question, stop)).Try(out var rows, out var why) || !rows.Table().Try(out var counted, out why))
+                    if (!(await counter.Select(dataset, question, ct)).Try(out var rows, out var why) || !rows.Table().Try(out var counted, out why))
                         return why;
                     var (cell, partial) = (counted.Total[0], report.KnownFrom is { } opened && !IsImported(rows, column, opened));
                     figure = figure with { Counted = cell.Value, Path = cell.Path, Definition = counted.Measures[0].Definition, Partial = partial };
@@ -75,16 +75,16 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
         && (column.Key != "summary" || rows.Rows.Any(row => row.Day < opened));
 
     /// <summary>Counts a report anew, and drafts its words.</summary>
-    public async Task<Refusal?> Into(YearlyReport report, CancellationToken stop)
+    public async Task<Refusal?> Into(YearlyReport report, CancellationToken ct)
     {
-        var first = await db.FirstDay(stop) ?? db.Today;
+        var first = await db.FirstDay(ct) ?? db.Today;
         report.KnownFrom = first > new DateOnly(report.Year, 1, 1) ? first : null;
-        if (!(await Tables(report, stop)).Try(out var tables, out var why))
+        if (!(await Tables(report, ct)).Try(out var tables, out var why))
             return why;
         (report.Tables, report.CountedAt) = (tables, db.Now);
         if (!report.Figures().Any(figure => figure is { Counted: not null, Typed: not (null or 0) }))
             report.TypedNote = null;
-        report.Drafted = await Words(report, stop);
+        report.Drafted = await Words(report, ct);
         return null;
     }
 
@@ -92,7 +92,7 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
         new(measures, Division: report.Division, From: new(report.Year, 1, 1), To: new(report.Year, 12, 31));
 
     // Remedies and complaints have no table in which they could be completed, so they are named only for a whole year.
-    private async Task<string> Words(YearlyReport report, CancellationToken stop)
+    private async Task<string> Words(YearlyReport report, CancellationToken ct)
     {
         await using var reader = scopes.AsReaderOf(report.Division);
         var counter = reader.ServiceProvider.GetRequiredService<Counter>();
@@ -120,7 +120,7 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
         string Of(string key) => Plain(report.ValueOf(key));
 
         async Task<List<decimal?>> Totals(string dataset, CountQuestion question) =>
-            (await counter.Table(dataset, question, stop)).Try(out var table, out _) ? [.. table.Total.Select(cell => cell.Value)] : [];
+            (await counter.Table(dataset, question, ct)).Try(out var table, out _) ? [.. table.Total.Select(cell => cell.Value)] : [];
     }
 
     private static string Plain(decimal? value) => value?.ToString("0.##", CultureInfo.InvariantCulture) ?? "（待填）";

@@ -48,11 +48,11 @@ internal static class ReadYearly
 
     private static readonly Orders<YearlyReport> Order = new("-year") { ["year"] = one => one.Year };
 
-    public static async Task<Results<Ok<List<Sheet>>, ProblemHttpResult>> Sheets(string id, InsightDb db, CountYear count, CancellationToken stop)
+    public static async Task<Results<Ok<List<Sheet>>, ProblemHttpResult>> Sheets(string id, InsightDb db, CountYear count, CancellationToken ct)
     {
-        if (await db.Set<YearlyReport>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) is not { } report)
+        if (await db.Set<YearlyReport>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } report)
             return Problems.NotFound();
-        var now = ((await count.Tables(report, stop)).Try(out var tables, out _) ? tables : [])
+        var now = ((await count.Tables(report, ct)).Try(out var tables, out _) ? tables : [])
             .SelectMany(table => table.Figures)
             .ToDictionary(figure => figure.Key, figure => figure.Counted);
         return TypedResults.Ok(report.Tables.Select(table => new Sheet(table.Title, table.Note, [.. table.Figures.Select(CellOf)])).ToList());
@@ -66,19 +66,19 @@ internal static class ReadYearly
             );
     }
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail trail, CancellationToken stop)
+    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail trail, CancellationToken ct)
     {
-        if (await db.Set<YearlyReport>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) is not { } report)
+        if (await db.Set<YearlyReport>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } report)
             return Problems.NotFound();
-        await trail.Note(new Act("yearly-report.export", YearlyReport.Type, id, $"下载{report.Title()}"), stop);
-        return await YearlyPaper.File(report, db, stop);
+        await trail.Note(new Act("yearly-report.export", YearlyReport.Type, id, $"下载{report.Title()}"), ct);
+        return await YearlyPaper.File(report, db, ct);
     }
 
-    public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken stop) =>
-        TypedResults.Ok(await Published(db).Saying(query, one => one.Agency).In(query.Division).ToPage(query, Order, one => ShownOf(one), stop));
+    public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
+        TypedResults.Ok(await Published(db).Saying(query, one => one.Agency).In(query.Division).ToPage(query, Order, one => ShownOf(one), ct));
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> PublicPaper(string id, InsightDb db, CancellationToken stop) =>
-        await Published(db).SingleOrDefaultAsync(one => one.Id == id, stop) is { } report ? await YearlyPaper.File(report, db, stop) : Problems.NotFound();
+    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> PublicPaper(string id, InsightDb db, CancellationToken ct) =>
+        await Published(db).SingleOrDefaultAsync(one => one.Id == id, ct) is { } report ? await YearlyPaper.File(report, db, ct) : Problems.NotFound();
 
     private static IQueryable<YearlyReport> Published(InsightDb db) =>
         db.Set<YearlyReport>().IgnoreQueryFilters().AsNoTracking().Where(one => one.State == YearlyState.Published);

@@ -9,7 +9,7 @@ internal sealed class RenameYearly(InsightDb db) : ActOn<YearlyReport, string>
     public override async Task<Refusal?> Do(YearlyReport thing, string ask, Work work)
     {
         if (thing.PublishedOn is not null)
-            await WithdrawYearly.TakeDown(thing, db, work.Stop);
+            await WithdrawYearly.TakeDown(thing, db, work.Cancellation);
         work.Because($"年报只统计了本地区，却署名{thing.Agency}。已改为{ask}，请重新提交批准。");
         thing.Agency = ask;
         return null;
@@ -20,7 +20,7 @@ internal sealed class RenameYearly(InsightDb db) : ActOn<YearlyReport, string>
 [Job("核对年报的编制机关")]
 internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, AreaOffices offices, Desk<YearlyReport> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         foreach (
             var report in await db.Set<YearlyReport>()
@@ -30,13 +30,13 @@ internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, Area
                     one.Division,
                     one.Agency,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
         {
-            if (await agencies.For(report.Division, stop) is not { } above || above.Division == report.Division || above.Name != report.Agency)
+            if (await agencies.For(report.Division, ct) is not { } above || above.Division == report.Division || above.Name != report.Agency)
                 continue;
-            var own = await offices.NameOf(report.Division, stop);
-            await desk.Each<RenameYearly, string>([report.Id], one => one.Agency == own ? null : own, stop);
+            var own = await offices.NameOf(report.Division, ct);
+            await desk.Each<RenameYearly, string>([report.Id], one => one.Agency == own ? null : own, ct);
         }
     }
 }

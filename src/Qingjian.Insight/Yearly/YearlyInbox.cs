@@ -9,7 +9,7 @@ internal sealed class YearlyInbox(InsightDb db, YearlyLaw law) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = [YearlyReport.Word];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var (year, division) = (db.Today.Year - 1, db.Caller.DivisionCode);
         var (since, due) = (BeijingTime.StartOf(new DateOnly(year + 1, 1, 1)), law.DueOn(year));
@@ -17,8 +17,8 @@ internal sealed class YearlyInbox(InsightDb db, YearlyLaw law) : IInboxSource
             box != InboxBox.Todo
             || !db.Caller.May(Duty.Publish)
             || db.Today > due.AddMonths(1)
-            || await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == year, stop)
-            || !((await db.FirstDay(stop))?.Year <= year)
+            || await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == year, ct)
+            || !((await db.FirstDay(ct))?.Year <= year)
         )
             return InboxSlice.Empty;
         var item = new InboxItem(

@@ -37,7 +37,7 @@ internal static class MakeYearly
         YearlyLaw law,
         CountYear count,
         Desk<YearlyReport> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -45,21 +45,21 @@ internal static class MakeYearly
         var division = db.Caller.DivisionCode;
         if (request.Year > db.Today.Year)
             return Refusal.OfField("yearly-early", "year", "这一年还没有开始，请核对年度。").ToProblem();
-        if (await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == request.Year, stop))
+        if (await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == request.Year, ct))
             return Refusal.OfField("yearly-twice", "year", "这一年的年报已经编制，请在列表里打开它。").ToProblem();
-        if (await agencies.For(division, stop) is null)
+        if (await agencies.For(division, ct) is null)
             return Refusal.Of("yearly-no-agency", "还没有登记本机关，请管理员先在开通向导里登记。").ToProblem();
         var report = new YearlyReport
         {
             Id = NewId.Make(),
             Division = division,
             Year = request.Year,
-            Agency = await offices.NameOf(division, stop),
+            Agency = await offices.NameOf(division, ct),
             DueOn = law.DueOn(request.Year),
         };
-        if (await count.Into(report, stop) is { } why)
+        if (await count.Into(report, ct) is { } why)
             return why.ToProblem();
-        await desk.Commit(report, desk.Begin(report, "make", "编制草稿", stop));
+        await desk.Commit(report, desk.Begin(report, "make", "编制草稿", ct));
         return TypedResults.Ok(new Made(report.Id));
     }
 }
@@ -89,7 +89,7 @@ internal sealed class FillYearly(CountYear count) : ActOn<YearlyReport, FillYear
         thing.Tables = [.. thing.Tables.Select(table => table with { Figures = [.. table.Figures.Select(Filled)] })];
         var told = ask.Figures.Where(each => each.Value != 0).Select(each => $"{open[each.Key].Title}{Typed.Trimmed(each.Value)}");
         work.Because(string.Join('、', told));
-        return await count.Into(thing, work.Stop);
+        return await count.Into(thing, work.Cancellation);
 
         YearFigure Filled(YearFigure figure) =>
             figure with
@@ -126,7 +126,7 @@ internal sealed class RecountYearly(CountYear count) : ActOn<YearlyReport, Recou
     public override Task<Refusal?> Do(YearlyReport thing, Request ask, Work work)
     {
         (thing.WithRevoked, thing.InYuan) = (ask.WithRevoked, ask.InYuan);
-        return count.Into(thing, work.Stop);
+        return count.Into(thing, work.Cancellation);
     }
 }
 
@@ -152,7 +152,7 @@ internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, Plain>
 
     public override async Task<Refusal?> Do(YearlyReport thing, Plain ask, Work work)
     {
-        if (!(await count.Tables(thing, work.Stop)).Try(out var now, out var why))
+        if (!(await count.Tables(thing, work.Cancellation)).Try(out var now, out var why))
             return why;
         if (!now.SelectMany(table => table.Figures).Select(figure => figure.Counted).SequenceEqual(thing.Figures().Select(figure => figure.Counted)))
             return Refusal.Of("yearly-stale", "统计以后，这一年的记录有了变动。请点“重新统计”，核对后再提交。");
@@ -206,13 +206,13 @@ internal sealed class WithdrawYearly(InsightDb db) : ActOn<YearlyReport, Reasone
 {
     public override async Task<Refusal?> Do(YearlyReport thing, Reasoned ask, Work work)
     {
-        await TakeDown(thing, db, work.Stop);
+        await TakeDown(thing, db, work.Cancellation);
         return null;
     }
 
-    public static async Task TakeDown(YearlyReport report, InsightDb db, CancellationToken stop)
+    public static async Task TakeDown(YearlyReport report, InsightDb db, CancellationToken ct)
     {
-        db.Remove(await db.ReportFiles.SingleAsync(file => file.ReportId == report.Id, stop));
+        db.Remove(await db.ReportFiles.SingleAsync(file => file.ReportId == report.Id, ct));
         (report.FirstPublishedOn, report.PublishedOn, report.SentOn) = (report.FirstPublishedOn ?? report.PublishedOn, null, null);
     }
 }

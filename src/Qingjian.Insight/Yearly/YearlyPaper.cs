@@ -17,9 +17,9 @@ internal static class YearlyPaper
     }
 
     /// <summary>That of a published report is the one that was approved.</summary>
-    public static async Task<FileContentHttpResult> File(YearlyReport report, InsightDb db, CancellationToken stop) =>
+    public static async Task<FileContentHttpResult> File(YearlyReport report, InsightDb db, CancellationToken ct) =>
         TypedResults.File(
-            await db.ReportFiles.Where(file => file.ReportId == report.Id).Select(file => file.Docx).SingleOrDefaultAsync(stop) ?? Write(report),
+            await db.ReportFiles.Where(file => file.ReportId == report.Id).Select(file => file.Docx).SingleOrDefaultAsync(ct) ?? Write(report),
             "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
             $"{report.Title()}.docx"
         );

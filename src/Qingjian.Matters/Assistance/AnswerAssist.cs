@@ -19,7 +19,7 @@ internal sealed class AnswerAssist(FileStore files) : ActOn<AssistRequest, Answe
     {
         if (ask.TakenAt > work.Now)
             return Refusal.OfField("assist-time", "takenAt", "取证时间不能晚于现在。");
-        var found = await files.Find([.. ask.FileIds], work.Stop);
+        var found = await files.Find([.. ask.FileIds], work.Cancellation);
         if (found.Count < ask.FileIds.Distinct().Count())
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
         var custody = new Custody(

@@ -21,15 +21,15 @@ internal static class AskForAssist
         MattersDb db,
         IOfficers officers,
         Desk<AssistRequest> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
-        if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == request.ClueId, stop) is not { } clue)
+        if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == request.ClueId, ct) is not { } clue)
             return Problems.NotFound();
         var today = db.Today;
-        var (agencies, name) = (await officers.Agencies(stop), Typed.NameKey(request.Helper));
+        var (agencies, name) = (await officers.Agencies(ct), Typed.NameKey(request.Helper));
         var helper = agencies.FirstOrDefault(each => Typed.NameKey(each.Name) == name || Typed.NameKey(each.ShortName) == name);
         if (helper?.Division == db.Caller.DivisionCode)
             return Refusal.OfField("assist-self", "helper", "这是您自己的单位，请直接调查，或者填写其他单位。").ToProblem();
@@ -50,7 +50,7 @@ internal static class AskForAssist
                 "assist",
                 db.Caller.DivisionCode,
                 today.Year,
-                stop
+                ct
             ),
             Division = db.Caller.DivisionCode,
             Asker = own?.Name ?? db.Caller.PostTitle,
@@ -65,7 +65,7 @@ internal static class AskForAssist
             Contact = request.Contact.Trim(),
             DueOn = request.DueOn,
         };
-        var work = desk.Begin(assist, "ask", $"请{assist.Helper}协助调查", stop);
+        var work = desk.Begin(assist, "ask", $"请{assist.Helper}协助调查", ct);
         if (
             await work.Issue(
                 "DOC11",

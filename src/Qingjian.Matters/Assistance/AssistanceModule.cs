@@ -83,10 +83,10 @@ internal static class AssistanceModule
         MattersDb db,
         FileStore files,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<AssistRequest>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } request
+        await db.Set<AssistRequest>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } request
         && request.Custodies.SelectMany(each => each.Exhibits).Any(each => each.FileId == file)
-            ? await files.ShowNamed(file, http, stop)
+            ? await files.ShowNamed(file, http, ct)
             : Problems.NotFound();
 }

@@ -16,10 +16,10 @@ internal static class AnswerCall
         Request request,
         MattersDb db,
         VideoCalls calls,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (task, call, problem) = await calls.Enter(id, callId, stop);
+        var (task, call, problem) = await calls.Enter(id, callId, ct);
         if ((problem ?? call.Over()?.ToProblem()) is { } refused)
             return refused;
         if (task.NotOfCrew(db.Caller) is null || db.Caller.Is(call.PersonId))
@@ -30,9 +30,9 @@ internal static class AnswerCall
         var line = fromOther ? $"接替{call.AnswererName}接听视频连线" : $"接听{call.PersonName}的视频连线";
         var former = call.AnswererId;
         (call.AnswererId, call.AnswererName) = (db.Caller.PersonId, db.Caller.Name);
-        await calls.Keep(task, "video-answer", line, stop);
+        await calls.Keep(task, "video-answer", line, ct);
         if (fromOther)
-            await calls.Disconnect(call, former, stop);
+            await calls.Disconnect(call, former, ct);
         return TypedResults.NoContent();
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Calls;
 /// <summary>The clips of a visit go into the bundle of its record, withdrawn ones with their reason.</summary>
 internal sealed class CallsOfRecord(MattersDb db) : IBesideRecord
 {
-    public async Task<RecordAnnex> Of(Inspection record, CancellationToken stop)
+    public async Task<RecordAnnex> Of(Inspection record, CancellationToken ct)
     {
         var clips = await (
             from clip in db.Set<CallClip>().AsNoTracking()
@@ -20,7 +20,7 @@ internal sealed class CallsOfRecord(MattersDb db) : IBesideRecord
                 mark,
                 call.PersonName,
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return new([], clips.ConvertAll(each => each.clip.FileId), []) { Notes = clips.ConvertAll(each => NoteOf(each.clip, each.mark, each.PersonName)) };
     }
 

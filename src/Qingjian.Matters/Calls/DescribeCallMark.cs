@@ -26,12 +26,12 @@ internal static class DescribeCallMark
         Outing outing,
         VideoCalls calls,
         Desk<FieldTask> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (
-            await outing.Find(id, stop) is not { } task
-            || await db.Set<CallMark>().FirstOrDefaultAsync(each => each.Id == markId && each.TaskId == id, stop) is not { } mark
+            await outing.Find(id, ct) is not { } task
+            || await db.Set<CallMark>().FirstOrDefaultAsync(each => each.Id == markId && each.TaskId == id, ct) is not { } mark
         )
             return Problems.NotFound();
         if (!May(task, mark, db.Caller))
@@ -47,7 +47,7 @@ internal static class DescribeCallMark
             : "说明";
         (mark.Note, mark.WithdrawnFor) = (note, why);
         var line = FormattableString.Invariant($"{verb} {BeijingTime.ClockOf(mark.At):M月d日 HH:mm:ss} 的连线片段");
-        await calls.Keep(task, desk.BeginChange(task, "video-note", line, stop).Because(why ?? note));
+        await calls.Keep(task, desk.BeginChange(task, "video-note", line, ct).Because(why ?? note));
         return TypedResults.NoContent();
     }
 }

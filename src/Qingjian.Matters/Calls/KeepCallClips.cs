@@ -14,44 +14,44 @@ internal sealed class KeepCallClips(MattersDb db, Desk<FieldTask> desk, VideoCal
 
     private sealed record Piece(StoredFile File, RecordedSpan Span, MediaFacts? Facts);
 
-    public Task Run(CancellationToken stop)
+    public Task Run(CancellationToken ct)
     {
         var due = db.Now - CallMark.After - Written;
         var waiting = db.Set<CallMark>().Where(mark => mark.CutAt == null && mark.At <= due);
-        return db.WorkOff(waiting.OrderBy(mark => mark.At), CutAndKeep, stop);
+        return db.WorkOff(waiting.OrderBy(mark => mark.At), CutAndKeep, ct);
     }
 
-    private async Task CutAndKeep(CallMark mark, CancellationToken stop)
+    private async Task CutAndKeep(CallMark mark, CancellationToken ct)
     {
-        var task = await db.Tasks.IgnoreQueryFilters().SingleAsync(each => each.Id == mark.TaskId, stop);
+        var task = await db.Tasks.IgnoreQueryFilters().SingleAsync(each => each.Id == mark.TaskId, ct);
         List<Piece> pieces;
         try
         {
-            pieces = await Cut(task, mark, stop);
+            pieces = await Cut(task, mark, ct);
         }
-        catch (Exception fault) when (db.Now - mark.At > RecordingKept && !stop.IsCancellationRequested)
+        catch (Exception fault) when (db.Now - mark.At > RecordingKept && !ct.IsCancellationRequested)
         {
-            await Keep(task, mark, [], $"一天之内没能取出录像。{(fault is MediaServerException or DiskReserveException ? fault.Message : "")}", stop);
+            await Keep(task, mark, [], $"一天之内没能取出录像。{(fault is MediaServerException or DiskReserveException ? fault.Message : "")}", ct);
             return;
         }
         catch (MediaServerException)
         {
             return;
         }
-        await Keep(task, mark, pieces, FaultOf(mark, pieces), stop);
+        await Keep(task, mark, pieces, FaultOf(mark, pieces), ct);
     }
 
-    private async Task<List<Piece>> Cut(FieldTask task, CallMark mark, CancellationToken stop)
+    private async Task<List<Piece>> Cut(FieldTask task, CallMark mark, CancellationToken ct)
     {
         var (path, pieces) = (VideoCall.FieldPath(mark.CallId), new List<Piece>());
-        foreach (var span in await media.Recorded(path, mark.At - CallMark.Before, mark.At + CallMark.After, stop))
+        foreach (var span in await media.Recorded(path, mark.At - CallMark.Before, mark.At + CallMark.After, ct))
         {
             await using var content = TemporaryFile.Open();
-            if (!await media.Clip(path, span, content, stop) || content.Length == 0)
+            if (!await media.Clip(path, span, content, ct) || content.Length == 0)
                 continue;
             content.Position = 0;
             var name = FormattableString.Invariant($"视频连线-{BeijingTime.ClockOf(span.From):yyyyMMdd-HHmmss}.mp4");
-            if (!(await files.Keep(content, name, task.Division, null, stop)).Try(out var file, out var why))
+            if (!(await files.Keep(content, name, task.Division, null, ct)).Try(out var file, out var why))
                 throw new MediaServerException(why.Message);
             pieces.Add(new(file, span, files.Examine(file).Try(out var facts, out _) ? facts : null));
         }
@@ -66,10 +66,10 @@ internal sealed class KeepCallClips(MattersDb db, Desk<FieldTask> desk, VideoCal
         : pieces.Count > 1 ? $"录像不连续，分为{pieces.Count}段。"
         : null;
 
-    private async Task Keep(FieldTask task, CallMark mark, List<Piece> pieces, string? fault, CancellationToken stop)
+    private async Task Keep(FieldTask task, CallMark mark, List<Piece> pieces, string? fault, CancellationToken ct)
     {
         (mark.CutAt, mark.Fault) = (db.Now, fault);
-        var work = desk.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", stop).Because(fault);
+        var work = desk.BeginChange(task, "video-clip", pieces.Count > 0 ? "留存视频连线的片段" : "视频连线的片段没能留存", ct).Because(fault);
         foreach (var (file, span, _) in pieces)
         {
             var clip = new CallClip

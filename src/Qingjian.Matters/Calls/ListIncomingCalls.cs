@@ -31,7 +31,7 @@ internal static class ListIncomingCalls
 
     public static void Map(RouteGroupBuilder calls) => calls.MapGet("/", Handle).Requires(Duty.ReadCases).WithSummary("等待接听、正在进行和未接的视频连线");
 
-    private static async Task<Ok<Answer>> Handle(MattersDb db, Outing outing, MediaServer media, CancellationToken stop)
+    private static async Task<Ok<Answer>> Handle(MattersDb db, Outing outing, MediaServer media, CancellationToken ct)
     {
         if (!media.Enabled)
             return TypedResults.Ok(new Answer(false, []));
@@ -41,9 +41,9 @@ internal static class ListIncomingCalls
                 || (call.EndedAt > since && call.AnswererId == null && !all.Any(later => later.TaskId == call.TaskId && later.StartedAt > call.StartedAt))
             )
             .OrderByDescending(call => call.RungAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var call in calls)
-            if (await outing.Find(call.TaskId, stop) is { } task && await outing.SideOf(task, stop) == OutingSide.Headquarters)
+            if (await outing.Find(call.TaskId, ct) is { } task && await outing.SideOf(task, ct) == OutingSide.Headquarters)
                 rows.Add(
                     new(
                         call.Id,

@@ -39,13 +39,13 @@ internal static class ReadCalls
 
     public static void Map(RouteGroupBuilder calls) => calls.MapGet("/", Handle).Requires(Duty.ReadCases).WithSummary("任务的视频连线和留存的片段");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, Outing outing, CancellationToken stop)
+    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, Outing outing, CancellationToken ct)
     {
-        if (await outing.Find(id, stop) is not { } task)
+        if (await outing.Find(id, ct) is not { } task)
             return Problems.NotFound();
-        var calls = await db.Set<VideoCall>().AsNoTracking().Where(call => call.TaskId == id).OrderByDescending(call => call.StartedAt).ToListAsync(stop);
-        var marks = await db.Set<CallMark>().AsNoTracking().Where(mark => mark.TaskId == id).OrderBy(mark => mark.At).ToListAsync(stop);
-        var clips = (await db.Set<CallClip>().AsNoTracking().Where(clip => clip.TaskId == id).OrderBy(clip => clip.FromAt).ToListAsync(stop)).ToLookup(
+        var calls = await db.Set<VideoCall>().AsNoTracking().Where(call => call.TaskId == id).OrderByDescending(call => call.StartedAt).ToListAsync(ct);
+        var marks = await db.Set<CallMark>().AsNoTracking().Where(mark => mark.TaskId == id).OrderBy(mark => mark.At).ToListAsync(ct);
+        var clips = (await db.Set<CallClip>().AsNoTracking().Where(clip => clip.TaskId == id).OrderBy(clip => clip.FromAt).ToListAsync(ct)).ToLookup(
             clip => clip.MarkId,
             clip => new Clip(clip.FileId, clip.Name, clip.Sha256, clip.FromAt, clip.ToAt)
         );

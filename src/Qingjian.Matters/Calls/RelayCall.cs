@@ -18,14 +18,14 @@ internal static class RelayCall
         MattersDb db,
         VideoCalls calls,
         MediaRelay relay,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (task, call, problem) = await calls.Enter(id, callId, stop);
+        var (task, call, problem) = await calls.Enter(id, callId, ct);
         if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())?.ToProblem()) is { } refused)
             return refused;
         var path = db.Caller.Is(call.PersonId) ? VideoCall.FieldPath(call.Id) : VideoCall.DeskPath(call.Id);
-        return await relay.Publish(path, offer, new Act("task.video-send", "task", id, $"{task.Number} 视频连线开始发送"), stop);
+        return await relay.Publish(path, offer, new Act("task.video-send", "task", id, $"{task.Number} 视频连线开始发送"), ct);
     }
 
     private static async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Receive(
@@ -35,13 +35,13 @@ internal static class RelayCall
         MattersDb db,
         VideoCalls calls,
         MediaRelay relay,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (task, call, problem) = await calls.Enter(id, callId, stop);
+        var (task, call, problem) = await calls.Enter(id, callId, ct);
         if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())?.ToProblem()) is { } refused)
             return refused;
         var path = db.Caller.Is(call.PersonId) ? VideoCall.DeskPath(call.Id) : VideoCall.FieldPath(call.Id);
-        return await relay.Watch(path, offer, new Act("task.video-receive", "task", id, $"{task.Number} 视频连线开始接收"), stop);
+        return await relay.Watch(path, offer, new Act("task.video-receive", "task", id, $"{task.Number} 视频连线开始接收"), ct);
     }
 }

@@ -22,18 +22,18 @@ internal static class StartCall
         MediaServer media,
         Fences fences,
         TrackLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "video-call", OutingSide.Crew, stop);
+        var (task, problem) = await outing.Enter(id, "video-call", OutingSide.Crew, ct);
         if (problem is not null)
             return problem;
-        if (!(await TaskTime.Of(db, task, law.Rules, stop)).Holds(db.Now))
+        if (!(await TaskTime.Of(db, task, law.Rules, ct)).Holds(db.Now))
             return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，不在外出期间，不能视频连线。有事请打电话。").ToProblem();
-        if (await media.Missing(stop) is { } missing)
+        if (await media.Missing(ct) is { } missing)
             return Refusal.Of("media-missing", missing).ToProblem();
         var me = db.Caller.PersonId;
-        var call = await db.Set<VideoCall>().FirstOrDefaultAsync(each => each.TaskId == id && each.PersonId == me && each.EndedAt == null, stop);
+        var call = await db.Set<VideoCall>().FirstOrDefaultAsync(each => each.TaskId == id && each.PersonId == me && each.EndedAt == null, ct);
         var line =
             call is null ? "发起视频连线"
             : call.AnswererId is null ? "再次呼叫视频连线"
@@ -52,10 +52,10 @@ internal static class StartCall
         (call.RungAt, call.SilentSince) = (db.Now, null);
         call.BeyondFence =
             request is { Longitude: >= -180 and <= 180 and { } east, Latitude: >= -90 and <= 90 and { } north }
-            && (await fences.Of([task], stop)).TryGetValue(id, out var fence)
+            && (await fences.Of([task], ct)).TryGetValue(id, out var fence)
                 ? (int)Math.Max(0, new Coordinates(east, north).MetresTo(new(fence.Longitude, fence.Latitude)) - fence.Metres)
                 : null;
-        await calls.Keep(task, "video-call", line, stop);
+        await calls.Keep(task, "video-call", line, ct);
         return TypedResults.Ok(new Answer(call.Id));
     }
 }

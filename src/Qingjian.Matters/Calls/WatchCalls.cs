@@ -12,36 +12,36 @@ internal sealed class WatchCalls(MattersDb db, VideoCalls calls, MediaServer med
     private const int SilentMinutes = 5;
     private const int LongestHours = 2;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        var open = await db.Set<VideoCall>().Where(call => call.EndedAt == null).ToListAsync(stop);
-        var arriving = open.Count == 0 ? [] : await Arriving(stop);
+        var open = await db.Set<VideoCall>().Where(call => call.EndedAt == null).ToListAsync(ct);
+        var arriving = open.Count == 0 ? [] : await Arriving(ct);
         foreach (var call in open)
         {
-            var task = await db.Tasks.IgnoreQueryFilters().SingleAsync(each => each.Id == call.TaskId, stop);
+            var task = await db.Tasks.IgnoreQueryFilters().SingleAsync(each => each.Id == call.TaskId, ct);
             var silent = !arriving.Contains(VideoCall.FieldPath(call.Id)) && db.Now - call.RungAt > TimeSpan.FromSeconds(20);
-            if (await WhyEnded(task, call, silent, stop) is { } why)
-                await calls.End(task, call, why, stop);
+            if (await WhyEnded(task, call, silent, ct) is { } why)
+                await calls.End(task, call, why, ct);
             else if (silent != call.SilentSince.HasValue)
             {
                 call.SilentSince = silent ? db.Now : null;
-                await db.Commit(new Act("task.video-signal", "task", task.Id, $"{task.Number} 视频连线信号{(silent ? "中断" : "恢复")}"), stop);
+                await db.Commit(new Act("task.video-signal", "task", task.Id, $"{task.Number} 视频连线信号{(silent ? "中断" : "恢复")}"), ct);
                 live.Raise(CallsModule.Topic);
             }
         }
     }
 
-    private async Task<string?> WhyEnded(FieldTask task, VideoCall call, bool silent, CancellationToken stop) =>
+    private async Task<string?> WhyEnded(FieldTask task, VideoCall call, bool silent, CancellationToken ct) =>
         silent && db.Now - call.SilentSince >= TimeSpan.FromMinutes(SilentMinutes) ? $"信号中断超过{SilentMinutes}分钟"
         : db.Now - call.StartedAt >= TimeSpan.FromHours(LongestHours) ? $"已满{LongestHours}小时"
-        : !task.Crew.Exists(member => member.PersonId == call.PersonId) || !(await TaskTime.Of(db, task, law.Rules, stop)).Holds(db.Now) ? "任务已结束或者改派"
+        : !task.Crew.Exists(member => member.PersonId == call.PersonId) || !(await TaskTime.Of(db, task, law.Rules, ct)).Holds(db.Now) ? "任务已结束或者改派"
         : null;
 
-    private async Task<HashSet<string>> Arriving(CancellationToken stop)
+    private async Task<HashSet<string>> Arriving(CancellationToken ct)
     {
         try
         {
-            return [.. (await media.Streams(stop)).Where(stream => stream.Ready).Select(stream => stream.Name)];
+            return [.. (await media.Streams(ct)).Where(stream => stream.Ready).Select(stream => stream.Name)];
         }
         catch (MediaServerException)
         {

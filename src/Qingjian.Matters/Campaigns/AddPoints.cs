@@ -36,19 +36,19 @@ internal static partial class AddPoints
         IDivisions divisions,
         Desk<Campaign> desk,
         Desk<CampaignPoint> points,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await db.Set<Campaign>().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } campaign)
+        if (await db.Set<Campaign>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } campaign)
             return Problems.NotFound();
         if (campaign.State == CampaignState.Ended)
             return Refusal.Of("campaign-ended", "行动已经结束，不能再添加点位。").ToProblem();
         var group = Typed.Text(request.Group) is { Length: > 0 } named ? named : null;
         if (campaign.Lacks(group, "group") is { } lacking)
             return lacking.ToProblem();
-        var there = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).ToListAsync(stop);
+        var there = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).ToListAsync(ct);
         // A place that was removed may be pasted again; an enterprise comes back by RestorePoint, not with each label and ring.
         there.RemoveAll(each => each is { State: PointState.Removed, EnterpriseId: null });
         var found = new List<CampaignPoint>();
@@ -56,15 +56,15 @@ internal static partial class AddPoints
         {
             IReadOnlySet<string> bearing =
                 label == "重点排污单位"
-                    ? await sources.KeyUnits(stop)
-                    : await db.Segments.Where(each => each.Name == label).Select(each => each.EnterpriseId).ToHashSetAsync(stop);
+                    ? await sources.KeyUnits(ct)
+                    : await db.Segments.Where(each => each.Name == label).Select(each => each.EnterpriseId).ToHashSetAsync(ct);
             if (bearing.Count == 0)
                 return Refusal.OfField("campaign-label", "label", "没有企业带这个标签，请核对名称。").ToProblem();
-            found.AddRange((await Operating(sources, stop)).Where(each => bearing.Contains(each.Id)).Select(each => Of(each, null)));
+            found.AddRange((await Operating(sources, ct)).Where(each => bearing.Contains(each.Id)).Select(each => Of(each, null)));
         }
         if (!ReadPlaces(request.Places, db.Caller, divisions).Try(out var places, out var unread))
             return unread.ToProblem();
-        var firms = (await sources.AllEnterprises(stop)).ToLookup(each => Typed.NameKey(each.Name));
+        var firms = (await sources.AllEnterprises(ct)).ToLookup(each => Typed.NameKey(each.Name));
         var pasted = places.ConvertAll(Pasted);
         found.AddRange(pasted);
         if (request.Around is { } metres)
@@ -75,7 +75,7 @@ internal static partial class AddPoints
             if (centres.Count == 0)
                 return Refusal.OfField("campaign-around", "around", "先添加有经纬度的地点，再查找它周边的单位。").ToProblem();
             found.AddRange(
-                from firm in await Operating(sources, stop)
+                from firm in await Operating(sources, ct)
                 where firm is { Longitude: not null, Latitude: not null }
                 let near = centres.Select(centre => (centre.Name, Far: Distance(centre, firm.Longitude!.Value, firm.Latitude!.Value))).MinBy(each => each.Far)
                 where near.Far <= metres
@@ -97,7 +97,7 @@ internal static partial class AddPoints
         foreach (var point in fresh)
             points.AddNew(point, "add", $"列入{campaign.Title}");
         campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);
-        await desk.Commit(campaign, desk.BeginChange(campaign, "add-points", $"添加{fresh.Count}个点位", stop));
+        await desk.Commit(campaign, desk.BeginChange(campaign, "add-points", $"添加{fresh.Count}个点位", ct));
         return TypedResults.Ok(new Answer(fresh.Count, found.Count - fresh.Count));
 
         CampaignPoint Of(SourceEnterprise firm, string? near) => PointOf(firm, id, near, group);
@@ -176,8 +176,8 @@ internal static partial class AddPoints
     [GeneratedRegex("^(?<name>.+?)[\\s,;]+(?<east>[\\d.°度′'分″秒EW东西经]+)[\\s,;]+(?<north>[\\d.°度′'分″秒NS南北纬]+)[\\s,;]*$")]
     private static partial Regex PointLine();
 
-    public static async Task<IEnumerable<SourceEnterprise>> Operating(ISources sources, CancellationToken stop) =>
-        (await sources.AllEnterprises(stop)).Where(each => each.State == EnterpriseState.Operating);
+    public static async Task<IEnumerable<SourceEnterprise>> Operating(ISources sources, CancellationToken ct) =>
+        (await sources.AllEnterprises(ct)).Where(each => each.State == EnterpriseState.Operating);
 
     /// <summary>Those that are not there yet, each once.</summary>
     public static List<CampaignPoint> Fresh(List<CampaignPoint> found, List<CampaignPoint> there)

@@ -34,7 +34,7 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
             || !AddPoints.ReadPlaces(ask.Places, work.Caller, divisions).Try(out var places, out why)
         )
             return why;
-        var there = await rings.Sites(thing.Id, work.Stop);
+        var there = await rings.Sites(thing.Id, work.Cancellation);
         if (places.Count == 0 || there.Count + places.Count > Most)
             return Refusal.OfField("campaign-places", "places", $"一次行动可以有1到{Most}个考点。");
         var names = there.Select(site => Typed.NameKey(site.Name)).ToHashSet();

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Campaigns;
 internal sealed class AfterVisit(MattersDb db) : IAfterVisit
 {
     public async Task<Refusal?> After(FieldTask task, Visit visit, Work work) =>
-        task.PointId is { } id && await db.Set<CampaignPoint>().FirstOrDefaultAsync(each => each.Id == id, work.Stop) is { } point
+        task.PointId is { } id && await db.Set<CampaignPoint>().FirstOrDefaultAsync(each => each.Id == id, work.Cancellation) is { } point
             ? await work.Along<CampaignPoint, EndPoint, Visit>(point, visit)
             : null;
 }

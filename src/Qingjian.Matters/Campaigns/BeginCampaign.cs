@@ -40,7 +40,7 @@ internal static class BeginCampaign
         MattersDb db,
         InquiryLaw law,
         Desk<Campaign> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -75,7 +75,7 @@ internal static class BeginCampaign
             BegunBy = db.Caller.Name,
             BegunAt = db.Now,
         };
-        await desk.Commit(campaign, desk.Begin(campaign, "begin", $"新建{request.Kind.InChinese()}", stop));
+        await desk.Commit(campaign, desk.Begin(campaign, "begin", $"新建{request.Kind.InChinese()}", ct));
         return TypedResults.Ok(new Begun(campaign.Id));
     }
 }

@@ -45,7 +45,7 @@ internal sealed class RecordApproval(IUnits units) : ActOn<Campaign, RecordAppro
     {
         if (thing.Filing?.On < ask.On)
             return Refusal.OfField("campaign-days", "on", "批准日期晚于已经登记的备案日期，请核对；备案日期有误的，先重新登记备案。");
-        if ((await units.Book(work.Stop)).Find(ask.By, thing.Division) is { Own: true } unit && unit.Division == thing.Division)
+        if ((await units.Book(work.Cancellation)).Find(ask.By, thing.Division) is { Own: true } unit && unit.Division == thing.Division)
             return Refusal.OfField("campaign-own-approval", "by", "本机关不能批准自己的专项检查。请填写县级以上政府或者上一级机关。");
         var (was, now) = (thing.Approval, thing.Approval = new(Typed.Line(ask.By), Typed.Line(ask.Number), ask.On, ask.FromAbove, thing.From, thing.Until));
         work.Say($"{(was is null ? "" : "更正为")}{now.By}于{BeijingTime.InChinese(now.On)}{(now.FromAbove ? "部署" : "批准")}，{now.Number}");

@@ -62,12 +62,12 @@ internal static class CampaignBoard
         IReadOnlyList<RingComplaint>? Complaints
     );
 
-    public static async Task<Results<Ok<Board>, ProblemHttpResult>> Handle(string id, MattersDb db, ExamRings rings, CancellationToken stop)
+    public static async Task<Results<Ok<Board>, ProblemHttpResult>> Handle(string id, MattersDb db, ExamRings rings, CancellationToken ct)
     {
-        if (await db.Set<Campaign>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } campaign)
+        if (await db.Set<Campaign>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } campaign)
             return Problems.NotFound();
-        var sites = await rings.Sites(id, stop);
-        var points = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).OrderBy(each => each.Id).ToListAsync(stop);
+        var sites = await rings.Sites(id, ct);
+        var points = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).OrderBy(each => each.Id).ToListAsync(ct);
         var spots = points.ConvertAll(point =>
         {
             var ring = ExamSite.Around(sites, point.Longitude, point.Latitude);
@@ -78,8 +78,8 @@ internal static class CampaignBoard
             .AsNoTracking()
             .Where(each => each.CampaignId == id && each.State != ProblemState.Withdrawn)
             .OrderBy(each => each.Id)
-            .ToListAsync(stop);
-        var rechecks = db.Caller.May(Duty.ReadClues) ? await RecheckProblem.Latest(db, id, stop) : [];
+            .ToListAsync(ct);
+        var rechecks = db.Caller.May(Duty.ReadClues) ? await RecheckProblem.Latest(db, id, ct) : [];
         return TypedResults.Ok(
             new Board(
                 sites.ConvertAll(s => new Ring(
@@ -96,7 +96,7 @@ internal static class CampaignBoard
                 )),
                 spots,
                 problems.ConvertAll(problem => Of(problem, spots, sites, rechecks.GetValueOrDefault(problem.Id))),
-                sites.Count > 0 && db.Caller.May(Duty.ReadClues) ? await Complaints(campaign, sites, spots, db, stop) : null
+                sites.Count > 0 && db.Caller.May(Duty.ReadClues) ? await Complaints(campaign, sites, spots, db, ct) : null
             )
         );
     }
@@ -108,7 +108,7 @@ internal static class CampaignBoard
         return new(it.Id, it.Version, spot?.Point.Id, it.Target, it.Matter, it.State, it.Owner, it.MendBy, it.HandedTo, it.Proposal(), quiet, recheck);
     }
 
-    private static async Task<List<RingComplaint>> Complaints(Campaign campaign, List<ExamSite> sites, List<Spot> spots, MattersDb db, CancellationToken stop)
+    private static async Task<List<RingComplaint>> Complaints(Campaign campaign, List<ExamSite> sites, List<Spot> spots, MattersDb db, CancellationToken ct)
     {
         var (first, last) = (BeijingTime.StartOf(campaign.From), BeijingTime.EndOf(campaign.Until));
         var within = spots
@@ -119,12 +119,12 @@ internal static class CampaignBoard
             .Where(clue => clue.SourceCode == "public_complaint" && clue.RegisteredAt >= first && clue.RegisteredAt <= last)
             .OrderByDescending(clue => clue.RegisteredAt)
             .ThenBy(clue => clue.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var ids = clues.Select(clue => clue.TaskId).OfType<string>().ToList();
         var arrivals = await db
             .Tasks.Where(task => ids.Contains(task.Id) && task.ArrivedAt != null)
             .Select(task => new { task.Id, task.ArrivedAt })
-            .ToDictionaryAsync(task => task.Id, task => task.ArrivedAt, stop);
+            .ToDictionaryAsync(task => task.Id, task => task.ArrivedAt, ct);
         return
         [
             .. from clue in clues

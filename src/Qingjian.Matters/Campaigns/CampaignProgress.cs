@@ -19,22 +19,22 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
     public static void Map(RouteGroupBuilder campaigns)
     {
         campaigns
-            .MapGet("/totals", async (CampaignProgress progress, CancellationToken stop) => TypedResults.Ok(await progress.All(stop)))
+            .MapGet("/totals", async (CampaignProgress progress, CancellationToken ct) => TypedResults.Ok(await progress.All(ct)))
             .Requires(Duty.ReadCases)
             .WithSummary("各专项行动的合计");
         campaigns
             .MapGet(
                 "/{id}/progress",
-                async Task<Results<Ok<Progress>, ProblemHttpResult>> (string id, MattersDb db, CampaignProgress progress, CancellationToken stop) =>
-                    await db.Set<Campaign>().AnyAsync(each => each.Id == id, stop)
-                        ? TypedResults.Ok(await progress.Of(id, null, null, stop))
+                async Task<Results<Ok<Progress>, ProblemHttpResult>> (string id, MattersDb db, CampaignProgress progress, CancellationToken ct) =>
+                    await db.Set<Campaign>().AnyAsync(each => each.Id == id, ct)
+                        ? TypedResults.Ok(await progress.Of(id, null, null, ct))
                         : Problems.NotFound()
             )
             .Requires(Duty.ReadCases)
             .WithSummary("专项行动的每日统计");
     }
 
-    private async Task<List<Totals>> All(CancellationToken stop)
+    private async Task<List<Totals>> All(CancellationToken ct)
     {
         var points = await db.Set<CampaignPoint>()
             .EvenWithheld()
@@ -47,7 +47,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
                 Done = of.Count(each => each.State == PointState.Clean || each.State == PointState.Found),
                 Found = of.Count(each => each.State == PointState.Found),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var problems = await db.Set<Problem>()
             .Where(each => each.CampaignId != null && each.State != ProblemState.Withdrawn)
             .GroupBy(each => each.CampaignId!)
@@ -57,7 +57,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
                 Count = of.Count(),
                 Mended = of.Count(each => each.State == ProblemState.Closed),
             })
-            .ToDictionaryAsync(each => each.Key, stop);
+            .ToDictionaryAsync(each => each.Key, ct);
         return points.ConvertAll(each => new Totals(
             each.Key,
             each.Points,
@@ -69,7 +69,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
     }
 
     /// <summary>The figures of one campaign; with two Beijing days only what was done between them.</summary>
-    public async Task<Progress> Of(string id, DateOnly? from, DateOnly? until, CancellationToken stop)
+    public async Task<Progress> Of(string id, DateOnly? from, DateOnly? until, CancellationToken ct)
     {
         var points = await db.Set<CampaignPoint>()
             .EvenWithheld()
@@ -82,11 +82,11 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
                 each.State,
                 each.VisitedAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var problems = await db.Set<Problem>()
             .Where(each => each.CampaignId == id && each.State != ProblemState.Withdrawn)
             .Select(each => each.State)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var rows = points.ConvertAll(each =>
             (
                 County: divisions.Find(each.Division[..Math.Min(6, each.Division.Length)])?.Name ?? each.Division,

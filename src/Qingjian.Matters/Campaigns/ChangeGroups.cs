@@ -20,9 +20,9 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
 
     public override async Task<Refusal?> Do(Campaign thing, Request ask, Work work)
     {
-        if (await work.Check([Members], await Stranger(thing, ask.Members, work.Stop)) is { } stranger)
+        if (await work.Check([Members], await Stranger(thing, ask.Members, work.Cancellation)) is { } stranger)
             return stranger;
-        var book = await units.Book(work.Stop);
+        var book = await units.Book(work.Cancellation);
         if (
             Names(ask.Partners).Select(partner => book.Unknown("partners", partner, thing.Division, work)).FirstOrDefault(why => why is not null) is { } unknown
         )
@@ -38,9 +38,9 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
         return null;
     }
 
-    private async Task<string?> Stranger(Campaign thing, string members, CancellationToken stop)
+    private async Task<string?> Stranger(Campaign thing, string members, CancellationToken ct)
     {
-        var known = (await officers.Colleagues(thing.Division, stop))
+        var known = (await officers.Colleagues(thing.Division, ct))
             .SelectMany(each => new[] { each.Name, $"{each.Name}（{each.Organisation.ShortName}）" })
             .Select(Typed.NameKey)
             .ToHashSet();
@@ -73,7 +73,7 @@ internal sealed class SharePoints(MattersDb db) : ActOn<Campaign, SharePoints.Re
             .OrderBy(each => each.Near ?? "")
             .ThenBy(each => each.Id)
             .Take(ask.Count)
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         if (points.Count == 0 || from == to)
             return Refusal.OfField("campaign-nothing", "from", from == to ? "请选择两个不同的组。" : "这个组没有待查的点位。");
         foreach (var point in points)
@@ -91,7 +91,7 @@ internal sealed class RegroupPoint(MattersDb db) : ActOn<CampaignPoint, RegroupP
 
     public override async Task<Refusal?> Do(CampaignPoint thing, Request ask, Work work)
     {
-        if (await db.FindAsync<Campaign>([thing.CampaignId], work.Stop) is not { State: not CampaignState.Ended } campaign)
+        if (await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
             return Refusal.Of("campaign-ended", "行动已经结束，不能再改分组。");
         if (campaign.Lacks(ask.Group.Trim(), "group") is { } lacking)
             return lacking;

@@ -18,12 +18,12 @@ internal static class CorrectCampaign
     public static async Task<Refusal?> WithdrawCampaign(Correcting<Campaign> slip)
     {
         var (db, id) = (slip.Get<MattersDb>(), slip.Thing.Id);
-        var points = await db.Set<CampaignPoint>().EvenWithheld().Where(each => each.CampaignId == id).ToListAsync(slip.Work.Stop);
+        var points = await db.Set<CampaignPoint>().EvenWithheld().Where(each => each.CampaignId == id).ToListAsync(slip.Work.Cancellation);
         if (points.Exists(point => point.VisitedAt is not null || point.TaskId is not null))
             return Refusal.Of("campaign-begun", "已经有点位检查过或者派发了检查，不能撤回；请结束行动，并在总结里写明原因。");
         foreach (var point in points)
             slip.With(point).Withdraw();
-        foreach (var site in await db.Set<ExamSite>().Where(each => each.CampaignId == id).ToListAsync(slip.Work.Stop))
+        foreach (var site in await db.Set<ExamSite>().Where(each => each.CampaignId == id).ToListAsync(slip.Work.Cancellation))
             slip.With(site).Withdraw();
         slip.Follows("点位", $"{points.Count}个点位和考点一并撤回");
         return null;
@@ -32,7 +32,7 @@ internal static class CorrectCampaign
     public static async Task<Refusal?> FollowPoint(Correcting<CampaignPoint> slip)
     {
         var point = slip.Thing;
-        if (await slip.Get<MattersDb>().Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId, slip.Work.Stop) is not { } problem)
+        if (await slip.Get<MattersDb>().Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId, slip.Work.Cancellation) is not { } problem)
             return null;
         if (problem.State != ProblemState.Listed)
         {
@@ -53,7 +53,7 @@ internal static class CorrectCampaign
             return why;
         if (AddPoints.DivisionAt(site.Longitude, site.Latitude, slip.Work.Caller, slip.Get<IDivisions>()) is not { } division)
             return Refusal.Of("campaign-place", AddPoints.Outside);
-        if ((await rings.Sites(site.CampaignId, slip.Work.Stop)).Exists(other => other.Id != site.Id && Typed.NameKey(other.Name) == Typed.NameKey(site.Name)))
+        if ((await rings.Sites(site.CampaignId, slip.Work.Cancellation)).Exists(other => other.Id != site.Id && Typed.NameKey(other.Name) == Typed.NameKey(site.Name)))
             return Refusal.Of("campaign-places", $"已经有考点“{site.Name}”；同名的请加上区县或者校区。");
         (site.QuietHours, site.Division) = (hours, division);
         if (!slip.Changed(nameof(ExamSite.Name), nameof(ExamSite.Longitude), nameof(ExamSite.Latitude), nameof(ExamSite.Radius)))
@@ -79,20 +79,20 @@ internal sealed class ReopenPoint(MattersDb db) : ActOn<CampaignPoint, Reasoned>
 {
     public override async Task<Refusal?> Not(CampaignPoint thing, Work work) =>
         thing.TaskId is not null ? Refusal.Of("point-inspected", "这个结果来自检查笔录，请在任务中办理。")
-        : (await db.FindAsync<Campaign>([thing.CampaignId], work.Stop))?.State != CampaignState.Running ? Refusal.Of("campaign-not-running", "行动已经结束。")
-        : await ProblemOf(thing, work.Stop) is { State: not ProblemState.Listed } problem
+        : (await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation))?.State != CampaignState.Running ? Refusal.Of("campaign-not-running", "行动已经结束。")
+        : await ProblemOf(thing, work.Cancellation) is { State: not ProblemState.Listed } problem
             ? Refusal.Of("point-problem", $"问题{problem.Number}已经交办，请先在它的页面撤回。")
         : null;
 
     public override async Task<Refusal?> Do(CampaignPoint thing, Reasoned ask, Work work)
     {
-        if (await ProblemOf(thing, work.Stop) is { } problem && await work.Along<Problem, DropProblem, Reasoned>(problem, ask) is { } refused)
+        if (await ProblemOf(thing, work.Cancellation) is { } problem && await work.Along<Problem, DropProblem, Reasoned>(problem, ask) is { } refused)
             return refused;
         work.Say($"撤回结果：{thing.State.InChinese()}{(thing.Note is null ? "" : $"，{thing.Note}")}");
         (thing.Note, thing.VisitedBy, thing.VisitedAt, thing.ProblemId, thing.FileIds) = (null, null, null, null, []);
         return null;
     }
 
-    private Task<Problem?> ProblemOf(CampaignPoint point, CancellationToken stop) =>
-        db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId && each.State != ProblemState.Withdrawn, stop);
+    private Task<Problem?> ProblemOf(CampaignPoint point, CancellationToken ct) =>
+        db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId && each.State != ProblemState.Withdrawn, ct);
 }

@@ -32,7 +32,7 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
     public override async Task<bool> Useful(CampaignPoint thing, Work work) => await Not(thing, work) is null;
 
     public override async Task<Refusal?> Not(CampaignPoint thing, Work work) =>
-        await db.FindAsync<Campaign>([thing.CampaignId], work.Stop) is { Kind: CampaignKind.Survey, State: CampaignState.Running }
+        await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is { Kind: CampaignKind.Survey, State: CampaignState.Running }
             ? null
             : Refusal.Of("survey-not-running", "只有进行中的排查可以登记新发现的污染源。");
 
@@ -44,13 +44,13 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         )
             return Refusal.OfField("survey-place", "longitude", "位置不在管辖范围内，请核对经度和纬度是否填反。");
         if (
-            (await files.Find([.. ask.FileIds], work.Stop)).Count(file => file.Type.StartsWith("image/", StringComparison.Ordinal))
+            (await files.Find([.. ask.FileIds], work.Cancellation)).Count(file => file.Type.StartsWith("image/", StringComparison.Ordinal))
             < ask.FileIds.Distinct().Count()
         )
             return Refusal.OfField("survey-photos", "fileIds", "请上传现场的照片，不要用其他文件。");
         var (name, key) = (Typed.Line(ask.Name), Typed.NameKey(ask.Name));
-        var found = await db.Set<CampaignPoint>().Where(each => each.State == PointState.Discovered).Select(each => each.Name).ToListAsync(work.Stop);
-        if ((await sources.AllEnterprises(work.Stop)).Select(each => each.Name).Concat(found).Any(known => Typed.NameKey(known) == key))
+        var found = await db.Set<CampaignPoint>().Where(each => each.State == PointState.Discovered).Select(each => each.Name).ToListAsync(work.Cancellation);
+        if ((await sources.AllEnterprises(work.Cancellation)).Select(each => each.Name).Concat(found).Any(known => Typed.NameKey(known) == key))
             return Refusal.OfField("survey-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
         var owner = $"责任主体：{(Typed.Text(ask.Owner) is { Length: > 0 } named ? named : "待查")}";
         var point = new CampaignPoint

@@ -4,18 +4,18 @@ namespace Qingjian.Matters.Campaigns;
 [StoredName("DropDoubledPoints", Title = "移除档案合并后重复的点位")]
 internal sealed class DropDoubledPoints(MattersDb db, Desk<CampaignPoint> desk) : IHear<SourcesMerged>
 {
-    public async Task Hear(SourcesMerged fact, CancellationToken stop)
+    public async Task Hear(SourcesMerged fact, CancellationToken ct)
     {
         var points = await db.Set<CampaignPoint>()
             .AsNoTracking()
             .Where(each => each.EnterpriseId == fact.EnterpriseId && each.State != PointState.Removed && each.State != PointState.Missed)
             .OrderBy(each => each.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var doubled = points
             .GroupBy(each => each.CampaignId)
             .SelectMany(same => same.OrderBy(each => each.State == PointState.Waiting).Skip(1))
             .Where(each => each.State == PointState.Waiting);
-        await desk.Each<DropPoint, DropPoint.Why>(doubled.Select(each => each.Id), _ => new("档案合并后重复列入"), stop);
+        await desk.Each<DropPoint, DropPoint.Why>(doubled.Select(each => each.Id), _ => new("档案合并后重复列入"), ct);
     }
 }
 

@@ -11,7 +11,7 @@ internal sealed class EndCampaign(MattersDb db) : ActOn<Campaign, EndCampaign.Re
 
     public override async Task<Refusal?> Do(Campaign thing, Request ask, Work work)
     {
-        var waiting = await db.Set<CampaignPoint>().Where(each => each.CampaignId == thing.Id && each.State == PointState.Waiting).ToListAsync(work.Stop);
+        var waiting = await db.Set<CampaignPoint>().Where(each => each.CampaignId == thing.Id && each.State == PointState.Waiting).ToListAsync(work.Cancellation);
         var why = Typed.Text(ask.Unvisited);
         if (waiting.Count > 0 && why.Length == 0)
             return Refusal.OfField("campaign-unvisited", "unvisited", $"还有{waiting.Count}个点位没有查，请写明原因。");

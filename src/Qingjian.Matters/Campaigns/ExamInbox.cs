@@ -9,23 +9,23 @@ internal sealed class ExamInbox(MattersDb db) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.HandleTasks))
             return InboxSlice.Empty;
         var (now, rows) = (db.Now, new List<InboxItem>());
         var running = db.Set<Campaign>().AsNoTracking().Where(each => each.Kind == CampaignKind.Exams && each.State == CampaignState.Running);
-        foreach (var campaign in await running.ToListAsync(stop))
+        foreach (var campaign in await running.ToListAsync(ct))
         {
             var sites = await db.Set<ExamSite>()
                 .AsNoTracking()
                 .Where(site => site.CampaignId == campaign.Id && site.State == ExamSiteState.InUse && site.EndsAt > now)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             var waiting = await db.Set<CampaignPoint>()
                 .AsNoTracking()
                 .Where(point => point.CampaignId == campaign.Id)
                 .Where(point => point.State == PointState.Waiting || point.State == PointState.Inspecting || point.State == PointState.Missed)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             var dues = waiting.Select(point => ExamSite.Around(sites, point.Longitude, point.Latitude)?.Site.BeginsAt).OfType<DateTimeOffset>().ToList();
             if (dues.Count > 0)
                 rows.Add(

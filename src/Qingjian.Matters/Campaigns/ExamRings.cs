@@ -4,9 +4,9 @@ namespace Qingjian.Matters.Campaigns;
 internal sealed class ExamRings(MattersDb db, ISources sources)
 {
     /// <summary>The sites in use, with those that the running act has added or changed.</summary>
-    public async Task<List<ExamSite>> Sites(string campaignId, CancellationToken stop)
+    public async Task<List<ExamSite>> Sites(string campaignId, CancellationToken ct)
     {
-        await db.Set<ExamSite>().Where(each => each.CampaignId == campaignId).LoadAsync(stop);
+        await db.Set<ExamSite>().Where(each => each.CampaignId == campaignId).LoadAsync(ct);
         return [.. db.Set<ExamSite>().Local.Where(each => each.CampaignId == campaignId && each.State == ExamSiteState.InUse).OrderBy(each => each.Id)];
     }
 
@@ -18,8 +18,8 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
             .EvenWithheld()
             .AsNoTracking()
             .Where(each => each.CampaignId == campaign.Id && (each.State != PointState.Removed || each.Note != LeaveRing.Note))
-            .ToListAsync(work.Stop);
-        var found = (await AddPoints.Operating(sources, work.Stop))
+            .ToListAsync(work.Cancellation);
+        var found = (await AddPoints.Operating(sources, work.Cancellation))
             .Select(firm =>
                 ExamSite.Around(sites, firm.Longitude, firm.Latitude) is { } ring ? AddPoints.PointOf(firm, campaign.Id, ring.Site.Name, group) : null
             )
@@ -37,10 +37,10 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
     /// <param name="name">The name that it had.</param>
     public async Task<Refusal?> Follow(ExamSite site, string name, Work work)
     {
-        if (await db.FindAsync<Campaign>([site.CampaignId], work.Stop) is not { State: not CampaignState.Ended } campaign)
+        if (await db.FindAsync<Campaign>([site.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
             return null;
-        var sites = await Sites(site.CampaignId, work.Stop);
-        var points = await db.Set<CampaignPoint>().Where(each => each.CampaignId == site.CampaignId && each.Near == name).ToListAsync(work.Stop);
+        var sites = await Sites(site.CampaignId, work.Cancellation);
+        var points = await db.Set<CampaignPoint>().Where(each => each.CampaignId == site.CampaignId && each.Near == name).ToListAsync(work.Cancellation);
         foreach (var point in points)
         {
             point.Near = ExamSite.Around(sites, point.Longitude, point.Latitude)?.Site.Name;
@@ -75,7 +75,7 @@ internal sealed class PledgePoint(MattersDb db) : ActOn<CampaignPoint, PledgePoi
     public override async Task<bool> Useful(CampaignPoint thing, Work work) => await Not(thing, work) is null;
 
     public override async Task<Refusal?> Not(CampaignPoint thing, Work work) =>
-        await db.FindAsync<Campaign>([thing.CampaignId], work.Stop) is { Kind: CampaignKind.Exams, State: not CampaignState.Ended }
+        await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is { Kind: CampaignKind.Exams, State: not CampaignState.Ended }
             ? null
             : Refusal.Of("campaign-no-exam", "只有还没有结束的绿色护考可以登记承诺停工。");
 

@@ -41,10 +41,10 @@ internal static class GuestPoints
         string id,
         NoteOnTask.Request request,
         Desk<CampaignPoint> desk,
-        CancellationToken stop
-    ) => (await desk.Ask<AccompanyVisit, NoteOnTask.Request>(id, request, stop)).Try(out _, out var problem) ? TypedResults.NoContent() : problem;
+        CancellationToken ct
+    ) => (await desk.Ask<AccompanyVisit, NoteOnTask.Request>(id, request, ct)).Try(out _, out var problem) ? TypedResults.NoContent() : problem;
 
-    private static async Task<Ok<List<Joined>>> Read(MattersDb db, ISources sources, CancellationToken stop)
+    private static async Task<Ok<List<Joined>>> Read(MattersDb db, ISources sources, CancellationToken ct)
     {
         var (me, today) = (db.Caller.PersonId, db.Today);
         var joined = await (
@@ -55,16 +55,16 @@ internal static class GuestPoints
             select new { Campaign = campaign, guest.Group }
         )
             .AsNoTracking()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var points = await db.Set<CampaignPoint>()
             .AsNoTracking()
             .Where(point => point.State != PointState.Removed)
             .OrderBy(point => point.Name)
-            .ToListAsync(stop);
-        var firms = await sources.Enterprises([.. points.Select(point => point.EnterpriseId).OfType<string>()], stop);
+            .ToListAsync(ct);
+        var firms = await sources.Enterprises([.. points.Select(point => point.EnterpriseId).OfType<string>()], ct);
         var visits = points.Select(point => point.TaskId).OfType<string>().ToList();
         var notes = (
-            await db.Tasks.AsNoTracking().Where(task => visits.Contains(task.Id)).Select(task => new { task.Id, task.Companions }).ToListAsync(stop)
+            await db.Tasks.AsNoTracking().Where(task => visits.Contains(task.Id)).Select(task => new { task.Id, task.Companions }).ToListAsync(ct)
         ).ToDictionary(task => task.Id, task => task.Companions.FirstOrDefault(each => each.PersonId == me)?.Note);
         return TypedResults.Ok(
             joined.ConvertAll(one => new Joined(
@@ -110,8 +110,8 @@ internal sealed class AccompanyVisit(MattersDb db) : ActOn<CampaignPoint, NoteOn
     {
         var me = work.Caller.PersonId;
         if (
-            await db.Tasks.SingleOrDefaultAsync(task => task.Id == thing.TaskId && task.ArrivedAt != null, work.Stop) is not { } visit
-            || await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == thing.CampaignId && one.PersonId == me, work.Stop) is not { } guest
+            await db.Tasks.SingleOrDefaultAsync(task => task.Id == thing.TaskId && task.ArrivedAt != null, work.Cancellation) is not { } visit
+            || await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == thing.CampaignId && one.PersonId == me, work.Cancellation) is not { } guest
         )
             return Refusal.Of("point-not-inspected", "本地执法人员还没有到这个点位检查。自己查看的，请点“登记结果”。");
         work.Because(ask.Note);

@@ -10,11 +10,11 @@ internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask make
 
     public override async Task<Refusal?> Do(CampaignPoint thing, Plain ask, Work work)
     {
-        if (await db.FindAsync<Campaign>([thing.CampaignId], work.Stop) is not { State: CampaignState.Running } campaign)
+        if (await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is not { State: CampaignState.Running } campaign)
             return Refusal.Of("campaign-not-running", "行动还没有启动，或者已经结束。");
-        if (await sources.Enterprise(thing.EnterpriseId!, work.Stop) is not { State: EnterpriseState.Operating } source)
+        if (await sources.Enterprise(thing.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
             return Refusal.Of("point-closed", $"{thing.Name}已不在生产，请登记为未能检查。");
-        var task = await maker.For(source, new(campaign.Title, campaign.Scheme) { CampaignId = campaign.Id, PointId = thing.Id }, work.Stop);
+        var task = await maker.For(source, new(campaign.Title, campaign.Scheme) { CampaignId = campaign.Id, PointId = thing.Id }, work.Cancellation);
         if (campaign.Matters.Count > 0)
             task.Matters = campaign.Matters;
         work.Begins(task, "plan", $"发起检查，来自{campaign.Title}").Say("派发检查").At($"/tasks/{task.Id}");

@@ -19,13 +19,13 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : A
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");
         if (ask.From < thing.From || ask.Until > work.Today)
             return Refusal.OfField("campaign-span", ask.Until > work.Today ? "until" : "from", $"通报的时间在行动开始（{thing.From:yyyy-MM-dd}）到今天之间。");
-        var (whole, span) = (await progress.Of(thing.Id, null, null, work.Stop), await progress.Of(thing.Id, ask.From, ask.Until, work.Stop));
+        var (whole, span) = (await progress.Of(thing.Id, null, null, work.Cancellation), await progress.Of(thing.Id, ask.From, ask.Until, work.Cancellation));
         var worst = await db.Set<Problem>()
             .AsNoTracking()
             .Where(each => each.CampaignId == thing.Id && each.FoundOn >= ask.From && each.FoundOn <= ask.Until && each.State != ProblemState.Withdrawn)
             .OrderBy(each => each.ListedAt)
             .Take(30)
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         work.Say($"编发{ask.From:MM-dd}至{ask.Until:MM-dd}通报");
         return await work.Issue(
             "BULLETIN",

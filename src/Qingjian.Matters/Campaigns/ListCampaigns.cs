@@ -111,10 +111,10 @@ internal static class ListCampaigns
         MattersDb db,
         FileStore files,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        (await db.Set<CampaignPoint>().AsNoTracking().SingleOrDefaultAsync(point => point.Id == id, stop))?.FileIds.Contains(file) == true
-            ? await files.ShowNamed(file, http, stop)
+        (await db.Set<CampaignPoint>().AsNoTracking().SingleOrDefaultAsync(point => point.Id == id, ct))?.FileIds.Contains(file) == true
+            ? await files.ShowNamed(file, http, ct)
             : Problems.NotFound();
 
     private static IQueryable<CampaignPoint> Rows(MattersDb db, Filter filter) =>

@@ -22,20 +22,20 @@ internal static class ReadCampaignPlan
 
     private static readonly Orders<Campaign> Order = new("-from") { ["from"] = each => each.From };
 
-    public static async Task<Results<Ok<Plan>, ProblemHttpResult>> Handle(string id, MattersDb db, InviteGuest invite, CancellationToken stop)
+    public static async Task<Results<Ok<Plan>, ProblemHttpResult>> Handle(string id, MattersDb db, InviteGuest invite, CancellationToken ct)
     {
-        if (await db.Set<Campaign>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } campaign)
+        if (await db.Set<Campaign>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } campaign)
             return Problems.NotFound();
         var (first, last) = (new DateOnly(campaign.From.Year, 1, 1), new DateOnly(campaign.From.Year, 12, 31));
         var ofYear = await db.OnRecord<Campaign>()
             .Where(each => each.Division == campaign.Division && Campaign.Inspecting.Contains(each.Kind) && each.From >= first && each.From <= last)
             .Select(each => each.Approval)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var guests = await db.Set<CampaignGuest>()
             .Where(one => one.CampaignId == id)
             .OrderBy(one => one.Name)
             .Select(one => new Guest(one.PersonId, one.Name, one.Unit, one.Certificate, one.Group))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             new Plan(
                 Campaign.Inspecting.Contains(campaign.Kind),
@@ -44,17 +44,17 @@ internal static class ReadCampaignPlan
                 campaign.Notice,
                 ofYear.Count(approval => approval is not { FromAbove: true }),
                 guests,
-                db.Caller.May(Duty.DispatchTasks) ? await invite.Offered(campaign, stop) : []
+                db.Caller.May(Duty.DispatchTasks) ? await invite.Offered(campaign, ct) : []
             )
         );
     }
 
-    public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, CancellationToken stop) =>
+    public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, CancellationToken ct) =>
         TypedResults.Ok(
             await db.OnRecord<Campaign>()
                 .Where(each => each.Notice != null)
                 .Saying(query, each => each.Title)
                 .In(query.Division)
-                .ToPage(query, Order, each => new Shown(each.Id, each.Title, divisions.NameOf(each.Division), each.Approval!, each.Notice!), stop)
+                .ToPage(query, Order, each => new Shown(each.Id, each.Title, divisions.NameOf(each.Division), each.Approval!, each.Notice!), ct)
         );
 }

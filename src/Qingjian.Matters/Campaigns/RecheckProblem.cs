@@ -21,28 +21,28 @@ internal static class RecheckProblem
         ISources sources,
         MakeTask maker,
         Desk<FieldTask> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Problem>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.ProblemId && each.CampaignId == id, stop) is not { } problem)
+        if (await db.Set<Problem>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.ProblemId && each.CampaignId == id, ct) is not { } problem)
             return Problems.NotFound();
         if (!problem.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.Of("recheck-foreign", "这个问题不在您的辖区，请由当地或者上级机关派人复查。").ToProblem();
         if (problem.State is ProblemState.Closed or ProblemState.Withdrawn)
             return Refusal.Of("recheck-ended", "这个问题已经销号或者撤销，不用复查。").ToProblem();
-        if ((await Latest(db, id, stop)).GetValueOrDefault(problem.Id) is { Found: null })
+        if ((await Latest(db, id, ct)).GetValueOrDefault(problem.Id) is { Found: null })
             return Refusal.Of("recheck-open", "已经安排了复查，请刷新后打开那项任务。").ToProblem();
         var purpose = new MakeTask.Purpose("整改复查", $"核实{problem.Number}是否已经改正：{problem.Matter}") { ProblemId = problem.Id, CampaignId = id };
         var task =
-            problem.EnterpriseId is { } firm && await sources.Enterprise(firm, stop) is { } source
-                ? await maker.For(source, purpose, stop)
-                : await maker.For(problem.EnterpriseId, problem.Target, problem.Division, problem.Place, purpose, stop);
-        await desk.Commit(task, desk.Begin(task, "plan", $"发起复查，来自问题 {problem.Number}", stop));
+            problem.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source
+                ? await maker.For(source, purpose, ct)
+                : await maker.For(problem.EnterpriseId, problem.Target, problem.Division, problem.Place, purpose, ct);
+        await desk.Commit(task, desk.Begin(task, "plan", $"发起复查，来自问题 {problem.Number}", ct));
         return TypedResults.Ok(new Begun(task.Id));
     }
 
     /// <summary>By problem, the latest recheck that the reader may know of. One that was merged into another task is as far as that one.</summary>
-    public static async Task<Dictionary<string, Recheck>> Latest(MattersDb db, string campaignId, CancellationToken stop)
+    public static async Task<Dictionary<string, Recheck>> Latest(MattersDb db, string campaignId, CancellationToken ct)
     {
         var tasks = await (
             from own in db.Tasks
@@ -53,7 +53,7 @@ internal static class RecheckProblem
             select new { own.ProblemId, Visit = visit }
         )
             .AsNoTracking()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return tasks.DistinctBy(each => each.ProblemId).ToDictionary(each => each.ProblemId!, each => Of(each.Visit));
     }
 

@@ -34,9 +34,9 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
         var note = Typed.Text(ask.Note);
         if (ask.Result != PointResult.Clean && note.Length == 0)
             return Refusal.OfField("point-note", "note", ask.Result == PointResult.Found ? "请写明有什么问题。" : "请写明为什么没有查成。");
-        if ((await db.FindAsync<Campaign>([thing.CampaignId], work.Stop))?.State != CampaignState.Running)
+        if ((await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation))?.State != CampaignState.Running)
             return Refusal.Of("campaign-not-running", "行动还没有启动，或者已经结束。");
-        if ((await files.Find([.. ask.FileIds ?? []], work.Stop)).Count < (ask.FileIds?.Distinct().Count() ?? 0))
+        if ((await files.Find([.. ask.FileIds ?? []], work.Cancellation)).Count < (ask.FileIds?.Distinct().Count() ?? 0))
             return Refusal.OfField("file-unknown", "fileIds", "有照片没有找到，请重新上传。");
         var photos = ask.FileIds ?? (db.Entry(thing).Property(point => point.State).OriginalValue == PointState.Clean ? thing.FileIds : []);
         (thing.Note, thing.FileIds, thing.VisitedBy, thing.VisitedAt) = (note.Length > 0 ? note : null, photos, work.Caller.Name, work.Now);
@@ -52,7 +52,7 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
                 BeforeIds = thing.FileIds,
                 CampaignId = thing.CampaignId,
             },
-            work.Stop
+            work.Cancellation
         );
         thing.ProblemId = problem.Id;
         work.Begins(problem, "list", $"列入问题清单，来自点位 {thing.Name}");

@@ -5,13 +5,13 @@ internal sealed class RestorePoint(MattersDb db) : ActOn<CampaignPoint, Plain>
 {
     public override async Task<Refusal?> Do(CampaignPoint thing, Plain ask, Work work)
     {
-        if (await db.FindAsync<Campaign>([thing.CampaignId], work.Stop) is not { State: not CampaignState.Ended })
+        if (await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended })
             return Refusal.Of("campaign-ended", "行动已经结束，不能再添加点位。");
         var others = await db.Set<CampaignPoint>()
             .AsNoTracking()
             .Where(each => each.CampaignId == thing.CampaignId && each.Id != thing.Id && each.State != PointState.Removed)
             .Where(each => each.EnterpriseId == thing.EnterpriseId)
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         return AddPoints.Fresh([thing], others) is [] ? Refusal.Of("point-known", $"{thing.Name}已经在这次行动中，不必重新列入。") : null;
     }
 }

@@ -10,10 +10,10 @@ internal sealed record Whereabouts(double Longitude, double Latitude)
 internal sealed class Sites(MattersDb db, ISources sources)
 {
     /// <returns>The site of each of these by its source and its clue; null where neither has one.</returns>
-    public async Task<Func<string?, string?, Whereabouts?>> Of(IEnumerable<(string? EnterpriseId, string? ClueId)> things, CancellationToken stop)
+    public async Task<Func<string?, string?, Whereabouts?>> Of(IEnumerable<(string? EnterpriseId, string? ClueId)> things, CancellationToken ct)
     {
         var all = things.ToList();
-        var firms = await sources.Enterprises([.. all.Select(each => each.EnterpriseId).OfType<string>().Distinct()], stop);
+        var firms = await sources.Enterprises([.. all.Select(each => each.EnterpriseId).OfType<string>().Distinct()], ct);
         var ids = all.Select(each => each.ClueId).OfType<string>().ToList();
         var seen = await db
             .Clues.Where(clue => ids.Contains(clue.Id))
@@ -23,7 +23,7 @@ internal sealed class Sites(MattersDb db, ISources sources)
                 clue.Longitude,
                 clue.Latitude,
             })
-            .ToDictionaryAsync(clue => clue.Id, clue => Whereabouts.Of(clue.Longitude, clue.Latitude), stop);
+            .ToDictionaryAsync(clue => clue.Id, clue => Whereabouts.Of(clue.Longitude, clue.Latitude), ct);
         return (enterpriseId, clueId) =>
             (firms.GetValueOrDefault(enterpriseId ?? "") is { } firm ? Whereabouts.Of(firm.Longitude, firm.Latitude) : null)
             ?? seen.GetValueOrDefault(clueId ?? "");

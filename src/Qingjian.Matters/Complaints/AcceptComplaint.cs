@@ -30,18 +30,18 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
 
     public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
     {
-        var firm = string.IsNullOrEmpty(ask.EnterpriseId) ? null : await sources.Enterprise(ask.EnterpriseId, work.Stop);
+        var firm = string.IsNullOrEmpty(ask.EnterpriseId) ? null : await sources.Enterprise(ask.EnterpriseId, work.Cancellation);
         if (!string.IsNullOrEmpty(ask.EnterpriseId) && firm is null)
             return Refusal.OfField("complaint-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
-        var (mask, _) = await seal.Recall(thing, firm?.Id, work.Stop);
+        var (mask, _) = await seal.Recall(thing, firm?.Id, work.Cancellation);
         ask = ask with { Matter = db.Seal(thing.Id, "受理时写的事项", ask.Matter, mask) };
         var place = db.Seal(thing.Id, "受理时写的地点", Typed.Text(ask.Place), mask);
         if (DocumentNumber.Read(ask.JoinNumber) is { Length: > 0 } number)
         {
-            var other = await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Number == number && each.Id != thing.Id, work.Stop);
+            var other = await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Number == number && each.Id != thing.Id, work.Cancellation);
             if (other?.ClueId is not { } shared)
                 return Refusal.OfField("complaint-join", "joinNumber", "没有找到这个编号的举报件，或者它还没有受理。");
-            var joined = await db.Clues.IgnoreQueryFilters().SingleAsync(clue => clue.Id == shared, work.Stop);
+            var joined = await db.Clues.IgnoreQueryFilters().SingleAsync(clue => clue.Id == shared, work.Cancellation);
             if (work.CheckNow(JoinRules, (other, joined, thing.ReceivedAt)) is { } ended)
                 return ended;
             if (
@@ -70,7 +70,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
                     Element = thing.Kind.Element(),
                     Content = ask.Matter.Trim(),
                 },
-                work.Stop
+                work.Cancellation
             );
             clue.AssignBy = receive.Last("complaint_assign", work.Today);
             work.Begins(clue, "register", $"登记线索，来自群众举报{thing.Number}");

@@ -3,14 +3,14 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>Older builds took an extension that came too late, and kept no deadline then.</summary>
 internal sealed class CancelLateExtensions(Desk<Complaint> desk, ReceiveComplaint receive) : IDataMigration
 {
-    public Task<bool> Run(CancellationToken stop) =>
+    public Task<bool> Run(CancellationToken ct) =>
         desk.RecountDue(
             "办结期限（届满后的延长不生效）",
             one => one.State == ComplaintState.Accepted && one.Extended && one.CloseBy == null,
             one => one.CloseBy,
             CancelExtension,
             caveat: null,
-            stop
+            ct
         );
 
     private void CancelExtension(Complaint one)

@@ -18,9 +18,9 @@ internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable t
         var stored = db.Entry(thing).Property(one => one.ClueId).OriginalValue;
         foreach (var id in new[] { stored, thing.ClueId }.OfType<string>().Distinct())
         {
-            if (await db.ClueOf(id, work.Stop) is not { } clue)
+            if (await db.ClueOf(id, work.Cancellation) is not { } clue)
                 continue;
-            await db.Set<Complaint>().IgnoreQueryFilters().Where(one => one.ClueId == id && one.OuterDueAt != null).LoadAsync(work.Stop);
+            await db.Set<Complaint>().IgnoreQueryFilters().Where(one => one.ClueId == id && one.OuterDueAt != null).LoadAsync(work.Cancellation);
             // The act has not led it into its next state yet.
             var nearest = db.Set<Complaint>()
                 .Local.Where(one => one.ClueId == id && one is { OuterDueAt: not null, RepliedAt: null })
@@ -29,14 +29,14 @@ internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable t
             if ((clue.OuterChannel, clue.OuterDueAt) == (nearest?.Channel.InChinese(), nearest?.OuterDueAt))
                 continue;
             (clue.OuterChannel, clue.OuterDueAt) = (nearest?.Channel.InChinese(), nearest?.OuterDueAt);
-            if (await db.TaskOf(clue.TaskId, work.Stop) is { } task)
+            if (await db.TaskOf(clue.TaskId, work.Cancellation) is { } task)
                 await Follow(task, work);
         }
     }
 
     private async Task Follow(FieldTask task, Work work)
     {
-        await db.Clues.IgnoreQueryFilters().Where(clue => clue.TaskId == task.Id).LoadAsync(work.Stop);
+        await db.Clues.IgnoreQueryFilters().Where(clue => clue.TaskId == task.Id).LoadAsync(work.Cancellation);
         var nearest = db.Clues.Local.Where(clue => clue.TaskId == task.Id && clue.OuterDueAt is not null).MinBy(clue => clue.OuterDueAt);
         if (nearest?.OuterDueAt is { } last && last != task.OuterDueAt && task.FeedbackBy is { } set && timetable.FeedbackBy(last, work.Now) is { } counted)
         {
@@ -51,9 +51,9 @@ internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable t
 /// <summary>Clue and task of a complaint that the caller may work on, also where the running act has only just made them.</summary>
 internal static class BehindComplaint
 {
-    public static async Task<Clue?> ClueOf(this MattersDb db, string? id, CancellationToken stop) =>
-        db.Clues.Local.FirstOrDefault(clue => clue.Id == id) ?? await db.Clues.IgnoreQueryFilters().FirstOrDefaultAsync(clue => clue.Id == id, stop);
+    public static async Task<Clue?> ClueOf(this MattersDb db, string? id, CancellationToken ct) =>
+        db.Clues.Local.FirstOrDefault(clue => clue.Id == id) ?? await db.Clues.IgnoreQueryFilters().FirstOrDefaultAsync(clue => clue.Id == id, ct);
 
-    public static async Task<FieldTask?> TaskOf(this MattersDb db, string? id, CancellationToken stop) =>
-        db.Tasks.Local.FirstOrDefault(task => task.Id == id) ?? await db.Tasks.IgnoreQueryFilters().FirstOrDefaultAsync(task => task.Id == id, stop);
+    public static async Task<FieldTask?> TaskOf(this MattersDb db, string? id, CancellationToken ct) =>
+        db.Tasks.Local.FirstOrDefault(task => task.Id == id) ?? await db.Tasks.IgnoreQueryFilters().FirstOrDefaultAsync(task => task.Id == id, ct);
 }

@@ -101,32 +101,32 @@ internal sealed class ComplaintProgress(
     public static void Map(RouteGroupBuilder complaints) =>
         complaints.MapGet("/{id}/progress", Handle).Requires(Duty.ReadCases).WithSummary("举报件的派发、核查、处理情况和答复稿");
 
-    private static async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string id, MattersDb db, ComplaintProgress progress, CancellationToken stop) =>
-        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } one
-            ? TypedResults.Ok(await progress.Of(one, stop))
+    private static async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string id, MattersDb db, ComplaintProgress progress, CancellationToken ct) =>
+        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one
+            ? TypedResults.Ok(await progress.Of(one, ct))
             : Problems.NotFound();
 
     /// <summary>The latest visit to an enterprise that has reported, but for one task.</summary>
-    public static async Task<EarlierVisit?> LastVisit(MattersDb db, string? firm, string? but, CancellationToken stop) =>
+    public static async Task<EarlierVisit?> LastVisit(MattersDb db, string? firm, string? but, CancellationToken ct) =>
         firm is not null
         && await db
             .Tasks.AsNoTracking()
             .Where(task => task.EnterpriseId == firm && task.Id != but && task.FeedbackAt != null && task.Found != null)
             .OrderByDescending(task => task.FeedbackAt)
             .ThenBy(task => task.Id)
-            .FirstOrDefaultAsync(stop)
+            .FirstOrDefaultAsync(ct)
             is { } last
             ? new(last.Id, last.ArrivedAt ?? last.FeedbackAt!.Value, [.. last.Crew.Select(member => member.Name)], last.Found == true, last.Findings ?? "")
             : null;
 
-    private async Task<Progress> Of(Complaint one, CancellationToken stop)
+    private async Task<Progress> Of(Complaint one, CancellationToken ct)
     {
-        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.ClueId, stop);
+        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.ClueId, ct);
         var taskId = clue?.TaskId;
-        var task = taskId is null ? null : await db.Tasks.AsNoTracking().SingleOrDefaultAsync(each => each.Id == taskId, stop);
+        var task = taskId is null ? null : await db.Tasks.AsNoTracking().SingleOrDefaultAsync(each => each.Id == taskId, ct);
         var reported = task is { State: TaskState.Feedback or TaskState.Verified or TaskState.Closed, Found: not null } ? task : null;
-        var record = reported?.InspectionId is { } written ? await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == written, stop) : null;
-        var seen = reported is null ? null : await SeenOn(reported, record, stop);
+        var record = reported?.InspectionId is { } written ? await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == written, ct) : null;
+        var seen = reported is null ? null : await SeenOn(reported, record, ct);
         var problems = reported is null
             ? []
             : await db.Set<Problem>()
@@ -134,10 +134,10 @@ internal sealed class ComplaintProgress(
                 .OrderBy(each => each.ListedAt)
                 .ThenBy(each => each.Number)
                 .Select(each => new Mend(each.Id, each.Matter, each.State, each.Demand, each.MendBy, each.InCase && each.AssignedIn == null))
-                .ToListAsync(stop);
-        var course = clue?.CaseId is { } filed ? await cases.Of(filed, stop) : null;
-        var onSite = record?.NotebookId is { } notebook ? await cases.OrderOnSite(notebook, stop) : null;
-        var agency = (await officers.OrganisationFor(one.Division, OrganisationKind.Bureau, stop))?.Name ?? "";
+                .ToListAsync(ct);
+        var course = clue?.CaseId is { } filed ? await cases.Of(filed, ct) : null;
+        var onSite = record?.NotebookId is { } notebook ? await cases.OrderOnSite(notebook, ct) : null;
+        var agency = (await officers.OrganisationFor(one.Division, OrganisationKind.Bureau, ct))?.Name ?? "";
         var open = one.State is ComplaintState.Received or ComplaintState.Accepted;
         var last = one.OuterDueAt is null ? null : ReceiveComplaint.Nearer(one.CloseBy, one.OuterDueAt);
         var feedback = open && task is null && last is { } end ? timetable.FeedbackBy(end, db.Now) : null;
@@ -145,13 +145,13 @@ internal sealed class ComplaintProgress(
         var together = await db.Set<Complaint>()
             .AsNoTracking()
             .Where(each => each.ClueId != null && each.ClueId == one.ClueId && each.Id != one.Id && each.State == ComplaintState.Accepted)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         ReplyDraft? draft = null;
         if (one.State == ComplaintState.Accepted && clue?.State is not (ClueState.Registered or ClueState.Verified or ClueState.Inspecting))
         {
             // Whoever belongs to a secret case reads its steps here; the informant does not.
-            var secret = clue is null || await db.IsSealedFrom(clue.Id, "public", stop);
-            var (mask, _) = await seal.Recall(one, one.EnterpriseId, stop);
+            var secret = clue is null || await db.IsSealedFrom(clue.Id, "public", ct);
+            var (mask, _) = await seal.Recall(one, one.EnterpriseId, ct);
             string[] people = record is null
                 ? []
                 : [record.Content.SiteContact, record.Content.LegalRepresentative, .. record.Content.Interviews.Select(talk => talk.Person)];
@@ -164,13 +164,13 @@ internal sealed class ComplaintProgress(
             feedback,
             open && last is { } due ? timetable.ReplyBy(due, reports > db.Now && seen is null ? reports.Value : db.Now) : null,
             [.. Enumerable.Range(0, MostDaysShown).Select(BeijingTime.DayOf(one.ReceivedAt).AddDays).Where(day => !timetable.IsWorkday(day))],
-            task is null ? null : await SentOn(task, stop),
+            task is null ? null : await SentOn(task, ct),
             seen,
             problems,
             course,
             clue is { State: ClueState.Confirmed, FilingDone: null } ? clue.FilingDue : null,
-            await Before(one, stop),
-            seen is null ? await LastVisit(db, one.EnterpriseId, taskId, stop) : null,
+            await Before(one, ct),
+            seen is null ? await LastVisit(db, one.EnterpriseId, taskId, ct) : null,
             [.. together.OrderBy(each => each.ReceivedAt).Select(ProposeDispatch.Running.Of)],
             one is { OuterNumber: { } outer, AcceptedAt: { } accepted, State: ComplaintState.Accepted }
                 ? $"工单{outer}已由{agency}于{BeijingTime.InChinese(BeijingTime.DayOf(accepted))}受理（{one.Number}），核查后答复。"
@@ -180,9 +180,9 @@ internal sealed class ComplaintProgress(
         );
     }
 
-    private async Task<Sent> SentOn(FieldTask task, CancellationToken stop)
+    private async Task<Sent> SentOn(FieldTask task, CancellationToken ct)
     {
-        var may = (await tasks.Next(task, stop)).Where(next => next.Blocked is null).Select(next => next.Act).ToList();
+        var may = (await tasks.Next(task, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToList();
         return new(
             task.Id,
             task.Number,
@@ -198,14 +198,14 @@ internal sealed class ComplaintProgress(
             task.ClosedAt,
             may.Contains("verify") || may.Contains("close"),
             may.Contains("sendBack"),
-            await approval.Awaited(task, stop)
+            await approval.Awaited(task, ct)
         );
     }
 
-    private async Task<Seen> SeenOn(FieldTask task, Inspection? record, CancellationToken stop)
+    private async Task<Seen> SeenOn(FieldTask task, Inspection? record, CancellationToken ct)
     {
         var answers = record?.Content.Answers.DistinctBy(answer => answer.ItemId).ToList() ?? [];
-        var photos = record is null ? [] : await db.Photos(record.Id, stop);
+        var photos = record is null ? [] : await db.Photos(record.Id, ct);
         var pictures = photos.Where(photo => !photo.ShowsOwnPapers() && (photo.ShownFileId is not null || !Film(photo.Name)));
         return new(
             record is null ? $"/tasks/{task.Id}" : $"/inspections/{record.Id}",
@@ -223,15 +223,15 @@ internal sealed class ComplaintProgress(
         static bool Film(string name) => Path.GetExtension(name).ToUpperInvariant() is ".MP4" or ".MOV" or ".WEBM" or ".AVI";
     }
 
-    private async Task<List<Earlier>> Before(Complaint one, CancellationToken stop)
+    private async Task<List<Earlier>> Before(Complaint one, CancellationToken ct)
     {
         var since = one.ReceivedAt.AddDays(-EarlierDays);
         var period = db.Set<Complaint>().AsNoTracking().Where(each => each.Id != one.Id && each.ReceivedAt >= since && each.ReceivedAt <= one.ReceivedAt);
-        var near = (await receive.Like(one, stop, EarlierDays)).Where(each => each.Metres is null or <= NearMetres).Select(each => each.Complaint.Id).ToList();
+        var near = (await receive.Like(one, ct, EarlierDays)).Where(each => each.Metres is null or <= NearMetres).Select(each => each.Complaint.Id).ToList();
         var same = period.Where(each => near.Contains(each.Id) || (each.EnterpriseId != null && each.EnterpriseId == one.EnterpriseId));
-        var looked = await same.Having(ComplaintFigure.Looked, db).Select(each => each.Id).ToListAsync(stop);
-        var proved = await same.Having(ComplaintFigure.Proved, db).Select(each => each.Id).ToListAsync(stop);
-        return (await same.OrderByDescending(each => each.ReceivedAt).ThenBy(each => each.Id).ToListAsync(stop)).ConvertAll(each => new Earlier(
+        var looked = await same.Having(ComplaintFigure.Looked, db).Select(each => each.Id).ToListAsync(ct);
+        var proved = await same.Having(ComplaintFigure.Proved, db).Select(each => each.Id).ToListAsync(ct);
+        return (await same.OrderByDescending(each => each.ReceivedAt).ThenBy(each => each.Id).ToListAsync(ct)).ConvertAll(each => new Earlier(
             each.Id,
             each.ReceivedAt,
             ListComplaints.GistOf(each.Text),

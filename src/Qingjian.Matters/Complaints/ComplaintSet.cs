@@ -37,7 +37,7 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var now = db.Now;
         return db.Set<Complaint>()
@@ -78,7 +78,7 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
                     Content = one.Satisfaction != null ? one.Satisfaction != Satisfaction.Discontent : null,
                     Filed = one.Filed,
                 },
-                stop
+                ct
             );
     }
 }

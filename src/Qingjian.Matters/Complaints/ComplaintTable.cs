@@ -62,17 +62,17 @@ internal static class ComplaintTable
         complaints.MapGet("/monthly/export", Export).Requires(Duty.ReadCases).WithSummary("导出信访举报月报");
     }
 
-    private static async Task<Ok<Table>> Show([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, IKnownDays days, CancellationToken stop)
+    private static async Task<Ok<Table>> Show([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, IKnownDays days, CancellationToken ct)
     {
         query = Period(query, db.Today);
         var first = FirstOf(query.To!.Value).AddMonths(1 - Months);
         var year = Rows(db, query with { From = first, To = first.AddMonths(Months).AddDays(-1) });
-        var came = (await year.Select(one => one.ReceivedAt).ToListAsync(stop)).ToLookup(at => FirstOf(BeijingTime.DayOf(at)));
-        var late = (await year.Having(ComplaintFigure.Overdue, db).Select(one => one.ReceivedAt).ToListAsync(stop)).ToLookup(at =>
+        var came = (await year.Select(one => one.ReceivedAt).ToListAsync(ct)).ToLookup(at => FirstOf(BeijingTime.DayOf(at)));
+        var late = (await year.Having(ComplaintFigure.Overdue, db).Select(one => one.ReceivedAt).ToListAsync(ct)).ToLookup(at =>
             FirstOf(BeijingTime.DayOf(at))
         );
         var (from, to) = (query.From!.Value, query.To.Value);
-        var known = await Known(query with { From = from < first ? from : first, To = first.AddMonths(Months).AddDays(-1) }, db, days, stop);
+        var known = await Known(query with { From = from < first ? from : first, To = first.AddMonths(Months).AddDays(-1) }, db, days, ct);
         var trend =
             from month in Enumerable.Range(0, Months).Select(first.AddMonths)
             let last = month.AddMonths(1).AddDays(-1)
@@ -83,7 +83,7 @@ internal static class ComplaintTable
                 known?.Among(month, last) is 0,
                 last > db.Today || known?.Covers(month, last) is false
             );
-        return TypedResults.Ok(new Table(from, to, await Lines(query, db, divisions, stop), [.. trend], known?.Among(from, to) is 0, Note(known, from, to)));
+        return TypedResults.Ok(new Table(from, to, await Lines(query, db, divisions, ct), [.. trend], known?.Among(from, to) is 0, Note(known, from, to)));
     }
 
     private static async Task<FileStreamHttpResult> Export(
@@ -92,20 +92,20 @@ internal static class ComplaintTable
         MattersDb db,
         IDivisions divisions,
         IKnownDays days,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         query = Period(query, db.Today);
         var act = new Act("complaint.export", "complaint", "monthly", string.Create(CultureInfo.InvariantCulture, $"导出信访举报月报 {query.From:yyyy-MM}"));
-        var (from, to, known) = (query.From!.Value, query.To!.Value, await Known(query, db, days, stop));
+        var (from, to, known) = (query.From!.Value, query.To!.Value, await Known(query, db, days, ct));
         var scope = Note(known, from, to) is { } said ? $"{query.Scope}。{said}" : query.Scope;
-        return await sheet.Answer("信访举报月报", scope, Columns, known?.Among(from, to) is 0 ? [] : await Lines(query, db, divisions, stop), act, stop);
+        return await sheet.Answer("信访举报月报", scope, Columns, known?.Among(from, to) is 0 ? [] : await Lines(query, db, divisions, ct), act, ct);
     }
 
     private static string? Note(KnownDays? known, DateOnly from, DateOnly to) => known?.Brief(from, to) is { } brief ? known.Note($"这段时间{brief}") : null;
 
-    private static Task<KnownDays?> Known(ListQuery query, MattersDb db, IKnownDays days, CancellationToken stop) =>
-        days.Of("Complaint", query, async slice => (await Rows(db, slice).Select(one => one.ReceivedAt).ToListAsync(stop)).Select(BeijingTime.DayOf), stop);
+    private static Task<KnownDays?> Known(ListQuery query, MattersDb db, IKnownDays days, CancellationToken ct) =>
+        days.Of("Complaint", query, async slice => (await Rows(db, slice).Select(one => one.ReceivedAt).ToListAsync(ct)).Select(BeijingTime.DayOf), ct);
 
     // Unasked it is the present month. Days that have not come are no part of it, so that a running month does not pass for a whole one.
     private static ListQuery Period(ListQuery query, DateOnly today)
@@ -120,7 +120,7 @@ internal static class ComplaintTable
     private static IQueryable<Complaint> Rows(MattersDb db, ListQuery query) =>
         db.Set<Complaint>().AsNoTracking().In(query.Division).Between(query, one => one.ReceivedAt);
 
-    private static async Task<List<Line>> Lines(ListQuery query, MattersDb db, IDivisions divisions, CancellationToken stop)
+    private static async Task<List<Line>> Lines(ListQuery query, MattersDb db, IDivisions divisions, CancellationToken ct)
     {
         List<Cell> cells = [];
         foreach (var figure in Figures)
@@ -134,7 +134,7 @@ internal static class ComplaintTable
                     one.Channel,
                 })
                 .Select(same => new { same.Key, Count = same.Count() })
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             cells.AddRange(groups.Select(same => new Cell(figure, ListComplaints.CountyOf(same.Key.Division), same.Key.Kind, same.Key.Channel, same.Count)));
         }
         return

@@ -7,13 +7,13 @@ internal sealed class ComplaintsOnMap(MattersDb db) : IMapLayer
 
     public Duty Duty => Duty.ReadCases;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
+    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {
         var open = await db.Set<Complaint>()
             .AsNoTracking()
             .Where(c => c.State == ComplaintState.Received || c.State == ComplaintState.Accepted)
             .OrderByDescending(c => c.ReceivedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return open.ConvertAll(c => new MapMark(
             c.EnterpriseId,
             $"{c.Number} {c.Place}",

@@ -80,16 +80,16 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         if (fresh && await accept.Do(thing, new(ask.Version, ask.Matter!, ask.EnterpriseId, ask.Place), work) is { } refused)
             return refused;
         await lastDay.Carry(thing, work);
-        var clue = (await db.ClueOf(thing.ClueId, work.Stop))!;
+        var clue = (await db.ClueOf(thing.ClueId, work.Cancellation))!;
         if (
             clue.State != ClueState.Inspecting
             && await work.Along<Clue, VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "群众举报，派员现场核查。", null)) is { } unverified
         )
             return unverified;
-        var task = (await db.TaskOf(clue.TaskId, work.Stop))!;
+        var task = (await db.TaskOf(clue.TaskId, work.Cancellation))!;
         task.Matters = [.. task.Matters.Union(ask.Matters ?? [])];
         task.FeedbackBy = ask.FeedbackBy ?? CountedBack(thing, ask, work);
-        var (mask, _) = await seal.Recall(thing, thing.EnterpriseId, work.Stop);
+        var (mask, _) = await seal.Recall(thing, thing.EnterpriseId, work.Cancellation);
         var instruction = mask.Hide(Typed.Text(ask.Instruction));
         // Where the bureau asks for a form or another role at a step, the task waits there.
         if (
@@ -122,7 +122,7 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
                 || tasks.Any(task =>
                     task.Id == clue.TaskId && (task.State == TaskState.Initiated || task.State == TaskState.Triaged || task.State == TaskState.Returned)
                 ),
-            work.Stop
+            work.Cancellation
         );
     }
 }

@@ -30,7 +30,7 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
     private Task<bool> IsHis(Complaint thing, Work work)
     {
         var (me, sent) = (work.Caller.PersonId, db.Clues.Where(clue => clue.Id == thing.ClueId).Select(clue => clue.TaskId));
-        return db.Tasks.AnyAsync(task => sent.Contains(task.Id) && (task.LeadPersonId == me || task.SecondPersonId == me), work.Stop);
+        return db.Tasks.AnyAsync(task => sent.Contains(task.Id) && (task.LeadPersonId == me || task.SecondPersonId == me), work.Cancellation);
     }
 
     private DateTimeOffset? Extended(Complaint thing, Work work) =>

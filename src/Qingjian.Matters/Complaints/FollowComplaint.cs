@@ -51,31 +51,31 @@ internal static class FollowComplaint
         complaints.MapPost("/{code}/rate", Rate).Open().WithSummary("凭查询码评价答复");
     }
 
-    private static Task<Complaint?> Find(IServiceProvider house, string code, CancellationToken stop)
+    private static Task<Complaint?> Find(IServiceProvider house, string code, CancellationToken ct)
     {
         var typed = CodeText.Normalise(code, out _);
-        return house.GetRequiredService<MattersDb>().Set<Complaint>().SingleOrDefaultAsync(each => each.Code == typed, stop);
+        return house.GetRequiredService<MattersDb>().Set<Complaint>().SingleOrDefaultAsync(each => each.Code == typed, ct);
     }
 
-    private static async Task<Results<Ok<Followed>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken stop)
+    private static async Task<Results<Ok<Followed>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var house = scope.ServiceProvider;
-        if (await Find(house, code, stop) is not { } found)
+        if (await Find(house, code, ct) is not { } found)
             return Problems.NotFound();
         var db = house.GetRequiredService<MattersDb>();
         var receive = house.GetRequiredService<ReceiveComplaint>();
-        var clue = found.ClueId is { } id ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) : null;
+        var clue = found.ClueId is { } id ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) : null;
         var reward = await db.Set<Reward>()
             .AsNoTracking()
-            .SingleOrDefaultAsync(each => each.ComplaintId == found.Id && (each.State == RewardState.Approved || each.State == RewardState.Paid), stop);
+            .SingleOrDefaultAsync(each => each.ComplaintId == found.Id && (each.State == RewardState.Approved || each.State == RewardState.Paid), ct);
         return TypedResults.Ok(
             new Followed(
                 found.Number,
                 found.Kind,
                 found.Place,
                 found.State,
-                (await receive.DeskOf(found.Division, stop))?.Name ?? "",
+                (await receive.DeskOf(found.Division, ct))?.Name ?? "",
                 found.ReceivedAt,
                 found.AcceptBy,
                 found.AcceptedAt,
@@ -90,7 +90,7 @@ internal static class FollowComplaint
                 found.Satisfaction,
                 found.FileIds.Count,
                 reward is null ? null : new(reward.Amount, reward.State, reward.State == RewardState.Approved ? reward.PayCode : null, reward.ClaimBy!.Value),
-                await RemoveDeclinedFiles.When(db, found.Id, stop)
+                await RemoveDeclinedFiles.When(db, found.Id, ct)
             )
         );
     }
@@ -100,22 +100,22 @@ internal static class FollowComplaint
         IFormFile file,
         StrangerFiles strangers,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         await using var scope = scopes.AsHouse();
         var house = scope.ServiceProvider;
-        if (await Find(house, code, stop) is not { } found)
+        if (await Find(house, code, ct) is not { } found)
             return Problems.NotFound();
         if (found.FileIds.Count >= MostFiles)
             return Refusal.Of("complaint-files", $"一件投诉最多附{MostFiles}个文件。").ToProblem();
         // All that can refuse is asked before.
         var desk = house.GetRequiredService<Desk<Complaint>>();
-        if ((Unwanted(file.ContentType) ?? await desk.StateRefusal<AddToComplaint>(found, stop)) is { } said)
+        if ((Unwanted(file.ContentType) ?? await desk.StateRefusal<AddToComplaint>(found, ct)) is { } said)
             return said.ToProblem();
         await using var content = file.OpenReadStream();
         var name = InformantFiles.PlainName(file.FileName, found.FileIds.Count);
-        var saved = await house.GetRequiredService<FileStore>().Save(content, name, found.Division, null, FileKinds.Most, Unwanted, stop);
+        var saved = await house.GetRequiredService<FileStore>().Save(content, name, found.Division, null, FileKinds.Most, Unwanted, ct);
         if (!saved.Try(out var kept, out var why))
             return why.ToProblem();
         var added = false;
@@ -143,13 +143,13 @@ internal static class FollowComplaint
         string code,
         RateReply.Request request,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         await using var scope = scopes.AsHouse();
-        if (await Find(scope.ServiceProvider, code, stop) is not { } found)
+        if (await Find(scope.ServiceProvider, code, ct) is not { } found)
             return Problems.NotFound();
-        return await scope.ServiceProvider.GetRequiredService<Desk<Complaint>>().Take<RateReply, RateReply.Request>(found, request, stop) is { } refused
+        return await scope.ServiceProvider.GetRequiredService<Desk<Complaint>>().Take<RateReply, RateReply.Request>(found, request, ct) is { } refused
             ? refused.ToProblem()
             : TypedResults.NoContent();
     }

@@ -38,7 +38,7 @@ internal sealed class ImportComplaints(
     public int Order => 81;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Number, "来源平台的编号；同一工单只登记一次。", Required: true, Example: "DH20261201001", Width: 22)
             {
@@ -63,7 +63,7 @@ internal sealed class ImportComplaints(
             new(Secret, "举报人要求保密或者奖励的，填“是”。", Width: 12) { Also = ["要求保密", "是否要求保密", "是否匿名"] },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         var stored = await db.Set<Complaint>()
             .Select(each => new
@@ -72,7 +72,7 @@ internal sealed class ImportComplaints(
                 each.OuterNumber,
                 each.Number,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // An export of the list names a complaint by its own number.
         var known = stored
             .SelectMany(each => new[] { each.OuterNumber, each.Number }.OfType<string>(), (each, number) => (Key: (each.Channel, number), each.Number))
@@ -82,7 +82,7 @@ internal sealed class ImportComplaints(
         var open = await db.Set<Complaint>()
             .Where(each => each.State == ComplaintState.Received || each.State == ComplaintState.Accepted)
             .Select(each => new { each.Number, Matter = new EnteredMatter(null, each.Division, each.Place, each.Text) })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var doubles = new KnownMatters(open.Select(each => (each.Number, each.Matter)));
         return async row =>
         {
@@ -100,7 +100,7 @@ internal sealed class ImportComplaints(
             var place = cells.ReadField<Complaint>(Place, nameof(Complaint.Place), optional: true, otherwise: divisions.Find(division)?.Name);
             cells.Fills(Place, place, "没有填写，只记区县；具体位置见经过。");
             var text = cells.ReadField<Complaint>(Text, nameof(Complaint.Text));
-            var mask = await masks.Of(("", ""), null, [], [text, place], stop);
+            var mask = await masks.Of(("", ""), null, [], [text, place], ct);
             SealInformant.Announce(cells, Place, place, mask);
             SealInformant.Announce(cells, Text, text, mask);
             if (registered is null && doubles.Note(row.Place(), new(null, division, place, text)) is { } twin)
@@ -127,13 +127,13 @@ internal sealed class ImportComplaints(
             };
             return cells.Close(new Dictionary<string, string>(), async () =>
             {
-                desk.AddNew(await receive.Make(what, stop), "receive", $"收到举报：{what.Kind.InChinese()}");
+                desk.AddNew(await receive.Make(what, ct), "receive", $"收到举报：{what.Kind.InChinese()}");
                 return null;
             });
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("complaints");
         live.Raise("inbox");

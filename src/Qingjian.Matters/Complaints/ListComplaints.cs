@@ -193,26 +193,26 @@ internal static class ListComplaints
         ReceiveComplaint receive,
         FileStore files,
         IDecisions decisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } one)
+        if (await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } one)
             return Problems.NotFound();
-        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.ClueId, stop);
+        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.ClueId, ct);
         var reward = await db.Set<Reward>()
             .AsNoTracking()
             .Where(each => each.ComplaintId == id)
             .OrderByDescending(each => each.ProposedAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         var assignBy = (clue?.State, one.AcceptedAt) is (ClueState.Registered or ClueState.Verified, { } accepted)
             ? receive.Last("complaint_assign", BeijingTime.DayOf(accepted))
             : null;
-        var decision = clue?.CaseId is { } filed ? await decisions.Find(filed, stop) : null;
+        var decision = clue?.CaseId is { } filed ? await decisions.Find(filed, ct) : null;
         return TypedResults.Ok(
             new Beside(
-                [.. (await files.Find([.. one.FileIds], stop)).Select(file => new FileLine(file.Id, file.Name, file.Type))],
+                [.. (await files.Find([.. one.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type))],
                 [
-                    .. (await receive.Like(one, stop)).Select(each => new Similar(
+                    .. (await receive.Like(one, ct)).Select(each => new Similar(
                         each.Complaint.Id,
                         each.Complaint.Number,
                         each.Complaint.Place,
@@ -233,13 +233,13 @@ internal static class ListComplaints
                 reward is null ? null : new(reward.Id, reward.Amount, reward.State)
             )
             {
-                Sealed = await db.HasSealed(id, stop),
-                FilesRemovedAt = await RemoveDeclinedFiles.When(db, id, stop),
+                Sealed = await db.HasSealed(id, ct),
+                FilesRemovedAt = await RemoveDeclinedFiles.When(db, id, ct),
             }
         );
     }
 
-    private static async Task<Ok<Rates>> Sum([AsParameters] ListQuery query, MattersDb db, CancellationToken stop)
+    private static async Task<Ok<Rates>> Sum([AsParameters] ListQuery query, MattersDb db, CancellationToken ct)
     {
         var (rows, now) = (db.Set<Complaint>().In(query.Division).Between(query, each => each.ReceivedAt), db.Now);
         var sums = await rows.GroupBy(each => 1)
@@ -254,19 +254,19 @@ internal static class ListComplaints
                 all.Count(each => each.Satisfaction != null && each.Satisfaction != Satisfaction.Discontent),
                 Array.Empty<Spot>()
             ))
-            .SingleOrDefaultAsync(stop);
+            .SingleOrDefaultAsync(ct);
         var spots = await rows.GroupBy(each => new { each.EnterpriseId, Name = each.EnterpriseName ?? each.Place })
             .Where(same => same.Count() > 1)
             .OrderByDescending(same => same.Count())
             .ThenBy(same => same.Key.Name)
             .Take(10)
             .Select(same => new Spot(same.Key.Name, same.Count(), same.Key.EnterpriseId))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             (sums ?? new(0, 0, 0, 0, 0, 0, 0, 0, [])) with
             {
-                Looked = await rows.Having(ComplaintFigure.Looked, db).CountAsync(stop),
-                Proved = await rows.Having(ComplaintFigure.Proved, db).CountAsync(stop),
+                Looked = await rows.Having(ComplaintFigure.Looked, db).CountAsync(ct),
+                Proved = await rows.Having(ComplaintFigure.Proved, db).CountAsync(ct),
                 Spots = spots,
             }
         );

@@ -15,8 +15,8 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
         complaints.MapGet("/{id}/originals/{fileId}", Original).Requires(Duty.TriageClues).WithSummary("下载举报附件的原件，留下记录");
     }
 
-    private static async Task<Results<Ok<Person>, ProblemHttpResult>> Handle(string id, Reasoned request, Desk<Complaint> desk, CancellationToken stop) =>
-        (await desk.Ask<LookAtInformant, Reasoned>(id, request, stop)).Try(out var done, out var problem)
+    private static async Task<Results<Ok<Person>, ProblemHttpResult>> Handle(string id, Reasoned request, Desk<Complaint> desk, CancellationToken ct) =>
+        (await desk.Ask<LookAtInformant, Reasoned>(id, request, ct)).Try(out var done, out var problem)
             ? TypedResults.Ok(done.Work.Born.OfType<Person>().Single())
             : problem;
 
@@ -25,27 +25,27 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
         string fileId,
         MattersDb db,
         OriginalFiles originals,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } one && one.FileIds.Contains(fileId)
-            ? await originals.Answer("complaint", id, one.Number, fileId, stop)
+        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one && one.FileIds.Contains(fileId)
+            ? await originals.Answer("complaint", id, one.Number, fileId, ct)
             : Problems.NotFound();
 
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
             new("informant-none", "登记了举报人", "", async it =>
-                it.Complaint.Named || await db.HasSealed(it.Complaint.Id, it.Work.Stop) ? null : "本系统没有登记举报人的姓名和电话。"
+                it.Complaint.Named || await db.HasSealed(it.Complaint.Id, it.Work.Cancellation) ? null : "本系统没有登记举报人的姓名和电话。"
             ),
-            LookAtReporter.NotInvestigator(db).For<(Complaint Complaint, Work Work)>(it => (it.Complaint.ClueId, it.Work.Stop)),
+            LookAtReporter.NotInvestigator(db).For<(Complaint Complaint, Work Work)>(it => (it.Complaint.ClueId, it.Work.Cancellation)),
         ];
 
     public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
 
     public override async Task<Refusal?> Do(Complaint thing, Reasoned ask, Work work)
     {
-        var given = await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == thing.Id, work.Stop);
+        var given = await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == thing.Id, work.Cancellation);
         var (name, phone) = given is null ? ("", "") : (secrets.Open(given.SealedName), secrets.Open(given.SealedPhone));
-        work.Makes(new Person(name, phone, await db.Originals(thing.Id, work.Stop)));
+        work.Makes(new Person(name, phone, await db.Originals(thing.Id, work.Cancellation)));
         return null;
     }
 }

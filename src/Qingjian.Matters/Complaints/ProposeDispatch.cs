@@ -67,10 +67,10 @@ internal sealed partial class ProposeDispatch(
         DateOnly? on,
         MattersDb db,
         ProposeDispatch propose,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } one
-            ? TypedResults.Ok(await propose.For(one, enterpriseId, on is { Year: <= 2100 } day && day > db.Today ? day : db.Today, stop))
+        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one
+            ? TypedResults.Ok(await propose.For(one, enterpriseId, on is { Year: <= 2100 } day && day > db.Today ? day : db.Today, ct))
             : Problems.NotFound();
 
     /// <summary>A hotline begins with who has called, as in 市民某某来电反映：. What is wrong stands behind that.</summary>
@@ -85,14 +85,14 @@ internal sealed partial class ProposeDispatch(
         return told.Length > 0 ? told : $"群众反映{(kind == Nuisance.Other ? "生态环境" : kind.InChinese())}问题。";
     }
 
-    private async Task<Proposal> For(Complaint one, string? chosen, DateOnly day, CancellationToken stop)
+    private async Task<Proposal> For(Complaint one, string? chosen, DateOnly day, CancellationToken ct)
     {
-        var like = (await receive.Like(one, stop)).Select(each => each.Complaint).ToList();
-        var suspects = one.State == ComplaintState.Received ? await Suspects(one, like, stop) : [];
+        var like = (await receive.Like(one, ct)).Select(each => each.Complaint).ToList();
+        var suspects = one.State == ComplaintState.Received ? await Suspects(one, like, ct) : [];
         var id = one.State != ComplaintState.Received ? one.EnterpriseId : chosen ?? suspects.Find(each => each.Likely)?.Id;
-        var firm = id is null or NoFirm ? null : await sources.Enterprise(id, stop);
+        var firm = id is null or NoFirm ? null : await sources.Enterprise(id, ct);
         var division = firm?.Division ?? one.Division;
-        var checklist = firm is null ? null : (await checklists.For(firm.Industry, division, day, stop))?.Form;
+        var checklist = firm is null ? null : (await checklists.For(firm.Industry, division, day, ct))?.Form;
         var at = DispatchTask.Instant(day, db.Now);
         return new(
             suspects,
@@ -102,20 +102,20 @@ internal sealed partial class ProposeDispatch(
             AtNight().IsMatch(one.Text) ? "来件说的是夜间，请夜间到场。" : "",
             day,
             one.OuterDueAt is { } last ? timetable.FeedbackBy(last, at) : null,
-            await Candidates(division, firm?.Id, day, stop),
+            await Candidates(division, firm?.Id, day, ct),
             checklist is null ? null : $"{checklist.Title}（{checklist.Items.Count}项）",
             [.. law.Matters(db.Today).Body.Matters.OrderBy(each => each.Element != one.Kind.Element()).Select(each => new CodeName(each.Code, each.Name))],
-            one.State == ComplaintState.Received ? await RunningFor(firm?.Id, one.ReceivedAt, like, stop) : null,
-            await ComplaintProgress.LastVisit(db, firm?.Id, null, stop)
+            one.State == ComplaintState.Received ? await RunningFor(firm?.Id, one.ReceivedAt, like, ct) : null,
+            await ComplaintProgress.LastVisit(db, firm?.Id, null, ct)
         );
     }
 
-    private async Task<List<Suspect>> Suspects(Complaint one, List<Complaint> like, CancellationToken stop)
+    private async Task<List<Suspect>> Suspects(Complaint one, List<Complaint> like, CancellationToken ct)
     {
         var (said, earlier) = (Typed.NameKey(one.Place + one.Text), like.Select(each => each.EnterpriseId).OfType<string>().CountBy(id => id).ToDictionary());
         var pin = one is { Longitude: { } east, Latitude: { } north } ? new Coordinates(east, north) : (Coordinates?)null;
         var found = (
-            from firm in await sources.AllEnterprises(stop)
+            from firm in await sources.AllEnterprises(ct)
             where firm.State != EnterpriseState.Closed
             let core = LegalForm().Replace(Typed.NameKey(firm.Name), "")
             let named = core.Length >= ShortName && said.Contains(core, StringComparison.Ordinal)
@@ -153,15 +153,15 @@ internal sealed partial class ProposeDispatch(
         ];
     }
 
-    private async Task<List<Candidate>> Candidates(string division, string? firm, DateOnly day, CancellationToken stop)
+    private async Task<List<Candidate>> Candidates(string division, string? firm, DateOnly day, CancellationToken ct)
     {
-        var recused = await db.Recused(firm, stop);
-        var free = (await officers.Qualified(division, DispatchTask.Instant(day, db.Now), stop)).Where(each => !recused.ContainsKey(each.PersonId)).ToList();
-        var ranked = await freest.Rank(free, division, day, stop);
+        var recused = await db.Recused(firm, ct);
+        var free = (await officers.Qualified(division, DispatchTask.Instant(day, db.Now), ct)).Where(each => !recused.ContainsKey(each.PersonId)).ToList();
+        var ranked = await freest.Rank(free, division, day, ct);
         return ranked.ConvertAll(each => new Candidate(each.Officer.PersonId, each.Officer.Name, each.Officer.OrganisationName, each.Busy));
     }
 
-    private async Task<Running?> RunningFor(string? firm, DateTimeOffset received, List<Complaint> like, CancellationToken stop)
+    private async Task<Running?> RunningFor(string? firm, DateTimeOffset received, List<Complaint> like, CancellationToken ct)
     {
         var same = like.Where(each => each.EnterpriseId is null).Select(each => each.Id).ToList();
         // A visit that is over still answers what was reported before it.
@@ -174,7 +174,7 @@ internal sealed partial class ProposeDispatch(
             .Where(each => firm == null ? same.Contains(each.Id) : each.EnterpriseId == firm)
             .OrderByDescending(each => each.ReceivedAt)
             .ThenBy(each => each.Id)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         return other is null ? null : Running.Of(other);
     }
 

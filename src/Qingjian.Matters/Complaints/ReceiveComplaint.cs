@@ -33,8 +33,8 @@ internal sealed class ReceiveComplaint(
     }
 
     /// <summary>The bureau that a complaint about a place goes to; null where this house has none.</summary>
-    public Task<OrganisationCard?> DeskOf(string division, CancellationToken stop) =>
-        divisions.Find(division) is null ? Task.FromResult<OrganisationCard?>(null) : officers.OrganisationFor(division, OrganisationKind.Bureau, stop);
+    public Task<OrganisationCard?> DeskOf(string division, CancellationToken ct) =>
+        divisions.Find(division) is null ? Task.FromResult<OrganisationCard?>(null) : officers.OrganisationFor(division, OrganisationKind.Bureau, ct);
 
     /// <summary>Last moment of a deadline that runs from a day; while the calendar is not loaded that far, the earliest it can be.</summary>
     public DateTimeOffset? Last(string deadline, DateOnly from, DateOnly? extendedOn = null) =>
@@ -49,18 +49,18 @@ internal sealed class ReceiveComplaint(
     public DateOnly? AppealBy(Complaint one) =>
         one.NextAppeal is var (stage, from) && Last(Appeal.LimitOf(stage), from) is { } last ? BeijingTime.DayOf(last) : null;
 
-    public async Task<Complaint> Enter(What what, CancellationToken stop)
+    public async Task<Complaint> Enter(What what, CancellationToken ct)
     {
-        var complaint = await Make(what, stop);
-        await desk.Commit(complaint, desk.Begin(complaint, "receive", $"收到举报：{what.Kind.InChinese()}", stop));
+        var complaint = await Make(what, ct);
+        await desk.Commit(complaint, desk.Begin(complaint, "receive", $"收到举报：{what.Kind.InChinese()}", ct));
         return complaint;
     }
 
     /// <summary>The complaint with its number, for an import that commits it itself.</summary>
-    public async Task<Complaint> Make(What what, CancellationToken stop)
+    public async Task<Complaint> Make(What what, CancellationToken ct)
     {
-        var mask = await masks.Of((what.Name, what.Phone), null, what.FileIds, [what.Text, what.Place], stop);
-        var bureau = await DeskOf(what.Division, stop);
+        var mask = await masks.Of((what.Name, what.Phone), null, what.FileIds, [what.Text, what.Place], ct);
+        var bureau = await DeskOf(what.Division, ct);
         var series = bureau?.Division ?? what.Division;
         var (received, year) = (what.ReceivedAt < db.Now ? what.ReceivedAt.Value : db.Now, db.Today.Year);
         var acceptBy = Last("complaint_accept", BeijingTime.DayOf(received)) ?? received;
@@ -80,7 +80,7 @@ internal sealed class ReceiveComplaint(
         var complaint = new Complaint
         {
             Id = id,
-            Number = await db.NextWrittenNumber<Complaint>($"{bureau?.DocumentPrefix ?? series}信访", "complaint", series, year, stop),
+            Number = await db.NextWrittenNumber<Complaint>($"{bureau?.DocumentPrefix ?? series}信访", "complaint", series, year, ct),
             Code = NewId.Make()[..12].ToUpperInvariant(),
             Division = what.Division,
             Channel = what.Channel,
@@ -102,7 +102,7 @@ internal sealed class ReceiveComplaint(
     }
 
     /// <summary>Open complaints of the last 90 days about the same: the enterprise, or the kind within 500 metres. A suggestion only.</summary>
-    public async Task<IReadOnlyList<(Complaint Complaint, int? Metres)>> Like(Complaint one, CancellationToken stop, int days = 90)
+    public async Task<IReadOnlyList<(Complaint Complaint, int? Metres)>> Like(Complaint one, CancellationToken ct, int days = 90)
     {
         var since = one.ReceivedAt.AddDays(-days);
         var others = await db.Set<Complaint>()
@@ -111,7 +111,7 @@ internal sealed class ReceiveComplaint(
             .Where(each => each.Kind == one.Kind || (each.EnterpriseId != null && each.EnterpriseId == one.EnterpriseId))
             .OrderByDescending(each => each.ReceivedAt)
             .Take(500)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. others

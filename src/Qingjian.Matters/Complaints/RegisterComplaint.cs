@@ -33,12 +33,12 @@ internal static class RegisterComplaint
         ComplaintRules rules,
         FileStore files,
         InformantMasks masks,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await files.Lacking(request.FileIds, stop) is { } lacking)
+        if (await files.Lacking(request.FileIds, ct) is { } lacking)
             return lacking.ToProblem();
         var outer = Typed.Optional(request.OuterNumber);
         if (db.CheckNow(rules.All, new(request.Division, request.ReceivedAt ?? db.Now, request.OuterDueAt, db.Now)) is { } broken)
@@ -63,7 +63,7 @@ internal static class RegisterComplaint
                 Secret = request.Secret,
                 FileIds = request.FileIds ?? [],
             },
-            stop
+            ct
         );
         await masks.SealFiles("complaint", made.Id, made.Number, made.FileIds, CancellationToken.None);
         return TypedResults.Ok(new Registered(made.Id, made.Number, made.Code));

@@ -7,24 +7,24 @@ namespace Qingjian.Matters.Complaints;
 internal sealed class RemoveDeclinedFiles(MattersDb db, Desk<Complaint> desk, StrangerFiles strangers, IOptions<StrangerOptions> options) : IRecurring
 {
     /// <summary>When files of a complaint were last removed; null if none ever were.</summary>
-    public static Task<DateTimeOffset?> When(MattersDb db, string id, CancellationToken stop) =>
-        db.Steps.Where(step => step.ObjectId == id && step.Kind == "complaint.remove-files").MaxAsync(step => (DateTimeOffset?)step.At, stop);
+    public static Task<DateTimeOffset?> When(MattersDb db, string id, CancellationToken ct) =>
+        db.Steps.Where(step => step.ObjectId == id && step.Kind == "complaint.remove-files").MaxAsync(step => (DateTimeOffset?)step.At, ct);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var before = db.Now.AddDays(-options.Value.DeclinedDays);
         var declined = await db.Set<Complaint>()
             .Where(each => each.State == ComplaintState.Declined && each.RepliedAt <= before)
             .Select(each => new { each.Id, each.FileIds })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var one in declined)
-            if (await strangers.Removable(one.FileIds, stop) is { Count: > 0 } ids)
+            if (await strangers.Removable(one.FileIds, ct) is { Count: > 0 } ids)
             {
                 // Given up first, so that none is forgotten; those that a complaint still names stay.
-                await strangers.GiveUp(ids, stop);
-                await desk.Each<DetachFiles, DetachFiles.These>([one.Id], thing => thing.RepliedAt <= before ? new(ids) : null, stop);
+                await strangers.GiveUp(ids, ct);
+                await desk.Each<DetachFiles, DetachFiles.These>([one.Id], thing => thing.RepliedAt <= before ? new(ids) : null, ct);
             }
-        await strangers.Sweep(stop);
+        await strangers.Sweep(ct);
     }
 }
 

@@ -21,7 +21,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
             new("complaint-open", "线索已经查清", "", async it =>
-                await db.Clues.AnyAsync(clue => clue.Id == it.Complaint.ClueId && Unsettled.Contains(clue.State), it.Work.Stop)
+                await db.Clues.AnyAsync(clue => clue.Id == it.Complaint.ClueId && Unsettled.Contains(clue.State), it.Work.Cancellation)
                     ? "线索还没有查清，查清后再答复。"
                     : null
             ),
@@ -34,14 +34,14 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
         (thing.Reply, thing.RepliedAt) = (ask.Reply.Trim(), work.Now);
         thing.Proved = ask.Proved ?? thing.Proved;
         // The words stay on the complaint, where they are corrected.
-        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == thing.ClueId, work.Stop) is { Reply: null } clue)
+        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == thing.ClueId, work.Cancellation) is { Reply: null } clue)
             clue.Tell($"已答复，见举报件{thing.Number}。", work);
         if (ask.TaskVersion is { } read && await Review(thing, read, work) is { } unreviewed)
             return unreviewed;
         if (!ask.All)
             return null;
         var others = db.Set<Complaint>().Where(each => each.ClueId == thing.ClueId && each.Id != thing.Id && each.State == ComplaintState.Accepted);
-        foreach (var other in await others.ToListAsync(work.Stop))
+        foreach (var other in await others.ToListAsync(work.Cancellation))
             if (await work.Along<Complaint, ReplyToComplaint, Request>(other, ask with { All = false, TaskVersion = null }) is { } why)
                 return why;
         return null;
@@ -50,7 +50,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
     private async Task<Refusal?> Review(Complaint thing, long read, Work work)
     {
         var sent = db.Clues.Where(clue => clue.Id == thing.ClueId).Select(clue => clue.TaskId);
-        var task = await db.Tasks.FirstOrDefaultAsync(each => sent.Contains(each.Id), work.Stop);
+        var task = await db.Tasks.FirstOrDefaultAsync(each => sent.Contains(each.Id), work.Cancellation);
         if (task?.Version != read)
             return Refusal.Of("complaint-findings-changed", "核查情况刚刚有了变化，请看过后再答复。");
         if (task.State == TaskState.Feedback && await work.Along<FieldTask, VerifyTask, Remarked>(task, new(read, null)) is { } why)

@@ -25,12 +25,12 @@ internal sealed class ReportableComplaints(MattersDb db) : IReportable
     public IEnumerable<string> Fields => Table.Keys;
     public IEnumerable<string> Days => ["答复日期"];
 
-    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken ct)
     {
         var first = since is { } day ? BeijingTime.StartOf(day) : DateTimeOffset.UnixEpoch;
         var replied = db.Set<Complaint>().AsNoTracking().Where(one => one.RepliedAt >= first && one.OuterNumber != null && one.ImportedOn == null);
         replied = (only is null ? replied : replied.Where(one => only.Contains(one.Id))).OrderBy(one => one.RepliedAt).ThenBy(one => one.Id);
-        await foreach (var one in replied.AsAsyncEnumerable().WithCancellation(stop))
+        await foreach (var one in replied.AsAsyncEnumerable().WithCancellation(ct))
             yield return new(new(one.Id, one.Division, one.Number, $"/complaints/{one.Id}", Duty.TriageClues, []), one.EnterpriseName ?? "", name =>
                 Table[name](one)
             )

@@ -5,14 +5,14 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>Answers other rooms about complaints.</summary>
 internal sealed class ReportedNuisances(MattersDb db) : INuisances
 {
-    public async Task<IReadOnlyList<ReportedNuisance>> Received(Medium medium, DateTimeOffset since, DateTimeOffset until, CancellationToken stop)
+    public async Task<IReadOnlyList<ReportedNuisance>> Received(Medium medium, DateTimeOffset since, DateTimeOffset until, CancellationToken ct)
     {
         List<Nuisance> kinds = medium is Medium.Air ? [.. Enum.GetValues<Nuisance>().Where(kind => kind.Element() == "air")] : [Nuisance.Sewage];
         var found = await db.Set<Complaint>()
             .AsNoTracking()
             .Where(c => c.ReceivedAt >= since && c.ReceivedAt < until && kinds.Contains(c.Kind) && c.State != ComplaintState.Declined)
             .OrderBy(c => c.ReceivedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return found.ConvertAll(c => new ReportedNuisance(
             c.Id,
             c.Number,

@@ -51,34 +51,34 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
     /// <c>Whole</c>: the complaint is still worked on.</summary>
     /// <param name="one">The complaint.</param>
     /// <param name="enterpriseId">The firm that it is about; null while that is not known.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<(InformantMask Mask, bool Whole)> Recall(Complaint one, string? enterpriseId, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<(InformantMask Mask, bool Whole)> Recall(Complaint one, string? enterpriseId, CancellationToken ct)
     {
         try
         {
-            var given = await Given(one, stop);
-            var said = (await db.Originals(one.Id, stop))
+            var given = await Given(one, ct);
+            var said = (await db.Originals(one.Id, ct))
                 .Where(each => each.Label is "地点" or "经过" || each.Label.EndsWith(InformantSeal.FileName, StringComparison.Ordinal))
                 .Select(each => each.Text);
-            return (await masks.Of(given, enterpriseId, one.FileIds, [.. said, one.Text, one.Place], stop), true);
+            return (await masks.Of(given, enterpriseId, one.FileIds, [.. said, one.Text, one.Place], ct), true);
         }
         catch (CryptographicException)
         {
-            return (await masks.Of(("", ""), enterpriseId, one.FileIds, [one.Text, one.Place], stop), false);
+            return (await masks.Of(("", ""), enterpriseId, one.FileIds, [one.Text, one.Place], ct), false);
         }
     }
 
     /// <summary>Name and telephone as he gave them; either may be empty.</summary>
-    public async Task<(string Name, string Phone)> Given(Complaint one, CancellationToken stop)
+    public async Task<(string Name, string Phone)> Given(Complaint one, CancellationToken ct)
     {
-        var person = one.Named ? await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.Id, stop) : null;
+        var person = one.Named ? await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.Id, ct) : null;
         return person is null ? ("", "") : (secrets.Open(person.SealedName), secrets.Open(person.SealedPhone));
     }
 
     /// <summary>After each act.</summary>
     public async Task Run(Complaint thing, Work work)
     {
-        var (mask, _) = await Recall(thing, thing.EnterpriseId, work.Stop);
+        var (mask, _) = await Recall(thing, thing.EnterpriseId, work.Cancellation);
         Texts(db, thing, mask);
         work.Say(mask.Hide(work.Act.Title));
         if (work.Act.Reason is { } reason)

@@ -51,11 +51,11 @@ internal static class SendComplaint
             .WithSummary("公众提交投诉举报");
     }
 
-    private static async Task<Ok<Ground>> Places(IServiceScopeFactory scopes, IDivisions divisions, CancellationToken stop)
+    private static async Task<Ok<Ground>> Places(IServiceScopeFactory scopes, IDivisions divisions, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        var bureaux = await scope.ServiceProvider.GetRequiredService<IOfficers>().Bureaux(stop);
-        var home = await scope.ServiceProvider.GetRequiredService<IHome>().Division(stop);
+        var bureaux = await scope.ServiceProvider.GetRequiredService<IOfficers>().Bureaux(ct);
+        var home = await scope.ServiceProvider.GetRequiredService<IHome>().Division(ct);
         var counties = bureaux
             .SelectMany(each => divisions.Counties(each.Division))
             .Where(each => home is null || DivisionPaths.Holds(home, each.Code))
@@ -72,13 +72,13 @@ internal static class SendComplaint
         double? latitude,
         IServiceScopeFactory scopes,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         await using var scope = scopes.AsHouse();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
-        var code = await CountyOf(division, longitude, latitude, scope.ServiceProvider, stop);
-        if (code is null || await receive.DeskOf(code, stop) is not { } desk)
+        var code = await CountyOf(division, longitude, latitude, scope.ServiceProvider, ct);
+        if (code is null || await receive.DeskOf(code, ct) is not { } desk)
             return NotOurs(code, divisions).ToProblem();
         var today = BeijingTime.DayOf(scope.ServiceProvider.GetRequiredService<TimeProvider>().GetUtcNow());
         var acceptBy = BeijingTime.DayOf(receive.Last("complaint_accept", today) ?? BeijingTime.StartOf(today));
@@ -87,14 +87,14 @@ internal static class SendComplaint
     }
 
     // Without borders a position goes to the installation's own bureau, which sends its own or the county's officers there.
-    private static async Task<string?> CountyOf(string? division, double? longitude, double? latitude, IServiceProvider house, CancellationToken stop)
+    private static async Task<string?> CountyOf(string? division, double? longitude, double? latitude, IServiceProvider house, CancellationToken ct)
     {
         if (!string.IsNullOrEmpty(division))
             return division;
         if (longitude is not { } lon || latitude is not { } lat)
             return null;
-        var home = await house.GetRequiredService<IHome>().Division(stop);
-        var hasDesk = home is not null && await house.GetRequiredService<ReceiveComplaint>().DeskOf(home, stop) is not null;
+        var home = await house.GetRequiredService<IHome>().Division(ct);
+        var hasDesk = home is not null && await house.GetRequiredService<ReceiveComplaint>().DeskOf(home, ct) is not null;
         return house.GetRequiredService<IDivisions>().AtOrIn(lon, lat, hasDesk ? home : null);
     }
 
@@ -107,7 +107,7 @@ internal static class SendComplaint
         Request request,
         IServiceScopeFactory scopes,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -118,14 +118,14 @@ internal static class SendComplaint
             return Refusal.Of("complaint-program", "没有收下。请重新打开页面填写，或者拨打12369。").ToProblem();
         await using var scope = scopes.AsHouse();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
-        var code = await CountyOf(request.Division, request.Longitude, request.Latitude, scope.ServiceProvider, stop);
-        if (code is null || await receive.DeskOf(code, stop) is null)
+        var code = await CountyOf(request.Division, request.Longitude, request.Latitude, scope.ServiceProvider, ct);
+        if (code is null || await receive.DeskOf(code, ct) is null)
             return NotOurs(code, divisions).ToProblem();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         if (db.CheckNow(new ComplaintRules(db, divisions).All, new(code, db.Now, null, db.Now)) is { } broken)
             return broken.ToProblem();
         var id = request.Key is { Length: >= 32 } ? Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(request)), 0, 16) : null;
-        if (id is not null && await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } first)
+        if (id is not null && await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } first)
             return TypedResults.Ok(new Sent(first.Code, first.Number));
         // Whoever chose the county after his telephone said where he is, far from there, has not pointed at the place.
         var pinned = request is { Longitude: { } lon, Latitude: { } lat } && !divisions.IsOutside(code, lon, lat);
@@ -145,7 +145,7 @@ internal static class SendComplaint
                 Longitude = pinned ? request.Longitude : null,
                 Latitude = pinned ? request.Latitude : null,
             },
-            stop
+            ct
         );
         return TypedResults.Ok(new Sent(made.Code, made.Number));
     }

@@ -46,7 +46,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
         if (request.Secret || InformantClauses.AsksSecrecyOrReward($"{request.Name}，{request.Phone}"))
             return ModelRefusals.Informant.ToProblem();
         var informant = InformantMask.Of(request.Name ?? "", request.Phone ?? "", request.Text, request.Place ?? "");
-        return model.Answer(stop => suggest.For(request.Place ?? "", request.Text, informant, null, stop));
+        return model.Answer(ct => suggest.For(request.Place ?? "", request.Text, informant, null, ct));
     }
 
     private static async Task<Results<Assisted<Suggestion>, ProblemHttpResult>> ForStored(
@@ -54,18 +54,18 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
         MattersDb db,
         LanguageModel model,
         SuggestForComplaint suggest,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } one
+        await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one
             ? model.Answer(cancel => suggest.For(one.Place, one.Text, InformantMask.Plain, one, cancel))
             : Problems.NotFound();
 
-    private async Task<Outcome<Suggestion>> For(string place, string text, InformantMask informant, Complaint? stored, CancellationToken stop)
+    private async Task<Outcome<Suggestion>> For(string place, string text, InformantMask informant, Complaint? stored, CancellationToken ct)
     {
         var kinds = Enum.GetValues<Nuisance>().Select(kind => new Choice(JsonNamingPolicy.CamelCase.ConvertName($"{kind}"), kind.InChinese())).ToList();
         var counties = divisions.Counties(db.Caller.DivisionCode).Select(county => new Choice(county.Code, county.Name)).ToList();
         // From what will be sent, or the list would name the informant's employer.
-        var firms = await Candidates(string.Join('\n', new[] { place, text }.Select(each => InformantClauses.OfComplaint(informant.Hide(each), []))), stop);
+        var firms = await Candidates(string.Join('\n', new[] { place, text }.Select(each => InformantClauses.OfComplaint(informant.Hide(each), []))), ct);
         Material[] materials =
         [
             new("可选类别", string.Join('、', kinds.Select(each => each.Word)), MaterialKind.Public),
@@ -83,7 +83,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
             // A workshop or farm often bears the name of its owner.
             Keep = [.. counties.Concat(firms.Where(each => each.Word.EndsWith("公司", StringComparison.Ordinal))).Select(each => each.Word)],
         };
-        if (!(await model.Ask(question, stop)).Try(out var answer, out var why))
+        if (!(await model.Ask(question, ct)).Try(out var answer, out var why))
             return why;
         var said = Field().Matches(answer.Text).ToLookup(field => field.Groups["name"].Value, field => field.Groups["value"].Value.Trim());
         if (said.Count == 0 || said.Any(field => field.Distinct().Count() > 1))
@@ -103,10 +103,10 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
         : new(null, string.Concat(said.EnumerateRunes().Take(MostShown)));
 
     // The sources of the caller's area whose names share pairs of characters with the complaint. A rare pair counts for more.
-    private async Task<List<Choice>> Candidates(string told, CancellationToken stop)
+    private async Task<List<Choice>> Candidates(string told, CancellationToken ct)
     {
         var pairs = Pairs(told).ToHashSet();
-        var firms = (await sources.AllEnterprises(stop))
+        var firms = (await sources.AllEnterprises(ct))
             .Where(firm => firm.State != EnterpriseState.Closed)
             .Select(firm => (Firm: firm, Shared: Pairs(firm.Name).Where(pairs.Contains).Distinct().ToList()))
             .Where(each => each.Shared.Count > 0)

@@ -4,10 +4,10 @@ namespace Qingjian.Matters.Contract;
 public interface IAdvisable
 {
     /// <summary>Null when it is of another kind, unknown, foreign or sealed from the caller.</summary>
-    Task<AdvisedMatter?> Find(string id, CancellationToken stop);
+    Task<AdvisedMatter?> Find(string id, CancellationToken ct);
 
     /// <summary>Whether nothing may be added to its file any more. Answered for every caller: an expert need not see what he is asked about.</summary>
-    Task<bool> IsArchived(string id, CancellationToken stop) => Task.FromResult(false);
+    Task<bool> IsArchived(string id, CancellationToken ct) => Task.FromResult(false);
 }
 
 /// <summary>What an invitation has to know of a case or task.</summary>
@@ -30,7 +30,7 @@ public sealed record AdvisedMatter(
 public interface IExpertAdvice
 {
     /// <summary>The invitations to these cases and tasks, oldest first.</summary>
-    Task<IReadOnlyList<ExpertAdvice>> On(IReadOnlyCollection<string> matterIds, CancellationToken stop);
+    Task<IReadOnlyList<ExpertAdvice>> On(IReadOnlyCollection<string> matterIds, CancellationToken ct);
 }
 
 /// <summary>One invitation of an expert. Its steps and the paper of his opinion lie under its id.</summary>

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Contract;
 public interface IBottles
 {
     /// <summary>Those that have no result yet and are not void, the latest first.</summary>
-    Task<IReadOnlyList<InspectionBottle>> Waiting(CancellationToken stop);
+    Task<IReadOnlyList<InspectionBottle>> Waiting(CancellationToken ct);
 }
 
 /// <summary>A bottle as an analyst may know it: by its code, without the name of whoever was inspected.</summary>
@@ -17,5 +17,5 @@ public sealed record InspectionBottle(string Id, string InspectionId, string Cod
 public interface ILaboratoryRecords
 {
     /// <summary>Ids of the records on bottles of these inspections, and of their files, whatever the caller's area.</summary>
-    Task<IReadOnlyList<string>> Of(IReadOnlyCollection<string> inspectionIds, CancellationToken stop);
+    Task<IReadOnlyList<string>> Of(IReadOnlyCollection<string> inspectionIds, CancellationToken ct);
 }

@@ -5,20 +5,20 @@ public interface ICasePublicity
 {
     /// <summary>Tells the case why its decision is lawfully not public, so that it can be closed without; null when it is to be published after all. Told
     /// again it changes nothing.</summary>
-    Task NoteUnpublished(string caseId, string? why, CancellationToken stop);
+    Task NoteUnpublished(string caseId, string? why, CancellationToken ct);
 
     /// <summary>Starts and ends the clocks of publishing and withdrawing one decision, so that they stand with the others of its case. Told again it changes
     /// nothing.</summary>
-    Task NoteDue(string caseId, PublicityDue due, CancellationToken stop);
+    Task NoteDue(string caseId, PublicityDue due, CancellationToken ct);
 
     /// <summary>How far the party has done what the decision asks, today; null when the case is unknown, foreign or undecided.</summary>
-    Task<Performance?> Performed(string caseId, CancellationToken stop);
+    Task<Performance?> Performed(string caseId, CancellationToken ct);
 
     /// <summary>The identity number of a party that is a natural person; else null. Personal: whoever hands it out logs that.</summary>
-    Task<string?> IdentityNumber(string caseId, CancellationToken stop);
+    Task<string?> IdentityNumber(string caseId, CancellationToken ct);
 
     /// <summary>What a case has to announce or to serve now; null when it is unknown or foreign.</summary>
-    Task<CaseInPublic?> Announceable(string caseId, CancellationToken stop);
+    Task<CaseInPublic?> Announceable(string caseId, CancellationToken ct);
 }
 
 /// <summary>What the publication desk still owes on a decision (办法30 arts 65, 66).</summary>

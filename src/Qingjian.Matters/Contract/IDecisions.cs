@@ -4,10 +4,10 @@ namespace Qingjian.Matters.Contract;
 public interface IDecisions
 {
     /// <summary>The parts of a decision, or null when the case is unknown, foreign or undecided.</summary>
-    Task<DecisionText?> Find(string caseId, CancellationToken stop);
+    Task<DecisionText?> Find(string caseId, CancellationToken ct);
 
     /// <summary>Tells the case that its masked decision went public on a day, or was taken back (null), by whom. Told again it changes nothing.</summary>
-    Task NotePublished(string caseId, DateOnly? publishedOn, string byName, CancellationToken stop);
+    Task NotePublished(string caseId, DateOnly? publishedOn, string byName, CancellationToken ct);
 }
 
 /// <summary>A decision in parts, unmasked: only for the publication desk.</summary>

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Contract;
 public interface IInstrumentRegister
 {
     /// <summary>What an organisation had on a Beijing day, by number: nothing that was lost or scrapped before it.</summary>
-    Task<IReadOnlyList<RegisteredInstrument>> Of(string organisationId, DateOnly day, CancellationToken stop);
+    Task<IReadOnlyList<RegisteredInstrument>> Of(string organisationId, DateOnly day, CancellationToken ct);
 }
 
 /// <summary>A piece of equipment as it stood on one day.</summary>

@@ -7,7 +7,7 @@ public interface IModelClues
     TargetingRule Rule { get; }
 
     /// <summary>Those of an area that were registered on some days.</summary>
-    Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken stop);
+    Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken ct);
 }
 
 /// <summary>What came of a clue, as far as it speaks for or against its models.</summary>

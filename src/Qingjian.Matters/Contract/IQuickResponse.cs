@@ -6,10 +6,10 @@ public interface IQuickResponse
     /// <summary>Registers a clue, verifies it and makes its task; commits. Asked again for the same origin it makes nothing twice,
     /// unless the task was called off.</summary>
     /// <returns>Why not; null when the task is there.</returns>
-    Task<Refusal?> Start(ResponseCall wanted, CancellationToken stop);
+    Task<Refusal?> Start(ResponseCall wanted, CancellationToken ct);
 
     /// <summary>How the responses to some origins stand, by origin; those that nobody started, and sealed ones, are left out.</summary>
-    Task<IReadOnlyDictionary<string, ResponseStanding>> Of(IReadOnlyCollection<string> origins, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, ResponseStanding>> Of(IReadOnlyCollection<string> origins, CancellationToken ct);
 }
 
 /// <summary>A source to go to, and why.</summary>

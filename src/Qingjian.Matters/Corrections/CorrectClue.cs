@@ -60,15 +60,15 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         );
 
     /// <summary>The tasks that were made for it or look into it, also those of which the caller may not know.</summary>
-    public Task<List<FieldTask>> TasksOf(Clue clue, CancellationToken stop) =>
-        db.Tasks.EvenWithheld().Where(task => task.Id == clue.TaskId || task.ClueId == clue.Id).OrderBy(task => task.InitiatedAt).ToListAsync(stop);
+    public Task<List<FieldTask>> TasksOf(Clue clue, CancellationToken ct) =>
+        db.Tasks.EvenWithheld().Where(task => task.Id == clue.TaskId || task.ClueId == clue.Id).OrderBy(task => task.InitiatedAt).ToListAsync(ct);
 
     /// <summary>Why its target cannot change any more; null while it can.</summary>
-    public async Task<string?> Fixed(Clue clue, CancellationToken stop)
+    public async Task<string?> Fixed(Clue clue, CancellationToken ct)
     {
-        if (!IsOpenToChange(clue) || (await TasksOf(clue, stop)).Exists(CorrectTask.WasVisited))
+        if (!IsOpenToChange(clue) || (await TasksOf(clue, ct)).Exists(CorrectTask.WasVisited))
             return "已经核查或者处理过";
-        return clue.TaskId is { } task && await db.Clues.EvenWithheld().AnyAsync(each => each.TaskId == task && each.Id != clue.Id, stop)
+        return clue.TaskId is { } task && await db.Clues.EvenWithheld().AnyAsync(each => each.TaskId == task && each.Id != clue.Id, ct)
             ? "正和其他线索一并核查"
             : null;
     }
@@ -76,14 +76,14 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     /// <summary>The clue with its new values, also where it follows a complaint.</summary>
     public async Task<Refusal?> Correct(Correcting<Clue> slip)
     {
-        var (clue, stop) = (slip.Thing, slip.Work.Stop);
+        var (clue, ct) = (slip.Thing, slip.Work.Cancellation);
         await informants.Hide(slip);
         if (slip.Changed(nameof(clue.SourceCode)))
             slip.Set(each => each.SourceSubcode, null);
         if (slip.Changed(nameof(clue.FoundAt)))
             Recount(slip);
         var moves = slip.Changed(nameof(clue.EnterpriseId), nameof(clue.Division));
-        if (moves && await Fixed(clue, stop) is { } why)
+        if (moves && await Fixed(clue, ct) is { } why)
             return Refusal.OfField("correction-visited", "enterpriseId", $"这条线索{why}，不能再改对象。请先撤回任务，或者另行登记线索。");
         if (slip.Changed(nameof(clue.EnterpriseId)))
             await Move(slip);
@@ -92,7 +92,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
             return null;
         if (await Withheld(slip) is { } barred)
             return barred;
-        if (await SightingOf(clue, stop) is { } sighting)
+        if (await SightingOf(clue, ct) is { } sighting)
         {
             if (sighting.EnterpriseId != clue.EnterpriseId)
                 slip.Work.Tell(new SightingLinked(sighting.Id, Registered: false));
@@ -102,7 +102,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
                 .Set(each => each.Place, clue.Place)
                 .Set(each => each.Matter, clue.Content);
         }
-        foreach (var task in await TasksOf(clue, stop))
+        foreach (var task in await TasksOf(clue, ct))
             if (await Follow(slip, task) is { } refused)
                 return refused;
         return null;
@@ -112,19 +112,19 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     public async Task<Refusal?> Withdraw(Correcting<Clue> slip, bool withComplaints = false)
     {
         var (clue, work) = (slip.Thing, slip.Work);
-        if (!withComplaints && await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id, work.Stop))
+        if (!withComplaints && await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id, work.Cancellation))
             return Refusal.Of("correction-complaint", "这条线索来自举报件。请在举报件上更正或撤回，线索和任务会随之办理。");
         if (await Withheld(slip) is { } barred)
             return barred;
         await informants.Hide(slip);
         (clue.OuterChannel, clue.OuterDueAt) = (null, null);
         var tasks = slip.Get<CorrectTask>();
-        foreach (var task in await TasksOf(clue, work.Stop))
+        foreach (var task in await TasksOf(clue, work.Cancellation))
         {
-            var name = await tasks.Named(task, slip.IsPreview, work.Stop);
+            var name = await tasks.Named(task, slip.IsPreview, work.Cancellation);
             if (CorrectTask.WasVisited(task))
                 return Refusal.Of("correction-visited", "执法人员已经到场检查，线索不能撤回。");
-            if (task.MergedInto is not null || await db.Clues.EvenWithheld().AnyAsync(each => each.TaskId == task.Id && each.Id != clue.Id, work.Stop))
+            if (task.MergedInto is not null || await db.Clues.EvenWithheld().AnyAsync(each => each.TaskId == task.Id && each.Id != clue.Id, work.Cancellation))
                 slip.Stays(name, "还要核查其他线索，照常办理");
             else if (await tasks.Withdraw(slip.With(task), withClue: true) is { } why)
                 return why;
@@ -132,7 +132,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
                 slip.Follows(name, "一并撤回");
         }
         slip.Withdraw();
-        if (await SightingOf(clue, work.Stop) is { } sighting)
+        if (await SightingOf(clue, work.Cancellation) is { } sighting)
             slip.With(sighting).Withdraw();
         return clue.State == ClueState.Dismissed ? null : await work.Along<Clue, WithdrawClue, Plain>(clue, new(clue.Version));
     }
@@ -140,13 +140,13 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     // Whoever may not know of the visit gets one answer however far it has come, and cannot hold it up by a request.
     private async Task<Refusal?> Withheld(Correcting<Clue> slip)
     {
-        var coming = (await TasksOf(slip.Thing, slip.Work.Stop)).Where(task => !CorrectTask.WasVisited(task)).Select(task => task.Id).ToList();
-        return !slip.IsApproved && await db.WithheldVisits().AnyAsync(visit => coming.Contains(visit.ObjectId), slip.Work.Stop)
+        var coming = (await TasksOf(slip.Thing, slip.Work.Cancellation)).Where(task => !CorrectTask.WasVisited(task)).Select(task => task.Id).ToList();
+        return !slip.IsApproved && await db.WithheldVisits().AnyAsync(visit => coming.Contains(visit.ObjectId), slip.Work.Cancellation)
             ? Refusal.Of("correction-barred", "线索已经在办理。有错的请告诉大队长，由他更正或撤回。")
             : null;
     }
 
-    private Task<Sighting?> SightingOf(Clue clue, CancellationToken stop) => db.Set<Sighting>().FirstOrDefaultAsync(each => each.ClueId == clue.Id, stop);
+    private Task<Sighting?> SightingOf(Clue clue, CancellationToken ct) => db.Set<Sighting>().FirstOrDefaultAsync(each => each.ClueId == clue.Id, ct);
 
     private void Recount(Correcting<Clue> slip)
     {
@@ -162,17 +162,17 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
 
     private async Task Move(Correcting<Clue> slip)
     {
-        var (clue, stop) = (slip.Thing, slip.Work.Stop);
-        var firm = clue.EnterpriseId is { } id ? await sources.Enterprise(id, stop) : null;
+        var (clue, ct) = (slip.Thing, slip.Work.Cancellation);
+        var firm = clue.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
         if (clue.EnterpriseId is null)
             slip.Set(each => each.Target, Unknown);
-        var old = slip.Was(each => each.EnterpriseId) is { } was ? await sources.Enterprise(was, stop) : null;
+        var old = slip.Was(each => each.EnterpriseId) is { } was ? await sources.Enterprise(was, ct) : null;
         // A place that was taken from the wrong file goes with it; one that somebody typed stays.
         if (old is not null && !slip.Changed(nameof(clue.Place)) && clue.Place.StartsWith(Raised.Place(old, null), StringComparison.Ordinal))
             slip.Set(each => each.Place, Raised.Place(firm, null), "地点");
         slip.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
         clue.ThreadId = clue.Id;
-        var complaints = await db.Set<Complaint>().Where(each => each.ClueId == clue.Id).ToListAsync(stop);
+        var complaints = await db.Set<Complaint>().Where(each => each.ClueId == clue.Id).ToListAsync(ct);
         foreach (var complaint in complaints.Where(each => each.EnterpriseId != clue.EnterpriseId))
         {
             slip.With(complaint).Tell("被反映方", complaint.EnterpriseName ?? Unknown, clue.Target);
@@ -187,7 +187,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     private static async Task<Refusal?> Follow(Correcting<Clue> slip, FieldTask task)
     {
         var (clue, tasks) = (slip.Thing, slip.Get<CorrectTask>());
-        var name = await tasks.Named(task, slip.IsPreview, slip.Work.Stop);
+        var name = await tasks.Named(task, slip.IsPreview, slip.Work.Cancellation);
         if (CorrectTask.WasVisited(task))
         {
             slip.Stays(name, "已经到场检查，任务和笔录保持原样");

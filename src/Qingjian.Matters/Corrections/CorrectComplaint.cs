@@ -52,7 +52,7 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Correct(Correcting<Complaint> slip)
     {
-        var (one, stop) = (slip.Thing, slip.Work.Stop);
+        var (one, ct) = (slip.Thing, slip.Work.Cancellation);
         if (slip.Secrets.Count > 0)
             return await Reseal(slip);
 
@@ -61,7 +61,7 @@ internal sealed class CorrectComplaint(
         Recount(slip);
         if (slip.Changed(nameof(one.Reply), nameof(one.ForwardedTo), nameof(one.ExtendedFor)))
             await Retell(slip);
-        var clue = await db.Clues.FirstOrDefaultAsync(each => each.Id == one.ClueId, stop);
+        var clue = await db.Clues.FirstOrDefaultAsync(each => each.Id == one.ClueId, ct);
         if (Reopens(slip, clue))
         {
             if (await Reopen(slip, clue) is { } closed)
@@ -101,12 +101,12 @@ internal sealed class CorrectComplaint(
         slip.Follows("举报人的查询页", "显示更正后的内容；答复的日期和申请复查的期限照旧");
         if (one.ClueId is null || !slip.Changed(nameof(one.Reply)))
             return;
-        var others = (await Others(one, slip.Work.Stop)).FindAll(each => each.Reply == old);
+        var others = (await Others(one, slip.Work.Cancellation)).FindAll(each => each.Reply == old);
         if (others.Count == 0 || !slip.Decide("一并答复的举报", $"{Numbers(others)}收到的是同一份答复", "一并更正答复"))
             return;
         foreach (var other in others)
         {
-            var mask = (await slip.Get<SealInformant>().Recall(other, other.EnterpriseId, slip.Work.Stop)).Mask;
+            var mask = (await slip.Get<SealInformant>().Recall(other, other.EnterpriseId, slip.Work.Cancellation)).Mask;
             slip.With(other).Set(each => each.Reply, mask.Hide(one.Reply!, true), "答复", guarded: true);
         }
     }
@@ -126,15 +126,15 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Reopen(Correcting<Complaint> slip, Clue? clue)
     {
-        var (one, stop, clues) = (slip.Thing, slip.Work.Stop, slip.Get<CorrectClue>());
+        var (one, ct, clues) = (slip.Thing, slip.Work.Cancellation, slip.Get<CorrectClue>());
         if (slip.Changed(nameof(one.Reply), nameof(one.Proved), nameof(one.CalledBack)))
             return Refusal.Of("correction-value", "更正被反映方后可以重新办理。答复、是否属实和回访情况请另行更正，不要一起提交。");
         if (clue is not null)
         {
-            var others = await Others(one, stop);
+            var others = await Others(one, ct);
             if (others.Count > 0)
                 slip.Stays("一并办理的举报", $"{Numbers(others)}不变；也认错了企业的，请逐件更正");
-            if (others.Count > 0 || clue.State != ClueState.Dismissed || await clues.Fixed(clue, stop) is not null)
+            if (others.Count > 0 || clue.State != ClueState.Dismissed || await clues.Fixed(clue, ct) is not null)
                 slip.Stays($"线索 {clue.Number}", "线索、任务和笔录保持原样，仍在原来的档案里");
             else if (await DropDismissed(slip, clue) is { } why)
                 return why;
@@ -155,8 +155,8 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Follow(Correcting<Complaint> slip, Clue clue)
     {
-        var (one, stop, clues) = (slip.Thing, slip.Work.Stop, slip.Get<CorrectClue>());
-        var (others, fixedFor, name) = (await Others(one, stop), await clues.Fixed(clue, stop), $"线索 {clue.Number}");
+        var (one, ct, clues) = (slip.Thing, slip.Work.Cancellation, slip.Get<CorrectClue>());
+        var (others, fixedFor, name) = (await Others(one, ct), await clues.Fixed(clue, ct), $"线索 {clue.Number}");
         var moves = slip.Changed(nameof(one.EnterpriseId)) && clue.EnterpriseId != one.EnterpriseId;
         if (moves && fixedFor is not null)
         {
@@ -219,7 +219,7 @@ internal sealed class CorrectComplaint(
     private async Task Renew(Correcting<Complaint> slip, Clue? old)
     {
         var (one, work) = (slip.Thing, slip.Work);
-        var firm = one.EnterpriseId is { } id ? await sources.Enterprise(id, work.Stop) : null;
+        var firm = one.EnterpriseId is { } id ? await sources.Enterprise(id, work.Cancellation) : null;
         var clue = await entry.Make(
             new NewClue
             {
@@ -233,7 +233,7 @@ internal sealed class CorrectComplaint(
                 Element = one.Kind.Element(),
                 Content = old is null ? $"群众反映{one.Kind.InChinese()}问题" : AddToClue.Reported(old.Content),
             },
-            work.Stop
+            work.Cancellation
         );
         clue.AssignBy = receive.Last("complaint_assign", work.Today);
         work.Begins(clue, "register", $"登记线索，来自更正后的群众举报{one.Number}");
@@ -243,13 +243,13 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Reseal(Correcting<Complaint> slip)
     {
-        var (one, stop) = (slip.Thing, slip.Work.Stop);
-        if (await db.Set<Reward>().AnyAsync(each => each.ComplaintId == one.Id && each.State != RewardState.Refused, stop))
+        var (one, ct) = (slip.Thing, slip.Work.Cancellation);
+        if (await db.Set<Reward>().AnyAsync(each => each.ComplaintId == one.Id && each.State != RewardState.Refused, ct))
             return Refusal.Of("correction-rewarded", "这件举报已经提出奖励，举报人的姓名和电话不能再改。");
         if (slip.Secrets.Values.Any(PersonalText.IsMasked))
             return Refusal.Of("correction-value", "请填写完整的姓名或电话，不要带星号。");
         var (name, phone) = (slip.Secrets.GetValueOrDefault("name"), slip.Secrets.GetValueOrDefault("phone"));
-        var person = await db.Set<Informant>().FirstOrDefaultAsync(each => each.Id == one.Id, stop);
+        var person = await db.Set<Informant>().FirstOrDefaultAsync(each => each.Id == one.Id, ct);
         var row = person is null
             ? db.Add(
                 new Informant
@@ -264,7 +264,7 @@ internal sealed class CorrectComplaint(
             row.Property(each => each.SealedName).CurrentValue = secrets.Seal(name);
         if (phone is not null)
             row.Property(each => each.SealedPhone).CurrentValue = secrets.Seal(phone);
-        var mask = await masks.Of((name ?? "", phone ?? ""), one.EnterpriseId, [], [one.Text, one.Place], stop);
+        var mask = await masks.Of((name ?? "", phone ?? ""), one.EnterpriseId, [], [one.Text, one.Place], ct);
         SealInformant.Texts(db, slip.Set(each => each.Named, true).Thing, mask);
         slip.Reason = mask.Hide(slip.Reason);
         slip.Stays("办理记录和存证", "只记改过这一项，不记姓名和电话");
@@ -273,16 +273,16 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Withdraw(Correcting<Complaint> slip)
     {
-        var (one, stop) = (slip.Thing, slip.Work.Stop);
-        if (await db.Set<Reward>().AnyAsync(each => each.ComplaintId == one.Id && each.State != RewardState.Refused, stop))
+        var (one, ct) = (slip.Thing, slip.Work.Cancellation);
+        if (await db.Set<Reward>().AnyAsync(each => each.ComplaintId == one.Id && each.State != RewardState.Refused, ct))
             return Refusal.Of("correction-rewarded", "这件举报已经提出奖励，不能撤回。");
         slip.Follows("举报人的查询页", "这一件的查询码不再查得到");
         if (one.OuterNumber is not null)
             slip.Follows($"来源编号 {one.OuterNumber}", "可以重新登记");
-        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == one.ClueId, stop) is not { } clue)
+        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == one.ClueId, ct) is not { } clue)
             return null;
-        var (clues, others, name) = (slip.Get<CorrectClue>(), await Others(one, stop), $"线索 {clue.Number}");
-        var visited = !CorrectClue.IsOpenToChange(clue) || (await clues.TasksOf(clue, stop)).Exists(CorrectTask.WasVisited);
+        var (clues, others, name) = (slip.Get<CorrectClue>(), await Others(one, ct), $"线索 {clue.Number}");
+        var visited = !CorrectClue.IsOpenToChange(clue) || (await clues.TasksOf(clue, ct)).Exists(CorrectTask.WasVisited);
         if (visited)
             slip.ReliedOn("线索已经核查或者处理过");
         if (visited || others.Count > 0)
@@ -294,8 +294,8 @@ internal sealed class CorrectComplaint(
         return null;
     }
 
-    private Task<List<Complaint>> Others(Complaint one, CancellationToken stop) =>
-        db.Set<Complaint>().Where(each => each.ClueId == one.ClueId && each.Id != one.Id).OrderBy(each => each.ReceivedAt).ToListAsync(stop);
+    private Task<List<Complaint>> Others(Complaint one, CancellationToken ct) =>
+        db.Set<Complaint>().Where(each => each.ClueId == one.ClueId && each.Id != one.Id).OrderBy(each => each.ReceivedAt).ToListAsync(ct);
 
     private static string Numbers(List<Complaint> some) => some[0].Number + (some.Count > 1 ? $"等{some.Count}件" : "");
 

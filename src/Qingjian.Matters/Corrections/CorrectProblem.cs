@@ -56,7 +56,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
             await Move(slip);
         if (slip.Changed(nameof(one.Owner), nameof(one.Division)) && one.Owner is { } owner)
         {
-            var book = await units.Book(work.Stop);
+            var book = await units.Book(work.Cancellation);
             if (slip.Changed(nameof(one.Owner)) && owner != one.Target && book.Unknown("owner", owner, one.Division, work) is { } unknown)
                 return unknown;
             one.HandTo(owner, book.Find(owner, one.Division));
@@ -82,9 +82,9 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
 
     private async Task Move(Correcting<Problem> slip)
     {
-        var (one, stop) = (slip.Thing, slip.Work.Stop);
-        var old = slip.Was(each => each.EnterpriseId) is { } was ? await sources.Enterprise(was, stop) : null;
-        if (one.Place == old?.Address && await sources.Enterprise(one.EnterpriseId!, stop) is { Address.Length: > 0 } firm)
+        var (one, ct) = (slip.Thing, slip.Work.Cancellation);
+        var old = slip.Was(each => each.EnterpriseId) is { } was ? await sources.Enterprise(was, ct) : null;
+        if (one.Place == old?.Address && await sources.Enterprise(one.EnterpriseId!, ct) is { Address.Length: > 0 } firm)
             slip.Set(each => each.Place, firm.Address, "地点");
         if (one.Owner == slip.Was(each => each.Target))
             slip.Set(each => each.Owner, one.Target, "责任单位");
@@ -97,7 +97,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
         if (!printed || !ProblemLife.Open.Contains(one.State) || one is not { Demand: { } demand, MendBy: { } last })
             return null;
         var papers = db.Set<Paper>().Where(paper => paper.OwnerId == one.Id && paper.Code == "PROBLEM");
-        if (!await papers.AnyAsync(slip.Work.Stop) || !slip.Decide("交办单", "已经发出的交办单写的是原来的内容", "另出一份交办单"))
+        if (!await papers.AnyAsync(slip.Work.Cancellation) || !slip.Decide("交办单", "已经发出的交办单写的是原来的内容", "另出一份交办单"))
             return null;
         return await slip.Work.Issue("PROBLEM", ProblemPapers.Facts(one, ("整改要求", demand), ("整改期限", PaperWords.Of(last))));
     }

@@ -29,7 +29,7 @@ internal sealed class CorrectSighting(MattersDb db)
 
     private async Task<Refusal?> Correct(Correcting<Sighting> slip)
     {
-        var (sighting, stop) = (slip.Thing, slip.Work.Stop);
+        var (sighting, ct) = (slip.Thing, slip.Work.Cancellation);
         if (slip.Changed(nameof(sighting.CreditCode)) && sighting.CreditCode.Length > 0)
         {
             if (!CreditCode.Read(sighting.CreditCode).Try(out var read, out var why))
@@ -43,7 +43,7 @@ internal sealed class CorrectSighting(MattersDb db)
                 return Refusal.OfField("correction-value", "partyIdentity", "身份证号码校验不对，请对照证件核对。");
         }
         if (slip.Changed(nameof(sighting.Division)))
-            slip.With(await db.Set<Notebook>().SingleAsync(book => book.Id == sighting.NotebookId, stop)).Set(book => book.Division, sighting.Division);
+            slip.With(await db.Set<Notebook>().SingleAsync(book => book.Id == sighting.NotebookId, ct)).Set(book => book.Division, sighting.Division);
         if (sighting.SecondId is not null)
             slip.Stays("笔录", "签过字的文字不改写，入卷后请另附补正");
         if (sighting.EnterpriseId is not null)
@@ -51,7 +51,7 @@ internal sealed class CorrectSighting(MattersDb db)
         else
             sighting.Target = sighting.PartyName.Length > 0 ? sighting.PartyName : sighting.Place;
 
-        var clue = await db.Clues.FirstOrDefaultAsync(each => each.Id == sighting.ClueId, stop);
+        var clue = await db.Clues.FirstOrDefaultAsync(each => each.Id == sighting.ClueId, ct);
         if (clue?.CaseId is not null)
             slip.Stays("案件", "当事人请在案件里更正");
         if (clue is null || !slip.Changed(nameof(sighting.Target)) || !CorrectClue.IsOpenToChange(clue))
@@ -63,7 +63,7 @@ internal sealed class CorrectSighting(MattersDb db)
     private async Task<Refusal?> Withdraw(Correcting<Sighting> slip)
     {
         slip.Stays("手机上的现场记录", "照片和记录留存");
-        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == slip.Thing.ClueId, slip.Work.Stop) is not { } clue)
+        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == slip.Thing.ClueId, slip.Work.Cancellation) is not { } clue)
             return null;
         if (!CorrectClue.IsOpenToChange(clue))
             return Refusal.Of("correction-visited", "线索已经核查、移送或作出决定，不能撤回。");

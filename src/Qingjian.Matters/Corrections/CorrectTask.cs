@@ -62,21 +62,21 @@ internal sealed class CorrectTask(
         if (task.State != TaskState.Dispatched || !work.Caller.HeadsVisits)
             return IsSent(task);
         var forms = db.Set<Paper>().Where(paper => paper.OwnerId == task.Id && paper.Code == "DOC02").NewestFirst();
-        var sent = await forms.Select(paper => new { paper.IssuedBy, paper.IssuedAt }).FirstOrDefaultAsync(work.Stop);
+        var sent = await forms.Select(paper => new { paper.IssuedBy, paper.IssuedAt }).FirstOrDefaultAsync(work.Cancellation);
         return sent is null
             || !work.Caller.Is(sent.IssuedBy)
             || work.Now - sent.IssuedAt > OwnSlip
-            || await db.SignedOwners().AnyAsync(owner => owner == task.Id, work.Stop);
+            || await db.SignedOwners().AnyAsync(owner => owner == task.Id, work.Cancellation);
     }
 
     // Something else chose its target, and lists it.
     private static bool IsOrdered(FieldTask task) => (task.DrawId ?? task.PointId ?? task.ProblemId ?? task.CaseId) is not null;
 
-    private static async Task<IEnumerable<CorrectionChoice>> Officers(IServiceProvider services, FieldTask task, CancellationToken stop)
+    private static async Task<IEnumerable<CorrectionChoice>> Officers(IServiceProvider services, FieldTask task, CancellationToken ct)
     {
         var now = services.GetRequiredService<MattersDb>().Now;
         var day = task.VisitOn > BeijingTime.DayOf(now) ? BeijingTime.StartOf(task.VisitOn.Value) : now;
-        var qualified = await services.GetRequiredService<IOfficers>().Qualified(task.Division, day, stop);
+        var qualified = await services.GetRequiredService<IOfficers>().Qualified(task.Division, day, ct);
         return task
             .Crew.Select(member => new CorrectionChoice(member.PersonId, member.Name))
             .Concat(qualified.Select(officer => new CorrectionChoice(officer.PersonId, officer.Name)))
@@ -122,7 +122,7 @@ internal sealed class CorrectTask(
         var (task, work) = (slip.Thing, slip.Work);
         await informants.Hide(slip);
         (task.OuterChannel, task.OuterDueAt) = (null, null);
-        var clues = await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Stop);
+        var clues = await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation);
         foreach (var clue in withClue ? [] : clues)
             slip.Follows($"线索 {clue.Number}", "回到已核实，可以另派任务或者排除；它的期限照旧");
         if (IsSent(task))
@@ -131,16 +131,16 @@ internal sealed class CorrectTask(
             if (relied)
                 slip.ReliedOn("任务已经派发");
             slip.Follows("执法人员", $"任务从他们的待办和手机上撤下{(relied ? "；批准前不能开始检查" : "")}");
-            if (await budget.Of(task, task.VisitOn ?? work.Today, work.Stop) is { } visits)
+            if (await budget.Of(task, task.VisitOn ?? work.Today, work.Cancellation) is { } visits)
                 slip.Follows("今年入企检查次数", $"含已排的：{task.Target} {visits.Made + 1} → {visits.Made} 次");
         }
         if (task.DrawId is not null)
             slip.ReliedOn("任务是随机抽中的");
         if (IsOrdered(task))
             slip.Stays("抽查、行动、案件或回头看", "任务仍列在那里，标为撤销，不算完成");
-        foreach (var check in await db.Set<RemoteCheck>().Where(each => each.TaskId == task.Id).ToListAsync(work.Stop))
+        foreach (var check in await db.Set<RemoteCheck>().Where(each => each.TaskId == task.Id).ToListAsync(work.Cancellation))
             slip.With(check).Withdraw();
-        foreach (var invitation in (await advice.On([task.Id], work.Stop)).Where(each => each.Open))
+        foreach (var invitation in (await advice.On([task.Id], work.Cancellation)).Where(each => each.Open))
             slip.Stays($"对专家{invitation.Expert}的邀请", "不随任务撤回；不再需要的，请邀请人到“专家咨询”点“撤回邀请”");
         slip.Withdraw(listed: IsOrdered(task));
         var reason = slip.Reason.Length > 0 ? slip.Reason : "登记有误";
@@ -148,8 +148,8 @@ internal sealed class CorrectTask(
     }
 
     /// <summary>How a consequence names a task: without its number for whoever may not know of the visit. What is kept is read by others too.</summary>
-    public async Task<string> Named(FieldTask task, bool preview, CancellationToken stop) =>
-        await (preview ? db.WithheldVisits() : db.ComingVisits.AsQueryable()).AnyAsync(visit => visit.ObjectId == task.Id, stop)
+    public async Task<string> Named(FieldTask task, bool preview, CancellationToken ct) =>
+        await (preview ? db.WithheldVisits() : db.ComingVisits.AsQueryable()).AnyAsync(visit => visit.ObjectId == task.Id, ct)
             ? "检查任务"
             : $"任务 {task.Number}";
 
@@ -161,7 +161,7 @@ internal sealed class CorrectTask(
             slip.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
             return null;
         }
-        if (await sources.Enterprise(task.EnterpriseId, work.Stop) is not { } firm)
+        if (await sources.Enterprise(task.EnterpriseId, work.Cancellation) is not { } firm)
             return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。");
         slip.Set(each => each.OutletId, null).Set(each => each.OutletName, null);
         if (task.ClueId is null && !slip.Changed(nameof(task.Place)))
@@ -181,7 +181,7 @@ internal sealed class CorrectTask(
         }
 
         var day = task.VisitOn ?? work.Today;
-        if (!IsSent(task) || await budget.Of(task, day, work.Stop) is not { } visits)
+        if (!IsSent(task) || await budget.Of(task, day, work.Cancellation) is not { } visits)
             return null;
         if (visits.Made >= visits.Cap)
             return Refusal.OfField(
@@ -192,7 +192,7 @@ internal sealed class CorrectTask(
         var was = slip.Was(each => each.EnterpriseId);
         var had = await VisitBudget
             .In(db.Tasks.EvenWithheld(), day.Year)
-            .CountAsync(each => each.EnterpriseId == was && each.ClueId == null && each.ProblemId == null, work.Stop);
+            .CountAsync(each => each.EnterpriseId == was && each.ClueId == null && each.ProblemId == null, work.Cancellation);
         slip.Follows("今年入企检查次数", $"含已排的：{slip.Was(each => each.Target)} {had} → {had - 1} 次；{firm.Name} {visits.Made} → {visits.Made + 1} 次");
         return null;
     }

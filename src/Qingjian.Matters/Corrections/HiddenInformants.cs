@@ -13,7 +13,7 @@ internal sealed class HiddenInformants(MattersDb db, InformantMasks masks, SealI
         if (slip.IsPreview)
             return;
         var clue = slip.Thing;
-        foreach (var mask in await Of(clue, slip.Work.Stop))
+        foreach (var mask in await Of(clue, slip.Work.Cancellation))
         {
             slip.Reason = mask.Hide(slip.Reason);
             if (!slip.Changed(nameof(clue.Content), nameof(clue.Place), nameof(clue.Target), nameof(clue.Reply), nameof(clue.Opinion)))
@@ -32,9 +32,9 @@ internal sealed class HiddenInformants(MattersDb db, InformantMasks masks, SealI
         if (slip.IsPreview)
             return;
         var task = slip.Thing;
-        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(each => each.Id == task.ClueId, slip.Work.Stop) is not { } clue)
+        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(each => each.Id == task.ClueId, slip.Work.Cancellation) is not { } clue)
             return;
-        foreach (var mask in await Of(clue, slip.Work.Stop))
+        foreach (var mask in await Of(clue, slip.Work.Cancellation))
         {
             slip.Reason = mask.Hide(slip.Reason);
             if (!slip.Changed(nameof(task.Facts), nameof(task.Place), nameof(task.Instruction)))
@@ -44,22 +44,22 @@ internal sealed class HiddenInformants(MattersDb db, InformantMasks masks, SealI
         }
     }
 
-    public async Task<string?> Without(Clue clue, string? text, CancellationToken stop)
+    public async Task<string?> Without(Clue clue, string? text, CancellationToken ct)
     {
         if (string.IsNullOrEmpty(text))
             return text;
-        var (all, sent) = (await Of(clue, stop), await db.Originals(clue.Id, stop));
+        var (all, sent) = (await Of(clue, ct), await db.Originals(clue.Id, ct));
         if (sent.Count > 0 || InformantMask.IsNeededFor(text))
             all.Add(InformantMask.Of("", "", sent.Select(each => each.Text).Append(text)));
         return all.Aggregate(text, (said, mask) => mask.Hide(said, officePhones: true));
     }
 
-    private async Task<List<InformantMask>> Of(Clue clue, CancellationToken stop)
+    private async Task<List<InformantMask>> Of(Clue clue, CancellationToken ct)
     {
         var all = new List<InformantMask>();
-        foreach (var complaint in await db.Set<Complaint>().AsNoTracking().Where(each => each.ClueId == clue.Id).ToListAsync(stop))
-            all.Add((await seal.Recall(complaint, clue.EnterpriseId, stop)).Mask);
-        if (await masks.OfClue(clue, stop) is { } own)
+        foreach (var complaint in await db.Set<Complaint>().AsNoTracking().Where(each => each.ClueId == clue.Id).ToListAsync(ct))
+            all.Add((await seal.Recall(complaint, clue.EnterpriseId, ct)).Mask);
+        if (await masks.OfClue(clue, ct) is { } own)
             all.Add(own);
         return all;
     }

@@ -13,14 +13,14 @@ internal static class MatterDoubles
 
     public static IServiceCollection AddDoubles(this IServiceCollection services) =>
         services
-            .AddSingleton(new DoubleSource("complaint", Duty.ReadCases, (all, what, stop) => Complaints(Db(all), what, stop)))
-            .AddSingleton(new DoubleSource("clue", Duty.ReadOwnReports, (all, what, stop) => Clues(Db(all), what, stop)))
-            .AddSingleton(new DoubleSource("task", Duty.ReadClues, (all, what, stop) => Tasks(Db(all), what, stop)) { FirmSuffices = true })
-            .AddSingleton(new DoubleSource("problem", Duty.CheckOrders, (all, what, stop) => Problems(Db(all), what, stop)));
+            .AddSingleton(new DoubleSource("complaint", Duty.ReadCases, (all, what, ct) => Complaints(Db(all), what, ct)))
+            .AddSingleton(new DoubleSource("clue", Duty.ReadOwnReports, (all, what, ct) => Clues(Db(all), what, ct)))
+            .AddSingleton(new DoubleSource("task", Duty.ReadClues, (all, what, ct) => Tasks(Db(all), what, ct)) { FirmSuffices = true })
+            .AddSingleton(new DoubleSource("problem", Duty.CheckOrders, (all, what, ct) => Problems(Db(all), what, ct)));
 
     private static MattersDb Db(IServiceProvider services) => services.GetRequiredService<MattersDb>();
 
-    private static async Task<List<LikelyDouble>> Complaints(MattersDb db, EnteredMatter what, CancellationToken stop)
+    private static async Task<List<LikelyDouble>> Complaints(MattersDb db, EnteredMatter what, CancellationToken ct)
     {
         var since = db.Now.AddDays(-RecentDays);
         var near = db.Set<Complaint>()
@@ -30,7 +30,7 @@ internal static class MatterDoubles
         // Each order of a hotline is entered and answered, also where it repeats another.
         if (Typed.Text(what.OuterNumber) is { Length: > 0 } number)
             near = near.Where(each => each.OuterNumber == null || each.OuterNumber == number);
-        return (await near.OrderByDescending(each => each.ReceivedAt).Take(Most).ToListAsync(stop)).ConvertAll(each => new LikelyDouble(
+        return (await near.OrderByDescending(each => each.ReceivedAt).Take(Most).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
             each.Number,
             each.State.InChinese(),
             $"/complaints/{each.Id}",
@@ -39,14 +39,14 @@ internal static class MatterDoubles
         ));
     }
 
-    private static async Task<List<LikelyDouble>> Clues(MattersDb db, EnteredMatter what, CancellationToken stop)
+    private static async Task<List<LikelyDouble>> Clues(MattersDb db, EnteredMatter what, CancellationToken ct)
     {
         var since = db.Now.AddDays(-RecentDays);
         var near = db
             .Clues.AsNoTracking()
             .Where(each => each.Division == what.Division || (what.EnterpriseId != null && each.EnterpriseId == what.EnterpriseId))
             .Where(each => each.RegisteredAt >= since || each.FilingDone == null);
-        return (await near.OrderByDescending(each => each.RegisteredAt).Take(Most).ToListAsync(stop)).ConvertAll(each => new LikelyDouble(
+        return (await near.OrderByDescending(each => each.RegisteredAt).Take(Most).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
             each.Number,
             each.State.InChinese(),
             $"/clues/{each.Id}",
@@ -56,13 +56,13 @@ internal static class MatterDoubles
     }
 
     // A second visit is worth a word whatever it is for: both can be done at once.
-    private static async Task<List<LikelyDouble>> Tasks(MattersDb db, EnteredMatter what, CancellationToken stop)
+    private static async Task<List<LikelyDouble>> Tasks(MattersDb db, EnteredMatter what, CancellationToken ct)
     {
         var near = db
             .Tasks.AsNoTracking()
             .Where(each => each.EnterpriseId != null && each.EnterpriseId == what.EnterpriseId)
             .Where(each => each.FeedbackAt == null && each.ArrivedAt == null && each.State != TaskState.Dismissed && each.State != TaskState.Closed);
-        return (await near.OrderByDescending(each => each.InitiatedAt).Take(Most).ToListAsync(stop)).ConvertAll(each => new LikelyDouble(
+        return (await near.OrderByDescending(each => each.InitiatedAt).Take(Most).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
             each.Number,
             each.State.InChinese(),
             $"/tasks/{each.Id}",
@@ -71,14 +71,14 @@ internal static class MatterDoubles
         ));
     }
 
-    private static async Task<List<LikelyDouble>> Problems(MattersDb db, EnteredMatter what, CancellationToken stop)
+    private static async Task<List<LikelyDouble>> Problems(MattersDb db, EnteredMatter what, CancellationToken ct)
     {
         var since = db.Now.AddDays(-RecentDays);
         var near = db.Set<Problem>()
             .AsNoTracking()
             .Where(each => each.Division == what.Division || (what.EnterpriseId != null && each.EnterpriseId == what.EnterpriseId))
             .Where(each => each.State != ProblemState.Withdrawn && (each.ListedAt >= since || each.State != ProblemState.Closed));
-        return (await near.OrderByDescending(each => each.ListedAt).Take(Most).ToListAsync(stop)).ConvertAll(each => new LikelyDouble(
+        return (await near.OrderByDescending(each => each.ListedAt).Take(Most).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
             each.Number,
             each.State.InChinese(),
             $"/problems/{each.Id}",

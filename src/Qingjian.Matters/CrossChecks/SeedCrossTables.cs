@@ -11,9 +11,9 @@ internal sealed class SeedCrossTables(MattersDb db, CrossLaw law, IEnumerable<II
     private static readonly string[] Shown = ["X06", "X07", "X11", "X14", "X18"];
 
     /// <param name="besideClues">The city is new although it has clues.</param>
-    public async Task Run(string area, bool besideClues, CancellationToken stop)
+    public async Task Run(string area, bool besideClues, CancellationToken ct)
     {
-        if (await db.Set<CrossRun>().AnyAsync(stop) || await db.Set<CrossBatch>().AnyAsync(stop) || (!besideClues && await db.Clues.AnyAsync(stop)))
+        if (await db.Set<CrossRun>().AnyAsync(ct) || await db.Set<CrossBatch>().AnyAsync(ct) || (!besideClues && await db.Clues.AnyAsync(ct)))
             return;
         var stated = new Dictionary<string, string>
         {
@@ -25,10 +25,10 @@ internal sealed class SeedCrossTables(MattersDb db, CrossLaw law, IEnumerable<II
         foreach (var (name, lines) in law.On(db.Today).Where(file => Shown.Contains(file.Body.Id)).SelectMany(file => file.Body.Examples[0].Tables))
         {
             var kind = kinds.OfType<ImportCrossTable>().Single(each => each.Name == name);
-            var (columns, headings) = (await kind.Columns(stop), lines[0].Split(','));
+            var (columns, headings) = (await kind.Columns(ct), lines[0].Split(','));
             kind.ImportId = NewId.Make();
             kind.Reads($"演示{name}.xlsx");
-            var check = await kind.Begin(columns, false, stop);
+            var check = await kind.Begin(columns, false, ct);
             foreach (var (at, line) in lines.Index().Skip(1).Take(kind.Name == "图斑和航拍发现" ? 1 : lines.Count))
             {
                 var cells = headings.Zip(line.Split(',')).ToDictionary();
@@ -39,10 +39,10 @@ internal sealed class SeedCrossTables(MattersDb db, CrossLaw law, IEnumerable<II
                 if ((await check(row)).Take is { } take)
                     await take();
             }
-            await db.Commit(new Act("demo.cross-table", "cross-check", "demo", $"录入演示的{name}"), stop);
+            await db.Commit(new Act("demo.cross-table", "cross-check", "demo", $"录入演示的{name}"), ct);
             db.ChangeTracker.Clear();
-            await kind.Taken(stop);
+            await kind.Taken(ct);
         }
-        await run.Run(stop);
+        await run.Run(ct);
     }
 }

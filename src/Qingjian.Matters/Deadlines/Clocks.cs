@@ -15,17 +15,17 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     /// <param name="on">Day of the event; itself not counted.</param>
     /// <param name="paperId">The paper whose making or service is the event; null where there is none.</param>
     /// <param name="lawOn">Day of that paper, whose law counts; null for the law of the event.</param>
-    /// <param name="stop">Cancels.</param>
-    public Task Start(ClockOwner owner, string key, DateOnly on, string? paperId, DateOnly? lawOn, CancellationToken stop) =>
-        Start(owner, key, on, null, paperId, lawOn, stop);
+    /// <param name="ct">Cancels.</param>
+    public Task Start(ClockOwner owner, string key, DateOnly on, string? paperId, DateOnly? lawOn, CancellationToken ct) =>
+        Start(owner, key, on, null, paperId, lawOn, ct);
 
     /// <summary>Starts a limit in hours at an instant.</summary>
-    public Task Start(ClockOwner owner, string key, DateTimeOffset at, CancellationToken stop) =>
-        Start(owner, key, BeijingTime.DayOf(at), at, null, null, stop);
+    public Task Start(ClockOwner owner, string key, DateTimeOffset at, CancellationToken ct) =>
+        Start(owner, key, BeijingTime.DayOf(at), at, null, null, ct);
 
-    private async Task Start(ClockOwner owner, string key, DateOnly on, DateTimeOffset? at, string? paperId, DateOnly? lawOn, CancellationToken stop)
+    private async Task Start(ClockOwner owner, string key, DateOnly on, DateTimeOffset? at, string? paperId, DateOnly? lawOn, CancellationToken ct)
     {
-        if (await Running(owner.Id, key, stop) is { } running && running.PaperId == paperId)
+        if (await Running(owner.Id, key, ct) is { } running && running.PaperId == paperId)
             return;
         var clock = new DeadlineInstance
         {
@@ -46,33 +46,33 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     }
 
     /// <summary>The clock that runs now under a key, or null.</summary>
-    public async Task<DeadlineInstance?> Running(string ownerId, string key, CancellationToken stop) =>
+    public async Task<DeadlineInstance?> Running(string ownerId, string key, CancellationToken ct) =>
         db.Set<DeadlineInstance>().Local.FirstOrDefault(c => c.OwnerId == ownerId && c.Key == key && c.DoneOn == null)
         ?? await db.Set<DeadlineInstance>()
             .Where(c => c.OwnerId == ownerId && c.Key == key && c.DoneOn == null)
             .OrderByDescending(c => c.Position)
             .ThenByDescending(c => c.OpenedAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
 
     /// <summary>Every clock that runs now, with those that the pending change starts and without those that it ends.</summary>
-    public async Task<IReadOnlyList<DeadlineInstance>> Running(string ownerId, CancellationToken stop)
+    public async Task<IReadOnlyList<DeadlineInstance>> Running(string ownerId, CancellationToken ct)
     {
-        await db.Set<DeadlineInstance>().Where(c => c.OwnerId == ownerId && c.DoneOn == null).LoadAsync(stop);
+        await db.Set<DeadlineInstance>().Where(c => c.OwnerId == ownerId && c.DoneOn == null).LoadAsync(ct);
         return [.. db.Set<DeadlineInstance>().Local.Where(c => c.OwnerId == ownerId && c.DoneOn == null)];
     }
 
     /// <summary>The latest clock under a key, running or ended.</summary>
-    public async Task<DeadlineInstance?> Latest(string ownerId, string key, CancellationToken stop) =>
+    public async Task<DeadlineInstance?> Latest(string ownerId, string key, CancellationToken ct) =>
         await db.Set<DeadlineInstance>()
             .Where(c => c.OwnerId == ownerId && c.Key == key)
             .OrderByDescending(c => c.Position)
             .ThenByDescending(c => c.OpenedAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
 
     /// <summary>What was waited for has happened.</summary>
-    public async Task End(string ownerId, string key, DateOnly on, string result, CancellationToken stop)
+    public async Task End(string ownerId, string key, DateOnly on, string result, CancellationToken ct)
     {
-        if (await Running(ownerId, key, stop) is { } clock)
+        if (await Running(ownerId, key, ct) is { } clock)
             clock.End(on, result, db.Now);
     }
 
@@ -90,27 +90,27 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     }
 
     /// <summary>The case is over: every clock ends.</summary>
-    public async Task EndAll(string ownerId, DateOnly on, string result, CancellationToken stop)
+    public async Task EndAll(string ownerId, DateOnly on, string result, CancellationToken ct)
     {
-        foreach (var clock in await db.Set<DeadlineInstance>().Where(c => c.OwnerId == ownerId && c.DoneOn == null).ToListAsync(stop))
+        foreach (var clock in await db.Set<DeadlineInstance>().Where(c => c.OwnerId == ownerId && c.DoneOn == null).ToListAsync(ct))
             clock.End(on, result, db.Now);
     }
 
     /// <summary>A decided matter is closed or archived: every clock ends but those that outlast it.</summary>
-    public async Task Close(string ownerId, DateOnly on, string result, CancellationToken stop)
+    public async Task Close(string ownerId, DateOnly on, string result, CancellationToken ct)
     {
-        foreach (var clock in (await Running(ownerId, stop)).Where(each => !each.Outlasts(on)))
+        foreach (var clock in (await Running(ownerId, ct)).Where(each => !each.Outlasts(on)))
             clock.End(on, result, db.Now);
     }
 
     /// <summary>Days from now on are not counted. Refused for a reason that the limit does not list (ruling U5).</summary>
-    public Task<Refusal?> Pause(string ownerId, string key, DateOnly from, string reasonCode, string reason, CancellationToken stop) =>
-        Pause(ownerId, key, from, null, reasonCode, reason, stop);
+    public Task<Refusal?> Pause(string ownerId, string key, DateOnly from, string reasonCode, string reason, CancellationToken ct) =>
+        Pause(ownerId, key, from, null, reasonCode, reason, ct);
 
     /// <summary>The same until a day that is counted again; null while it lasts.</summary>
-    public async Task<Refusal?> Pause(string ownerId, string key, DateOnly from, DateOnly? until, string reasonCode, string reason, CancellationToken stop)
+    public async Task<Refusal?> Pause(string ownerId, string key, DateOnly from, DateOnly? until, string reasonCode, string reason, CancellationToken ct)
     {
-        if (await Running(ownerId, key, stop) is not { } clock)
+        if (await Running(ownerId, key, ct) is not { } clock)
             return null;
         if (clock.Pauses.Any(p => p.Until is null && p.ReasonCode == reasonCode))
             return null;
@@ -118,9 +118,9 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     }
 
     /// <summary>Days are counted again from <paramref name="until"/>.</summary>
-    public async Task<Refusal?> Resume(string ownerId, string key, DateOnly until, string reasonCode, CancellationToken stop)
+    public async Task<Refusal?> Resume(string ownerId, string key, DateOnly until, string reasonCode, CancellationToken ct)
     {
-        if (await Running(ownerId, key, stop) is not { } clock)
+        if (await Running(ownerId, key, ct) is not { } clock)
             return null;
         return Change(
             clock,
@@ -130,9 +130,9 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     }
 
     /// <summary>Grants the next extension step.</summary>
-    public async Task<Refusal?> Extend(string ownerId, string key, string approver, string reason, DateOnly on, CancellationToken stop)
+    public async Task<Refusal?> Extend(string ownerId, string key, string approver, string reason, DateOnly on, CancellationToken ct)
     {
-        if (await Running(ownerId, key, stop) is not { } clock)
+        if (await Running(ownerId, key, ct) is not { } clock)
             return Refusal.Of("no-clock", "没有正在计算的期限，无须延长。");
         var question = Question(clock, db.Today);
         var extended = question with { Extensions = [.. question.Extensions, new(clock.Extensions.Count + 1, on)] };

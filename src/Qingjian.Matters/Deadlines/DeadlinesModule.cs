@@ -14,7 +14,7 @@ internal static class DeadlinesModule
             .AddRows(DeadlineTables.Map)
             .AddScoped<IWorkingDays, WorkingDays>()
             .AddSingleton<LoadedYears>()
-            .BeforeHearing<CalendarYearLoaded>((all, stop) => all.GetRequiredService<LoadedYears>().Take(stop));
+            .BeforeHearing<CalendarYearLoaded>((all, ct) => all.GetRequiredService<LoadedYears>().Take(ct));
         if (Background.Wanted)
             services.AddHostedService(all => all.GetRequiredService<LoadedYears>());
         return services.AddScoped<Clocks>().Hears<CalendarYearLoaded, RecountDues>().AddRecurring<RecountDues>(TimeSpan.FromHours(6));

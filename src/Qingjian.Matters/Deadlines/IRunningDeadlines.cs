@@ -6,10 +6,10 @@ internal interface IRunningDeadlines
     /// <summary>Works them out again with another book, in the pending change of the act that brought it. The earlier day stays with the deadline and on
     /// the time line of its owner. Deadlines of every division: the law and its calendar are one for all, whoever loads them.</summary>
     /// <returns>Those that moved.</returns>
-    Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken stop);
+    Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken ct);
 
     /// <summary>The same at a start, where only those that waited for a year of the calendar need it.</summary>
-    Task<IReadOnlyList<MovedDeadline>> RecountWaiting(Rulebook book, string because, CancellationToken stop) => Recount(book, because, stop);
+    Task<IReadOnlyList<MovedDeadline>> RecountWaiting(Rulebook book, string because, CancellationToken ct) => Recount(book, because, ct);
 }
 
 /// <summary>A deadline that moved with the law.</summary>

@@ -40,8 +40,8 @@ internal static class AskOfLaw
                 .ToProblem();
         var sources = new AnswerSources(day, articles, []) { Claimed = new("提问", question) };
         var shown = articles.ConvertAll(each => new SearchStatutes.Hit(each.Law.Id, each.Law.InForceFrom, each.Law.InForceUntil, true, each.Article, []));
-        return model.Answer<Answered>(async stop =>
-            (await drafter.Write(new("法规问答", Instruction, []), sources, notes, stop)).Try(out var draft, out var why)
+        return model.Answer<Answered>(async ct =>
+            (await drafter.Write(new("法规问答", Instruction, []), sources, notes, ct)).Try(out var draft, out var why)
                 ? new Answered(day, shown, draft)
                 : why
         );

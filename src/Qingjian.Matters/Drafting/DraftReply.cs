@@ -18,18 +18,18 @@ internal static class DraftReply
         IOfficers officers,
         LanguageModel model,
         Drafter drafter,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } one)
+        if (await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } one)
             return Problems.NotFound();
-        if (await desk.NotOpen(one, "reply", stop) is { } closed)
+        if (await desk.NotOpen(one, "reply", ct) is { } closed)
             return closed.ToProblem();
         var sent = db.Clues.Where(clue => clue.Id == one.ClueId).Select(clue => clue.TaskId);
-        var ids = await db.Tasks.Where(task => sent.Contains(task.Id) && task.InspectionId != null).Select(task => task.InspectionId!).ToListAsync(stop);
-        if (!(await RecordSources.Read(db, ids, one.ClueId, forOutsiders: true, stop)).Try(out var record, out var why))
+        var ids = await db.Tasks.Where(task => sent.Contains(task.Id) && task.InspectionId != null).Select(task => task.InspectionId!).ToListAsync(ct);
+        if (!(await RecordSources.Read(db, ids, one.ClueId, forOutsiders: true, ct)).Try(out var record, out var why))
             return why.ToProblem();
-        var agency = (await officers.OrganisationFor(one.Division, OrganisationKind.Bureau, stop))?.Name ?? "";
+        var agency = (await officers.OrganisationFor(one.Division, OrganisationKind.Bureau, ct))?.Name ?? "";
         var sources = new AnswerSources(db.Today, [], [.. record.Texts, new("问题类型", one.Kind.InChinese()), new("答复机关", agency)])
         {
             Persons = record.Persons,

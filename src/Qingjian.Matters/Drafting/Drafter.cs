@@ -18,7 +18,7 @@ internal sealed class Drafter(LanguageModel model, Statutes statutes, DraftTicke
         + "引用条文写成《法规名称》第几条第几款第几项，取自条文的数额和期限紧跟在所引条文之后。引号里只放原文。只输出正文，用纯文本，不用 Markdown。";
 
     /// <param name="question">Its materials are made of the sources.</param>
-    public async Task<Outcome<CheckedDraft>> Write(ModelQuestion question, AnswerSources sources, IReadOnlyList<string> notes, CancellationToken stop)
+    public async Task<Outcome<CheckedDraft>> Write(ModelQuestion question, AnswerSources sources, IReadOnlyList<string> notes, CancellationToken ct)
     {
         List<Material> materials =
         [
@@ -26,7 +26,7 @@ internal sealed class Drafter(LanguageModel model, Statutes statutes, DraftTicke
             .. sources.File.Append(sources.Claimed).OfType<SourceText>().Select(each => new Material(each.Label, each.Text)),
         ];
         var asked = question with { Instruction = question.Instruction + Rules, Materials = materials, Persons = sources.Persons };
-        if (!(await model.Ask(asked, stop)).Try(out var answer, out var why))
+        if (!(await model.Ask(asked, ct)).Try(out var answer, out var why))
             return why;
         if (answer.Text.Length > Longest || AnswerCheck.Of(answer.Text, sources, statutes) is not { Count: > 0 } pieces)
             return Refusal.Of("draft-unusable", "模型的回答太长或者没有文字，不能用作草稿。请再试一次，或者自己写。");

@@ -11,17 +11,17 @@ namespace Qingjian.Matters.Drafting;
 internal sealed record RecordSources(List<SourceText> Texts, List<string> Persons, List<string> Bodies, List<string> About, List<string> Notes)
 {
     /// <param name="forOutsiders">For a reply to a complainant: no people, no interviews, and nothing that is only proposed.</param>
-    public static async Task<Outcome<RecordSources>> Read(MattersDb db, List<string> ids, string? clueId, bool forOutsiders, CancellationToken stop)
+    public static async Task<Outcome<RecordSources>> Read(MattersDb db, List<string> ids, string? clueId, bool forOutsiders, CancellationToken ct)
     {
         var records = await db
             .Inspections.AsNoTracking()
             .Where(each => ids.Contains(each.Id) && each.SealedAt != null)
             .OrderBy(each => each.StartedAt)
             .ThenBy(each => each.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (records.Count == 0)
             return Refusal.Of("draft-no-record", "没有可用的已封存的检查笔录。助手只按封存的笔录起草；请先封存笔录，或者自己写。");
-        var amendments = await db.Set<InspectionAmendment>().AsNoTracking().Where(each => ids.Contains(each.InspectionId)).ToListAsync(stop);
+        var amendments = await db.Set<InspectionAmendment>().AsNoTracking().Where(each => ids.Contains(each.InspectionId)).ToListAsync(ct);
         List<string> clues = [.. records.Select(each => each.ClueId).Append(clueId).OfType<string>().Distinct()];
         List<string> persons = [.. records.SelectMany(PersonsOf).Where(name => name.Length > 1).Distinct().OrderByDescending(name => name.Length)];
         // An amendment does not say which part it corrects, so it may quote an interview that is left out.

@@ -34,11 +34,11 @@ internal static class TakeDraft
     private sealed record Settled(string CallId, string Text, string Title, string? Decisions);
 
     /// <summary>An answer to a question of law belongs to no file, so only the audit log has it.</summary>
-    public static async Task<Results<Ok<Taken>, ProblemHttpResult>> OfQuestion(Request request, DraftTickets tickets, MattersDb db, CancellationToken stop)
+    public static async Task<Results<Ok<Taken>, ProblemHttpResult>> OfQuestion(Request request, DraftTickets tickets, MattersDb db, CancellationToken ct)
     {
         if (!Settle(tickets.Open(request.Ticket, ""), request.Decisions).Try(out var settled, out var why))
             return why.ToProblem();
-        await db.Commit(new Act("assistant.take-draft", "assistant-call", settled.CallId, settled.Title) { Reason = settled.Decisions }, stop);
+        await db.Commit(new Act("assistant.take-draft", "assistant-call", settled.CallId, settled.Title) { Reason = settled.Decisions }, ct);
         return TypedResults.Ok(new Taken(settled.Text));
     }
 
@@ -49,15 +49,15 @@ internal static class TakeDraft
         DraftTickets tickets,
         MattersDb db,
         Desk<T> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
         where T : class, ILiving
     {
-        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } thing)
+        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } thing)
             return Problems.NotFound();
         if (!Settle(tickets.Open(request.Ticket, id), request.Decisions).Try(out var settled, out var why))
             return why.ToProblem();
-        var work = desk.BeginChange(thing, "take-draft", settled.Title, stop).Because(settled.Decisions);
+        var work = desk.BeginChange(thing, "take-draft", settled.Title, ct).Because(settled.Decisions);
         work.Keep(new { settled.CallId });
         await desk.Commit(thing, work);
         return TypedResults.Ok(new Taken(settled.Text));

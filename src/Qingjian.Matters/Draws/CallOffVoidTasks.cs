@@ -5,14 +5,14 @@ namespace Qingjian.Matters.Draws;
 /// <summary>Earlier builds left the tasks of a void draw open.</summary>
 internal sealed class CallOffVoidTasks(MattersDb db, Desk<FieldTask> desk) : IDataMigration
 {
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
         var open = await (
             from task in db.Tasks
             join draw in db.Set<Draw>() on task.DrawId equals draw.Id
             where draw.State == DrawState.Voided && CallOffDrawnTask.Coming.Contains(task.State)
             select task.Id
-        ).ToListAsync(stop);
-        return await desk.Each<CallOffDrawnTask, Reasoned>(open, task => new(task.Version, "抽查已经作废"), stop) == open.Count;
+        ).ToListAsync(ct);
+        return await desk.Each<CallOffDrawnTask, Reasoned>(open, task => new(task.Version, "抽查已经作废"), ct) == open.Count;
     }
 }

@@ -43,8 +43,8 @@ internal sealed class Candidates(
 
     /// <param name="scope">Whom the draw is confined to.</param>
     /// <param name="lastVisit">Last Beijing day of its visits: whose certificate or post ends before it is left out.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<Lists> Today(DrawScope scope, DateOnly lastVisit, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<Lists> Today(DrawScope scope, DateOnly lastVisit, CancellationToken ct)
     {
         var today = db.Today;
         var (year, quarter) = QuarterOf(today);
@@ -62,14 +62,14 @@ internal sealed class Candidates(
                 draw.PreparedAt,
                 CalledOff = db.Tasks.Any(task => task.Id == source.TaskId && task.State == TaskState.Dismissed && task.MergedInto == null),
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
 
         var (objects, leftOut) = (new List<DrawObject>(), new List<LeftOut>());
-        var (keyUnits, listed) = (await sources.KeyUnits(stop), await listings.Today(stop));
+        var (keyUnits, listed) = (await sources.KeyUnits(ct), await listings.Today(ct));
         var ratios = law.On(today);
         var hasListed = ratios.Classes.Any(each => each.Code == "listed");
         var places = inquiry.SourceKinds(today).Where(kind => !kind.HasOutlets && scope.Kinds.Count == 0).ToDictionary(kind => kind.Code, kind => kind.Name);
-        foreach (var firm in (await sources.AllEnterprises(stop)).Where(await scope.Meets(db, stop)))
+        foreach (var firm in (await sources.AllEnterprises(ct)).Where(await scope.Meets(db, ct)))
         {
             var why =
                 firm.State == EnterpriseState.Stopped ? "停产"
@@ -96,8 +96,8 @@ internal sealed class Candidates(
         }
 
         if (!scope.IsTargeted)
-            objects.AddRange((await bodies.NamesById(stop)).Select(body => new DrawObject(Bodies, body.Key, db.Caller.DivisionCode, body.Value)));
-        var areas = await AreasOf([.. objects.Select(each => each.Area).Distinct()], lastVisit, leftOut, stop);
+            objects.AddRange((await bodies.NamesById(ct)).Select(body => new DrawObject(Bodies, body.Key, db.Caller.DivisionCode, body.Value)));
+        var areas = await AreasOf([.. objects.Select(each => each.Area).Distinct()], lastVisit, leftOut, ct);
         var quotas = new List<Quota>();
         foreach (var ratio in ratios.Classes)
         {
@@ -118,7 +118,7 @@ internal sealed class Candidates(
 
         if (objects.Count(each => each.Class == Bodies) is > 0 and var serving)
             quotas.Add(new(Bodies, "第三方监测、运维机构", serving, 0, 0));
-        var interests = await db.StandingRecusals(enterpriseId: null, stop);
+        var interests = await db.StandingRecusals(enterpriseId: null, ct);
         var lastCrews = drawn.GroupBy(each => each.EnterpriseId).Select(same => same.MaxBy(each => each.PreparedAt)!);
         var recused = interests.Select(each => (each.Row.EnterpriseId, each.PersonId)).ToList();
         var lists = new Lists(quotas, objects, areas, recused, leftOut);
@@ -129,27 +129,27 @@ internal sealed class Candidates(
     }
 
     /// <summary>How many inspectors a draw among these areas would count today.</summary>
-    public async Task<int> Inspectors(List<string> areas, CancellationToken stop) => (await AreasOf(areas, db.Today, [], stop)).Count;
+    public async Task<int> Inspectors(List<string> areas, CancellationToken ct) => (await AreasOf(areas, db.Today, [], ct)).Count;
 
     // Inspectors of the caller's own area; those of the bureau above have draws of their own.
-    private async Task<ILookup<Officer, string>> AreasOf(List<string> areas, DateOnly lastVisit, List<LeftOut> leftOut, CancellationToken stop)
+    private async Task<ILookup<Officer, string>> AreasOf(List<string> areas, DateOnly lastVisit, List<LeftOut> leftOut, CancellationToken ct)
     {
         var fit = new List<(Officer Officer, string Area)>();
         var mine = new Dictionary<string, bool>();
         var ending = new Dictionary<string, LeftOut>();
         foreach (var area in areas.Order(StringComparer.Ordinal))
-        foreach (var (officer, why) in await Throughout(area, lastVisit, stop))
+        foreach (var (officer, why) in await Throughout(area, lastVisit, ct))
         {
             if (!mine.TryGetValue(officer.OrganisationId, out var own))
                 mine[officer.OrganisationId] = own =
-                    (await officers.Organisation(officer.OrganisationId, stop))?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == true;
+                    (await officers.Organisation(officer.OrganisationId, ct))?.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) == true;
             if (own && why is null)
                 fit.Add((officer, area));
             else if (own)
                 ending[officer.PersonId] = new(officer.Name, why!);
         }
         // Two heads who were drawn together could not begin their record. A team that needs its head to make a pair keeps him.
-        var unable = await holders.UnableToWriteRecords(stop);
+        var unable = await holders.UnableToWriteRecords(ct);
         var writers = fit.Where(each => !unable.Contains(each.Officer.PersonId)).ToLookup(each => each.Area);
         var spared = fit.FindAll(each => unable.Contains(each.Officer.PersonId) && writers[each.Area].Count() > 1);
         foreach (var each in spared)
@@ -160,7 +160,7 @@ internal sealed class Candidates(
         var may = fit.Select(each => each.Officer.PersonId).ToHashSet();
         leftOut.AddRange(ending.Where(each => !may.Contains(each.Key)).Select(each => each.Value));
         leftOut.AddRange(
-            (await officers.Unfit(db.Caller.DivisionCode, db.Now, stop))
+            (await officers.Unfit(db.Caller.DivisionCode, db.Now, ct))
                 .Where(one => !may.Contains(one.PersonId) && !ending.ContainsKey(one.PersonId))
                 .Select(one => new LeftOut(one.Name, one.Reason))
         );
@@ -169,10 +169,10 @@ internal sealed class Candidates(
     }
 
     // Who may enforce today and on the last day; with a reason, who may today only. Being away on one of the two days does not keep him out of a quarter.
-    private async Task<List<(Officer Officer, string? Why)>> Throughout(string area, DateOnly lastVisit, CancellationToken stop)
+    private async Task<List<(Officer Officer, string? Why)>> Throughout(string area, DateOnly lastVisit, CancellationToken ct)
     {
-        var (now, end) = (await officers.Qualified(area, db.Now, stop), BeijingTime.StartOf(lastVisit));
-        var then = lastVisit > db.Today ? await officers.Qualified(area, end, stop) : now;
+        var (now, end) = (await officers.Qualified(area, db.Now, ct), BeijingTime.StartOf(lastVisit));
+        var then = lastVisit > db.Today ? await officers.Qualified(area, end, ct) : now;
         var found = new List<(Officer Officer, string? Why)>();
         foreach (var officer in now)
         {
@@ -185,7 +185,7 @@ internal sealed class Candidates(
                 found.Add((officer, null));
         return found;
 
-        async Task<bool> May(Officer officer, DateTimeOffset at) => (await officers.MayEnforceAt(officer.PersonId, at, area, stop)).Try(out _, out _);
+        async Task<bool> May(Officer officer, DateTimeOffset at) => (await officers.MayEnforceAt(officer.PersonId, at, area, ct)).Try(out _, out _);
     }
 
     /// <summary>The quarter of a day, from 1.</summary>

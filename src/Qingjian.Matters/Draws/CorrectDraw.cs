@@ -12,7 +12,7 @@ internal static class CorrectDraw
             return null;
         var (id, was, now) = (slip.Thing.Id, BeijingTime.EndOf(slip.Was(draw => draw.PublishBy)), BeijingTime.EndOf(slip.Thing.PublishBy));
         var open = slip.Get<MattersDb>().Tasks.Where(task => task.DrawId == id && task.DueAt == was && !TaskLife.Ended.Contains(task.State));
-        var tasks = await open.ToListAsync(slip.Work.Stop);
+        var tasks = await open.ToListAsync(slip.Work.Cancellation);
         foreach (var task in tasks)
         {
             slip.With<FieldTask>(task).Set(each => each.DueAt, now, "办结期限");

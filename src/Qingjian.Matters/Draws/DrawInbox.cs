@@ -12,7 +12,7 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var (caller, now, today) = (db.Caller, db.Now, db.Today);
         if (box != InboxBox.Todo || !(caller.May(Duty.HandleTasks) || caller.May(Duty.TriageClues)))
@@ -30,7 +30,7 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
                 task.StepDue,
                 Mine = task.LeadPersonId == me || task.SecondPersonId == me,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var steps = tasks
             .GroupBy(task =>
                 (
@@ -49,7 +49,7 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
             return new([], steps.Count);
         // The officers of a county go for the city's draw too, which is none of their rows.
         var ids = steps.ConvertAll(same => same.Key.Draw);
-        var draws = await db.Set<Draw>().IgnoreQueryFilters().AsNoTracking().Where(draw => ids.Contains(draw.Id)).ToDictionaryAsync(draw => draw.Id, stop);
+        var draws = await db.Set<Draw>().IgnoreQueryFilters().AsNoTracking().Where(draw => ids.Contains(draw.Id)).ToDictionaryAsync(draw => draw.Id, ct);
         var rows = steps.ConvertAll(same =>
         {
             var (draw, list) = (draws[same.Key.Draw], $"/tasks?drawId={same.Key.Draw}&notDue=true");

@@ -32,8 +32,8 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
 
     /// <param name="draw">A draw that was drawn.</param>
     /// <param name="days">On which its unsent visits may take place; null for its window from the next working day.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<DrawSchedule> Of(Draw draw, IReadOnlyList<DateOnly>? days, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<DrawSchedule> Of(Draw draw, IReadOnlyList<DateOnly>? days, CancellationToken ct)
     {
         var (today, all) = (db.Today, db.Tasks.IgnoreQueryFilters().AsNoTracking());
         days ??= Window(draw, NextWorkday);
@@ -42,27 +42,27 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
             .Where(task => task.DrawId == draw.Id && CallOffDrawnTask.Coming.Contains(task.State))
             .OrderBy(task => task.Division)
             .ThenBy(task => task.Id)
-            .ToListAsync(stop);
-        var lists = await db.Set<DrawLists>().Where(each => each.Id == draw.Id).Select(each => new { each.Inspectors, each.Pool }).SingleAsync(stop);
+            .ToListAsync(ct);
+        var lists = await db.Set<DrawLists>().Where(each => each.Id == draw.Id).Select(each => new { each.Inspectors, each.Pool }).SingleAsync(ct);
         var objectOf = await db.Set<DrawnSource>()
             .AsNoTracking()
             .Where(each => each.DrawId == draw.Id)
-            .ToDictionaryAsync(each => each.TaskId, each => each.ListedAs, stop);
+            .ToDictionaryAsync(each => each.TaskId, each => each.ListedAs, ct);
         var pool = new Lazy<DrawPool>(() => DrawPool.Read(lists.Pool));
         var people = lists.Inspectors.Select(each => each.PersonId).Union(tasks.SelectMany(task => task.Crew).Select(member => member.PersonId)).ToList();
         var firms = tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct().ToList();
         var booked = await all.Where(task => task.VisitOn >= today && task.LeadPersonId != null && task.SecondPersonId != null)
             .Where(task => task.State != TaskState.Dismissed && task.State != TaskState.Returned)
             .Select(task => new VisitDays.Booked(task.LeadPersonId!, task.SecondPersonId!, task.VisitOn!.Value))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var made = await VisitBudget
             .Out(all)
             .Where(task => firms.Contains(task.EnterpriseId!) && task.ClueId == null && task.ProblemId == null)
             .Select(task => new { task.EnterpriseId, task.VisitOn })
-            .ToListAsync(stop);
-        var (counts, keyUnits) = (made.CountBy(each => (each.EnterpriseId!, each.VisitOn!.Value.Year)).ToDictionary(), await sources.KeyUnits(stop));
+            .ToListAsync(ct);
+        var (counts, keyUnits) = (made.CountBy(each => (each.EnterpriseId!, each.VisitOn!.Value.Year)).ToDictionary(), await sources.KeyUnits(ct));
         var caps = days.ToDictionary(day => day, day => (Key: budget.CapOf(true, day), Other: budget.CapOf(false, day)));
-        var interests = await db.StandingRecusals(enterpriseId: null, stop);
+        var interests = await db.StandingRecusals(enterpriseId: null, ct);
         var planned = tasks.Select(task => task.VisitOn).OfType<DateOnly>().Where(day => day > today);
         return new DrawSchedule
         {
@@ -72,10 +72,10 @@ internal sealed class DrawSchedules(MattersDb db, ISources sources, IListings li
             Tasks = tasks,
             Booked = booked,
             Listed = task => Listed(pool.Value, lists.Inspectors, objectOf[task.Id]),
-            Firms = await sources.Enterprises(firms, stop),
-            Exempt = (await listings.Today(stop)).Where(of => of.Any(entry => entry.ExemptsFromVisit)).Select(of => of.Key).ToHashSet(),
+            Firms = await sources.Enterprises(firms, ct),
+            Exempt = (await listings.Today(ct)).Where(of => of.Any(entry => entry.ExemptsFromVisit)).Select(of => of.Key).ToHashSet(),
             Recused = interests.ToLookup(r => (r.Row.EnterpriseId, r.PersonId), r => r.Row.PersonName),
-            Hindered = await officers.Of(people, [.. days.Union(planned).Append(today)], stop),
+            Hindered = await officers.Of(people, [.. days.Union(planned).Append(today)], ct),
             IsCapped = (firm, day) => counts.GetValueOrDefault((firm, day.Year)) >= (keyUnits.Contains(firm) ? caps[day].Key : caps[day].Other),
         };
     }

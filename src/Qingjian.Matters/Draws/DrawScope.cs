@@ -12,10 +12,10 @@ internal sealed record DrawScope(IReadOnlyList<string> Labels, IReadOnlyList<str
     public bool IsTargeted => Labels.Count + Industries.Count + Kinds.Count > 0;
 
     /// <summary>Which sources meet it.</summary>
-    public async Task<Func<SourceEnterprise, bool>> Meets(MattersDb db, CancellationToken stop)
+    public async Task<Func<SourceEnterprise, bool>> Meets(MattersDb db, CancellationToken ct)
     {
         List<string> labels = [.. Labels];
-        var bearing = labels.Count == 0 ? [] : await db.Segments.Where(each => labels.Contains(each.Name)).Select(each => each.EnterpriseId).ToListAsync(stop);
+        var bearing = labels.Count == 0 ? [] : await db.Segments.Where(each => labels.Contains(each.Name)).Select(each => each.EnterpriseId).ToListAsync(ct);
         var labelled = bearing.ToHashSet();
         return firm =>
             (labels.Count == 0 || labelled.Contains(firm.Id) || firm.Tags.Any(labels.Contains))

@@ -15,21 +15,21 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
 
     public override async Task<Refusal?> Do(Draw thing, Request ask, Work work)
     {
-        var schedule = await schedules.Of(thing, null, work.Stop);
+        var schedule = await schedules.Of(thing, null, work.Cancellation);
         var causes = schedule.Causes();
         if (causes.Find(each => each.Key == ask.Cause) is not { Remedy: DrawRemedy.Inspector or DrawRemedy.Firm or DrawRemedy.Replan } cause)
             return Refusal.Of("draw-cause-gone", "这个原因已经不存在，或者不用递补，请刷新后再看。");
-        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Stop);
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Cancellation);
         var round = new Round(
             thing,
             lists,
             new(lists.Pool, Convert.FromHexString(secrets.Open(lists.SealedSecret)), thing.Value!),
             schedule,
-            await db.Set<DrawnSource>().AsNoTracking().Where(each => each.DrawId == thing.Id).ToListAsync(work.Stop),
-            await db.Set<DrawSubstitution>().CountAsync(each => each.DrawId == thing.Id, work.Stop)
+            await db.Set<DrawnSource>().AsNoTracking().Where(each => each.DrawId == thing.Id).ToListAsync(work.Cancellation),
+            await db.Set<DrawSubstitution>().CountAsync(each => each.DrawId == thing.Id, work.Cancellation)
         );
         var (ids, done) = (cause.Tasks.Select(task => task.Id).ToList(), 0);
-        foreach (var task in await db.Tasks.Where(row => ids.Contains(row.Id)).OrderBy(row => row.Id).ToListAsync(work.Stop))
+        foreach (var task in await db.Tasks.Where(row => ids.Contains(row.Id)).OrderBy(row => row.Id).ToListAsync(work.Cancellation))
         {
             var source = round.Drawn.Single(each => each.TaskId == task.Id);
             if (cause.Remedy == DrawRemedy.Firm)
@@ -65,10 +65,10 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
         while (round.Reserve.ObjectAfter(gone.Class, round.Drawn.Count(each => each.Class == gone.Class)) is { } next)
         {
             round.Note(leaving, cause, next.Id, null, []);
-            var firm = await sources.Enterprise(next.Id, work.Stop);
+            var firm = await sources.Enterprise(next.Id, work.Cancellation);
             var unfit = DrawSchedule.Gone(firm);
             var crew = (unfit is null ? round.Staff(next.Id, next.Id, firm!.Division, [], new(DrawRemedy.Inspector, "vacant", "")) : null) ?? [];
-            var task = await maker.For(round.Draw, next, firm, crew, work.Stop);
+            var task = await maker.For(round.Draw, next, firm, crew, work.Cancellation);
             task.Partners = partners;
             if (unfit is not null)
                 (task.State, task.ClosedAt) = (TaskState.Dismissed, work.Now);

@@ -12,16 +12,16 @@ internal sealed class JointPartners(MattersDb db, IUnits units)
     private const int LongestName = 30;
 
     /// <summary>Under the names that the departments have today, those of the latest draw first. A void draw offers nobody.</summary>
-    public async Task<List<JointPartner>> Earlier(CancellationToken stop)
+    public async Task<List<JointPartner>> Earlier(CancellationToken ct)
     {
-        var book = await units.Book(stop);
+        var book = await units.Book(ct);
         var earlier = await (
             from draw in db.Set<Draw>()
             join lists in db.Set<DrawLists>() on draw.Id equals lists.Id
             where draw.State != DrawState.Voided
             orderby draw.PreparedAt descending, draw.Id
             select new { draw.Division, lists.Inspectors }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return
         [
             .. from draw in earlier
@@ -33,9 +33,9 @@ internal sealed class JointPartners(MattersDb db, IUnits units)
     }
 
     /// <summary>What was chosen, with each department under its full name; or what is wrong with it.</summary>
-    public async Task<Outcome<List<JointPartner>>> Read(IReadOnlyList<JointPartner> chosen, CancellationToken stop)
+    public async Task<Outcome<List<JointPartner>>> Read(IReadOnlyList<JointPartner> chosen, CancellationToken ct)
     {
-        var (book, read) = (await units.Book(stop), new List<JointPartner>());
+        var (book, read) = (await units.Book(ct), new List<JointPartner>());
         foreach (var partner in chosen)
         {
             if (book.Find(partner?.Department, db.Caller.DivisionCode) is not { Own: false } unit)

@@ -21,7 +21,7 @@ internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDatas
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var visits = await db
             .Tasks.EvenWithheld()
@@ -29,13 +29,13 @@ internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDatas
             .In(slice.Division)
             .Between(slice, task => task.FeedbackAt)
             .Select(task => new { task.EnterpriseId, task.DrawId })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // A draw of the city is none of a county's rows, and it has sent officers there all the same.
-        var ofCounties = await db.Set<Draw>().EvenWithheld().Where(draw => !draw.Division.EndsWith("00")).Select(draw => draw.Id).ToHashSetAsync(stop);
+        var ofCounties = await db.Set<Draw>().EvenWithheld().Where(draw => !draw.Division.EndsWith("00")).Select(draw => draw.Id).ToHashSetAsync(ct);
         var byCounty = visits.ToLookup(visit => visit.EnterpriseId, visit => ofCounties.Contains(visit.DrawId!));
         return
         [
-            .. from firm in await sources.CountKeyUnits(slice.Division, fields, [.. byCounty.Select(same => same.Key)], stop)
+            .. from firm in await sources.CountKeyUnits(slice.Division, fields, [.. byCounty.Select(same => same.Key)], ct)
             select new Row(firm.Title, firm.Path, firm.Division, byCounty[firm.EnterpriseId].Contains(false), byCounty[firm.EnterpriseId].Contains(true))
             {
                 EnterpriseId = firm.EnterpriseId,

@@ -72,15 +72,15 @@ internal static class ListDraws
 
     public static void Map(RouteGroupBuilder draws) => draws.MapGet("/{id}/lists", Show).Requires(Duty.DispatchTasks).WithSummary("抽查的名录和抽取结果");
 
-    private static async Task<Results<Ok<Inside>, ProblemHttpResult>> Show(string id, MattersDb db, Rulebook book, CancellationToken stop)
+    private static async Task<Results<Ok<Inside>, ProblemHttpResult>> Show(string id, MattersDb db, Rulebook book, CancellationToken ct)
     {
-        if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(draw => draw.Id == id, stop) is not { } draw)
+        if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(draw => draw.Id == id, ct) is not { } draw)
             return Problems.NotFound();
-        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         var names = lists.Inspectors.ToDictionary(each => each.PersonId, each => each.Department is null ? each.Name : $"{each.Name}（{each.Department}）");
         var partners = lists.Inspectors.Where(each => each.Department is not null).Select(each => each.PersonId).ToHashSet();
         var classes = draw.Quotas.ToDictionary(quota => quota.Code, quota => quota.Name);
-        var picks = await Visits(db, id).ToListAsync(stop);
+        var picks = await Visits(db, id).ToListAsync(ct);
         return TypedResults.Ok(
             new Inside(
                 picks.ConvertAll(each => new Pick(
@@ -116,11 +116,11 @@ internal static class ListDraws
         select new Visit(source, task);
 
     /// <summary>The same, where a task that was merged into another and has no result of its own stands for the visit that it joined.</summary>
-    internal static async Task<List<Visit>> Results(MattersDb db, string drawId, CancellationToken stop)
+    internal static async Task<List<Visit>> Results(MattersDb db, string drawId, CancellationToken ct)
     {
-        var visits = await Visits(db, drawId).ToListAsync(stop);
+        var visits = await Visits(db, drawId).ToListAsync(ct);
         var joined = visits.Select(each => each.Task.MergedInto).OfType<string>().ToList();
-        var hosts = await db.Tasks.IgnoreQueryFilters().AsNoTracking().Where(task => joined.Contains(task.Id)).ToDictionaryAsync(task => task.Id, stop);
+        var hosts = await db.Tasks.IgnoreQueryFilters().AsNoTracking().Where(task => joined.Contains(task.Id)).ToDictionaryAsync(task => task.Id, ct);
         return visits.ConvertAll(each =>
         {
             var made = hosts.GetValueOrDefault(each.Task.MergedInto ?? "", each.Task);

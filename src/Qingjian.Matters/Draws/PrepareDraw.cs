@@ -92,7 +92,7 @@ internal static class PrepareDraw
         DrawSchedules schedules,
         DrawLaw law,
         IDivisions divisions,
-        CancellationToken stop,
+        CancellationToken ct,
         string[]? labels = null,
         string[]? industries = null,
         string[]? kinds = null,
@@ -100,7 +100,7 @@ internal static class PrepareDraw
     )
     {
         var last = visitBy > db.Today && visitBy <= db.Today.AddYears(Years) ? visitBy.Value : db.Today;
-        var lists = await candidates.Today(new(labels ?? [], industries ?? [], kinds ?? []), last, stop);
+        var lists = await candidates.Today(new(labels ?? [], industries ?? [], kinds ?? []), last, ct);
         var (year, quarter) = Candidates.QuarterOf(db.Today);
         var team = law.On(db.Today).Team;
         var unstaffed = lists
@@ -118,11 +118,11 @@ internal static class PrepareDraw
         IDivisions divisions,
         InquiryLaw law,
         JointPartners partners,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var firms = (await sources.AllEnterprises(stop)).Where(firm => firm.State == EnterpriseState.Operating).ToDictionary(firm => firm.Id);
-        var labels = (await db.Segments.AsNoTracking().ToListAsync(stop))
+        var firms = (await sources.AllEnterprises(ct)).Where(firm => firm.State == EnterpriseState.Operating).ToDictionary(firm => firm.Id);
+        var labels = (await db.Segments.AsNoTracking().ToListAsync(ct))
             .Where(each => firms.ContainsKey(each.EnterpriseId))
             .Select(each => (each.Name, Id: each.EnterpriseId))
             .Union(firms.Values.SelectMany(firm => firm.Tags.Select(tag => (Name: tag, firm.Id))))
@@ -139,7 +139,7 @@ internal static class PrepareDraw
                 ],
                 [.. law.SourceKinds(db.Today).Select(kind => new Choice(kind.Code, kind.Name, firms.Values.Count(firm => firm.Kind == kind.Code)))],
                 [.. law.Matters(db.Today).Body.Matters.Select(matter => new Choice(matter.Code, matter.Name, firms.Values.Count(matter.Concerns)))],
-                await partners.Earlier(stop)
+                await partners.Earlier(ct)
             )
         );
     }
@@ -156,7 +156,7 @@ internal static class PrepareDraw
         JointPartners partners,
         SecretBox secrets,
         Desk<Draw> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -179,9 +179,9 @@ internal static class PrepareDraw
         if (matters.Count < (request.Matters?.Distinct().Count() ?? 0))
             return Refusal.OfField("draw-matters", "matters", "抽查事项清单里没有所选的事项，请刷新后重新选择。").ToProblem();
         var scope = new DrawScope([.. (request.Labels ?? []).OfType<string>()], [.. (request.Industries ?? []).OfType<string>()], request.Kinds ?? []);
-        var candidate = await candidates.Today(scope, request.VisitBy ?? request.PublishBy, stop);
-        var firms = string.IsNullOrWhiteSpace(request.JointObjects) ? [] : await sources.AllEnterprises(stop);
-        if (!(await partners.Read(request.Partners ?? [], stop)).Try(out var chosen, out var why))
+        var candidate = await candidates.Today(scope, request.VisitBy ?? request.PublishBy, ct);
+        var firms = string.IsNullOrWhiteSpace(request.JointObjects) ? [] : await sources.AllEnterprises(ct);
+        if (!(await partners.Read(request.Partners ?? [], ct)).Try(out var chosen, out var why))
             return why.ToProblem();
         if (!JointLists.Read(candidate, firms, request.JointObjects, request.JointInspectors, chosen, law.On(today).Team).Try(out var joint, out why))
             return why.ToProblem();
@@ -216,12 +216,12 @@ internal static class PrepareDraw
             Partners = joint.Partners,
         }.Write();
 
-        var bureau = await officers.OrganisationFor(db.Caller.DivisionCode, OrganisationKind.Bureau, stop);
+        var bureau = await officers.OrganisationFor(db.Caller.DivisionCode, OrganisationKind.Bureau, ct);
         var (year, quarter) = Candidates.QuarterOf(today);
         var draw = new Draw
         {
             Id = id,
-            Number = await db.NextWrittenNumber<Draw>($"{bureau?.DocumentPrefix ?? db.Caller.DivisionCode}抽查", "draw", db.Caller.DivisionCode, year, stop),
+            Number = await db.NextWrittenNumber<Draw>($"{bureau?.DocumentPrefix ?? db.Caller.DivisionCode}抽查", "draw", db.Caller.DivisionCode, year, ct),
             Agency = bureau?.Name ?? db.Caller.PostTitle,
             Division = db.Caller.DivisionCode,
             Year = year,
@@ -252,7 +252,7 @@ internal static class PrepareDraw
             }
         );
         // The log of evidence bears the digests from this moment on.
-        var work = desk.Begin(draw, "seal", $"封存{quotas.Sum(quota => quota.Objects)}家对象和{inspectors.Count}名检查人员的名单", stop);
+        var work = desk.Begin(draw, "seal", $"封存{quotas.Sum(quota => quota.Objects)}家对象和{inspectors.Count}名检查人员的名单", ct);
         await desk.Commit(draw, work.Keep(new { draw.PoolDigest, draw.SecretDigest }));
         return TypedResults.Ok(new Prepared(id));
     }

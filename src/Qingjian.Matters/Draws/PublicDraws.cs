@@ -54,14 +54,14 @@ internal static class PublicDraws
     // Strangers have no area: what is public is read past the filter.
     private static IQueryable<Draw> All(MattersDb db) => db.Set<Draw>().IgnoreQueryFilters().AsNoTracking();
 
-    private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, MattersDb db, CancellationToken stop) =>
-        TypedResults.Ok((await All(db).Saying(query, draw => draw.Number, draw => draw.Agency).ToPage(query, Orders, stop)).As(ViewOf));
+    private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, MattersDb db, CancellationToken ct) =>
+        TypedResults.Ok((await All(db).Saying(query, draw => draw.Number, draw => draw.Agency).ToPage(query, Orders, ct)).As(ViewOf));
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Show(string id, MattersDb db, CancellationToken stop)
+    private static async Task<Results<Ok<File>, ProblemHttpResult>> Show(string id, MattersDb db, CancellationToken ct)
     {
-        if (await All(db).SingleOrDefaultAsync(draw => draw.Id == id, stop) is not { } draw)
+        if (await All(db).SingleOrDefaultAsync(draw => draw.Id == id, ct) is not { } draw)
             return Problems.NotFound();
-        var visits = draw.State == DrawState.Published || draw.PartlyAt is not null ? await ListDraws.Results(db, id, stop) : [];
+        var visits = draw.State == DrawState.Published || draw.PartlyAt is not null ? await ListDraws.Results(db, id, ct) : [];
         var pending = draw.State == DrawState.Published ? 0 : visits.RemoveAll(each => !TaskLife.Ended.Contains(each.Task.State));
         var drawn = draw.Quotas.Sum(quota => quota.Count);
         return TypedResults.Ok(
@@ -80,23 +80,23 @@ internal static class PublicDraws
         );
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
-        if (await All(db).SingleOrDefaultAsync(draw => draw.Id == id && draw.State == DrawState.Published, stop) is not { } draw)
+        if (await All(db).SingleOrDefaultAsync(draw => draw.Id == id && draw.State == DrawState.Published, ct) is not { } draw)
             return Problems.NotFound();
-        var file = await FileOf(draw, db, secrets, stop);
+        var file = await FileOf(draw, db, secrets, ct);
         return TypedResults.File(Encoding.UTF8.GetBytes(file.Write()), "text/plain; charset=utf-8", $"{draw.Number}.txt");
     }
 
     /// <summary>The file of a draw that was drawn, as it is or will be published.</summary>
-    internal static async Task<DrawFile> FileOf(Draw draw, MattersDb db, SecretBox secrets, CancellationToken stop)
+    internal static async Task<DrawFile> FileOf(Draw draw, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
-        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == draw.Id, stop);
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == draw.Id, ct);
         var numbers = lists.Inspectors.ToDictionary(each => each.PersonId, each => each.Number);
         var drawn = draw.Quotas.Sum(quota => quota.Count);
         var sources = db.Set<DrawnSource>().AsNoTracking().Where(each => each.DrawId == draw.Id && each.Place <= drawn);
-        var picks = await sources.OrderBy(each => each.Place).ToListAsync(stop);
-        var later = await db.Set<DrawSubstitution>().AsNoTracking().Where(each => each.DrawId == draw.Id).OrderBy(each => each.Place).ToListAsync(stop);
+        var picks = await sources.OrderBy(each => each.Place).ToListAsync(ct);
+        var later = await db.Set<DrawSubstitution>().AsNoTracking().Where(each => each.DrawId == draw.Id).OrderBy(each => each.Place).ToListAsync(ct);
         return new DrawFile(
             lists.Pool,
             draw.PoolDigest,

@@ -7,25 +7,25 @@ namespace Qingjian.Matters.Draws;
 internal sealed class PublishDraw(MattersDb db) : ActOn<Draw, Plain>
 {
     /// <summary>A drawn task that was merged into another is over when that one is.</summary>
-    public static Task<int> OpenVisits(MattersDb db, string drawId, CancellationToken stop)
+    public static Task<int> OpenVisits(MattersDb db, string drawId, CancellationToken ct)
     {
         var open = db.Tasks.Where(task => !TaskLife.Ended.Contains(task.State));
         var drawn = db.Tasks.IgnoreQueryFilters().Where(task => task.DrawId == drawId);
-        return drawn.CountAsync(task => !TaskLife.Ended.Contains(task.State) || open.Any(host => host.Id == task.MergedInto), stop);
+        return drawn.CountAsync(task => !TaskLife.Ended.Contains(task.State) || open.Any(host => host.Id == task.MergedInto), ct);
     }
 
     public override async Task<Refusal?> Not(Draw thing, Work work) =>
-        await OpenVisits(db, thing.Id, work.Stop) is > 0 and var open
+        await OpenVisits(db, thing.Id, work.Cancellation) is > 0 and var open
             ? Refusal.Of("draw-unfinished", $"还有{open}家的任务没有办结。现在公开会走漏消息；都办结后自动公开。")
             : null;
 
     public override async Task<Refusal?> Do(Draw thing, Plain ask, Work work)
     {
-        var visits = await ListDraws.Results(db, thing.Id, work.Stop);
+        var visits = await ListDraws.Results(db, thing.Id, work.Cancellation);
         (thing.PublishedAt, thing.BlockedSince) = (work.Now, null);
         var missed = visits.Count(each => each.Task.Found is null);
         work.Say($"{(missed == 0 ? $"{visits.Count}家全部查完" : $"查完{visits.Count - missed}家，{missed}家没有检查")}，公开名单、随机种子和结果");
-        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Stop);
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Cancellation);
         foreach (var department in thing.Partners)
         {
             var results = visits.Where(each => each.Source.Class == JointLists.Class).Select(each => Result(each, lists, department));
@@ -61,7 +61,7 @@ internal sealed class PublishFinished(MattersDb db) : ActOn<Draw, Plain>
     {
         if (thing.PartlyAt is not null)
             return Refusal.Of("draw-partly-public", "已办结的已经公开，其余的办结一家、公开一家。");
-        var visits = await ListDraws.Results(db, thing.Id, work.Stop);
+        var visits = await ListDraws.Results(db, thing.Id, work.Cancellation);
         var open = visits.Count(each => !TaskLife.Ended.Contains(each.Task.State));
         thing.PartlyAt = work.Now;
         work.Say($"先公开已办结的{visits.Count - open}家；其余{open}家办结后公开，随机种子随最后一家公开");

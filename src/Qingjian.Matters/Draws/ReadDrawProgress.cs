@@ -76,9 +76,9 @@ internal static class ReadDrawProgress
         draws.MapGet("/{id}/recomputed", Recompute).Requires(Duty.ReadClues).WithSummary("按封存的名单复算抽取结果");
     }
 
-    private static async Task<Results<Ok<Recomputed>, ProblemHttpResult>> Recompute(string id, MattersDb db, SecretBox secrets, CancellationToken stop) =>
-        await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id && each.DrawnAt != null, stop) is { } draw
-            ? TypedResults.Ok(new Recomputed((await PublicDraws.FileOf(draw, db, secrets, stop)).Check().Right))
+    private static async Task<Results<Ok<Recomputed>, ProblemHttpResult>> Recompute(string id, MattersDb db, SecretBox secrets, CancellationToken ct) =>
+        await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id && each.DrawnAt != null, ct) is { } draw
+            ? TypedResults.Ok(new Recomputed((await PublicDraws.FileOf(draw, db, secrets, ct)).Check().Right))
             : Problems.NotFound();
 
     private static async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(
@@ -86,15 +86,15 @@ internal static class ReadDrawProgress
         MattersDb db,
         DrawSchedules schedules,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id && each.DrawnAt != null, stop) is not { } draw)
+        if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id && each.DrawnAt != null, ct) is not { } draw)
             return Problems.NotFound();
         var (today, last, heads) = (db.Today, draw.LastVisitDay(), db.Caller.HeadsVisits);
-        var lines = await Lines(db, id, stop);
+        var lines = await Lines(db, id, ct);
         var calledOff = lines.RemoveAll(line => line.State == Dismissed);
-        var schedule = heads && draw.State == DrawState.Drawn ? await schedules.Of(draw, null, stop) : null;
+        var schedule = heads && draw.State == DrawState.Drawn ? await schedules.Of(draw, null, ct) : null;
         var causes = schedule?.Causes() ?? [];
         var unstaffed = causes
             .Where(cause => cause.Code == DrawSchedule.Unstaffed)
@@ -114,7 +114,7 @@ internal static class ReadDrawProgress
                 Count(lines),
                 calledOff,
                 heads ? Forecast(last) : null,
-                await db.Set<DrawSubstitution>().CountAsync(each => each.DrawId == id && each.Leaving != "", stop),
+                await db.Set<DrawSubstitution>().CountAsync(each => each.DrawId == id && each.Leaving != "", ct),
                 today,
                 last,
                 schedules.NextWorkday,
@@ -130,7 +130,7 @@ internal static class ReadDrawProgress
                 ],
                 [.. counties.Select(same => new County(same.Key, CountyName(divisions, same.Key), Count([.. same])))],
                 causes.ConvertAll(cause => new Cause(cause.Key, cause.Remedy, cause.Words, [.. cause.Tasks.Select(task => task.Id)])),
-                heads ? await OpenVisits(db, id, unstaffed, divisions, stop) : []
+                heads ? await OpenVisits(db, id, unstaffed, divisions, ct) : []
             )
         );
 
@@ -163,7 +163,7 @@ internal static class ReadDrawProgress
     }
 
     // A task that was merged into another is as far as that one.
-    private static async Task<List<Line>> Lines(MattersDb db, string drawId, CancellationToken stop)
+    private static async Task<List<Line>> Lines(MattersDb db, string drawId, CancellationToken ct)
     {
         var lines = await Read(db.Tasks.IgnoreQueryFilters().Where(task => task.DrawId == drawId));
         var joined = lines.Select(line => line.MergedInto).OfType<string>().ToList();
@@ -171,7 +171,7 @@ internal static class ReadDrawProgress
         return lines.ConvertAll(line => hosts.GetValueOrDefault(line.MergedInto ?? "", line));
 
         Task<List<Line>> Read(IQueryable<FieldTask> tasks) =>
-            tasks.Select(t => new Line(t.Id, t.Division, t.State, t.VisitOn, t.FeedbackAt, t.ClosedAt, t.MergedInto)).ToListAsync(stop);
+            tasks.Select(t => new Line(t.Id, t.Division, t.State, t.VisitOn, t.FeedbackAt, t.ClosedAt, t.MergedInto)).ToListAsync(ct);
     }
 
     private static async Task<List<Open>> OpenVisits(
@@ -179,13 +179,13 @@ internal static class ReadDrawProgress
         string drawId,
         Dictionary<string, string> unstaffed,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var inspectors = await db.Set<DrawLists>().Where(each => each.Id == drawId).Select(each => each.Inspectors).SingleAsync(stop);
+        var inspectors = await db.Set<DrawLists>().Where(each => each.Id == drawId).Select(each => each.Inspectors).SingleAsync(ct);
         var names = inspectors.ToDictionary(each => each.PersonId, each => each.Name);
         var tasks = db.Tasks.AsNoTracking().Where(task => task.DrawId == drawId && !TaskLife.Ended.Contains(task.State));
-        return (await tasks.OrderBy(task => task.Id).ToListAsync(stop)).ConvertAll(task => new Open(
+        return (await tasks.OrderBy(task => task.Id).ToListAsync(ct)).ConvertAll(task => new Open(
             task.Id,
             task.Target,
             CountyName(divisions, task.Division[..Math.Min(6, task.Division.Length)]),

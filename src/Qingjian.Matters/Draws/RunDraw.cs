@@ -14,17 +14,17 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask make
     {
         if (EnterValue.Plain(ask.Value) != thing.Value)
             return Refusal.OfField("draw-value-differs", "value", "与第一人录入的不一致，请对照公告核对；第一人录错的，请退回重录。");
-        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Stop);
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Cancellation);
         var people = lists.Inspectors.ToDictionary(each => each.Number);
         var picks = Drawing.Run(lists.Pool, Convert.FromHexString(secrets.Open(lists.SealedSecret)), thing.Value);
         var objects = DrawPool.Read(lists.Pool).Objects.ToDictionary(each => each.Id);
-        var firms = await sources.Enterprises([.. picks.Select(pick => pick.Id)], work.Stop);
+        var firms = await sources.Enterprises([.. picks.Select(pick => pick.Id)], work.Cancellation);
         foreach (var (place, pick) in picks.Index())
         {
             var team = pick.Inspectors.Select(number => people[number]).ToList();
             var firm = firms.GetValueOrDefault(pick.Id);
             var own = team.Where(each => each.Department is null).Select(each => each.PersonId).ToList();
-            var task = await maker.For(thing, objects[pick.Id], firm, own, work.Stop);
+            var task = await maker.For(thing, objects[pick.Id], firm, own, work.Cancellation);
             if (team.FindAll(each => each.Department is not null) is [_, ..] partners)
                 task.Partners = string.Join("，", partners.Select(each => $"{each.Department} {each.Name}"));
             // The lists are sealed, so it stays drawn; but nobody of this area may go there any more.

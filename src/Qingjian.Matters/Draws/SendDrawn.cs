@@ -33,16 +33,16 @@ internal static class SendDrawn
         MattersDb db,
         Desk<FieldTask> desk,
         DrawSchedules schedules,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } draw)
+        if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } draw)
             return Problems.NotFound();
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (request.PerDay < 1)
             return Refusal.OfField("visits-per-day", "perDay", "每人每天至少一家，请改正或者不填。").ToProblem();
-        var schedule = await schedules.Of(draw, schedules.Window(draw, request.VisitOn), stop);
+        var schedule = await schedules.Of(draw, schedules.Window(draw, request.VisitOn), ct);
         var waiting = schedule.Tasks.Where(task => task.State == TaskState.Triaged || (request.Spread && task.State == TaskState.Returned)).ToList();
         var onSite = waiting.Where(task => !schedule.IsOffSite(task)).ToDictionary(task => task.Id);
         var plan = request is { PerDay: null, Spread: false } ? null : schedule.Plan(request.PerDay);
@@ -53,16 +53,16 @@ internal static class SendDrawn
             .Values.ExceptBy(placed.Select(each => each.Id), task => task.Id)
             .Select(task => new LeftOut(task.Target, $"{schedule.Unplaced(task).Words}。"))
             .ToList();
-        var remote = await desk.Each<CheckRemotely, Plain>(waiting.Where(schedule.IsOffSite).Select(task => task.Id), task => new(task.Version), stop);
+        var remote = await desk.Each<CheckRemotely, Plain>(waiting.Where(schedule.IsOffSite).Select(task => task.Id), task => new(task.Version), ct);
         var (sent, tried) = (0, 0);
         foreach (var (each, day) in placed.TakeWhile(_ => !(sent >= request.Most)))
         {
             tried++;
             var version = onSite[each].Version;
-            if (await db.Tasks.SingleOrDefaultAsync(row => row.Id == each && row.Version == version, stop) is not { } task)
+            if (await db.Tasks.SingleOrDefaultAsync(row => row.Id == each && row.Version == version, ct) is not { } task)
                 continue;
             var ask = new DispatchTask.Request(version, task.DrawnCrew[0], task.DrawnCrew[1], day, null, task.Partners);
-            if (await desk.Take<DispatchTask, DispatchTask.Request>(task, ask, stop) is { } why)
+            if (await desk.Take<DispatchTask, DispatchTask.Request>(task, ask, ct) is { } why)
                 left.Add(new(task.Target, why.Fields is { Count: > 0 } fields ? string.Join("；", fields.Values.SelectMany(texts => texts)) : why.Message));
             else
                 sent++;

@@ -11,7 +11,7 @@ internal sealed class VoidDraw(MattersDb db) : ActOn<Draw, Reasoned>
     public override async Task<Refusal?> Do(Draw thing, Reasoned ask, Work work)
     {
         (thing.VoidedFor, thing.BlockedSince) = (ask.Reason.Trim(), null);
-        var coming = await db.Tasks.Where(task => task.DrawId == thing.Id && CallOffDrawnTask.Coming.Contains(task.State)).ToListAsync(work.Stop);
+        var coming = await db.Tasks.Where(task => task.DrawId == thing.Id && CallOffDrawnTask.Coming.Contains(task.State)).ToListAsync(work.Cancellation);
         foreach (var task in coming)
             if (await work.Along<FieldTask, CallOffDrawnTask, Reasoned>(task, new(task.Version, $"{thing.Number}作废：{thing.VoidedFor}")) is { } why)
                 return why;

@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Draws;
 [Job("双随机结果公开")]
 internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        foreach (var draw in await db.Set<Draw>().AsNoTracking().Where(draw => draw.State == DrawState.Drawn).ToListAsync(stop))
-            if (await PublishDraw.OpenVisits(db, draw.Id, stop) == 0)
-                await desk.Each<PublishDraw, Plain>([draw.Id], each => new(each.Version), stop);
+        foreach (var draw in await db.Set<Draw>().AsNoTracking().Where(draw => draw.State == DrawState.Drawn).ToListAsync(ct))
+            if (await PublishDraw.OpenVisits(db, draw.Id, ct) == 0)
+                await desk.Each<PublishDraw, Plain>([draw.Id], each => new(each.Version), ct);
             else if (draw.PartlyAt is null && db.Today >= draw.PublishBy)
-                await desk.Each<PublishFinished, Plain>([draw.Id], each => new(each.Version), stop);
+                await desk.Each<PublishFinished, Plain>([draw.Id], each => new(each.Version), ct);
     }
 }
 
@@ -18,13 +18,13 @@ internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk) : IRecurring
 [Job("双随机排期核对")]
 internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, Desk<Draw> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        foreach (var draw in await db.Set<Draw>().AsNoTracking().Where(draw => draw.State == DrawState.Drawn).ToListAsync(stop))
+        foreach (var draw in await db.Set<Draw>().AsNoTracking().Where(draw => draw.State == DrawState.Drawn).ToListAsync(ct))
         {
-            var blocked = (await schedules.Of(draw, null, stop)).Causes().SelectMany(cause => cause.Tasks).Count(DrawSchedule.IsSent);
+            var blocked = (await schedules.Of(draw, null, ct)).Causes().SelectMany(cause => cause.Tasks).Count(DrawSchedule.IsSent);
             if ((blocked > 0) != draw.BlockedSince.HasValue)
-                await desk.Each<NoteBlocked, NoteBlocked.Found>([draw.Id], _ => new(blocked), stop);
+                await desk.Each<NoteBlocked, NoteBlocked.Found>([draw.Id], _ => new(blocked), ct);
         }
     }
 }

@@ -40,7 +40,7 @@ internal static class BeginDuties
         DutyLists lists,
         IOfficers officers,
         Desk<DutyItem> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
@@ -68,10 +68,10 @@ internal static class BeginDuties
             var known = lists.On(today).Single(list => list.Code == (request.Template == Template.Monitoring ? "monitoring" : "enforcement"));
             (name, lines) = (name.Length > 0 ? name : known.Name, [.. known.Items]);
         }
-        var units = (await officers.Bureaux(stop))
+        var units = (await officers.Bureaux(ct))
             .SelectMany(unit => new[] { (unit.Name, unit.Id), (unit.ShortName, unit.Id) })
             .ToLookup(unit => unit.Item1, unit => unit.Id);
-        var before = await db.Set<DutyItem>().MaxAsync(item => (int?)item.Place, stop) ?? 0;
+        var before = await db.Set<DutyItem>().MaxAsync(item => (int?)item.Place, ct) ?? 0;
         foreach (var (line, at) in lines.Select((line, at) => (line, at)))
             desk.AddNew(
                 new DutyItem
@@ -93,7 +93,7 @@ internal static class BeginDuties
                 "begin",
                 $"列入{name}"
             );
-        await db.Commit(new Act("duty-item.list", "duty-item", "list", $"建立责任清单“{name}”，{lines.Count}项"), stop);
+        await db.Commit(new Act("duty-item.list", "duty-item", "list", $"建立责任清单“{name}”，{lines.Count}项"), ct);
         return TypedResults.Ok(new Begun(lines.Count));
     }
 }

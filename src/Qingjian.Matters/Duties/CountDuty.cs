@@ -24,7 +24,7 @@ internal sealed class CountDuty(MattersDb db)
     }
 
     /// <summary>Null without a measure, and while there is nothing to count.</summary>
-    public async Task<Counted?> Of(DutyItem item, CancellationToken stop)
+    public async Task<Counted?> Of(DutyItem item, CancellationToken ct)
     {
         if (item.Measure is not { } measure)
             return null;
@@ -34,24 +34,24 @@ internal sealed class CountDuty(MattersDb db)
         var complaints = db.Set<Complaint>().In(area).Between(days, each => each.ReceivedAt).Where(each => each.RepliedAt != null || each.DueAt < now);
         var (done, of) = measure switch
         {
-            DutyMeasure.Plan => await Planned(area, year, stop),
+            DutyMeasure.Plan => await Planned(area, year, ct),
             DutyMeasure.Draws => (
                 await db.Set<Draw>()
                     .Where(each => each.Division == area && each.Year == year && each.State == DrawState.Published)
                     .Select(each => each.Quarter)
                     .Distinct()
-                    .CountAsync(stop),
+                    .CountAsync(ct),
                 4
             ),
             DutyMeasure.Drill => (
                 await db.Set<Emergency>()
                     .In(area)
                     .Between(days, each => each.ReportedAt)
-                    .CountAsync(each => each.Drill && each.State == EmergencyState.Reviewed, stop),
+                    .CountAsync(each => each.Drill && each.State == EmergencyState.Reviewed, ct),
                 1
             ),
-            DutyMeasure.Problems => (await problems.CountAsync(each => each.State == ProblemState.Closed, stop), await problems.CountAsync(stop)),
-            _ => (await complaints.CountAsync(each => each.RepliedAt <= each.DueAt, stop), await complaints.CountAsync(stop)),
+            DutyMeasure.Problems => (await problems.CountAsync(each => each.State == ProblemState.Closed, ct), await problems.CountAsync(ct)),
+            _ => (await complaints.CountAsync(each => each.RepliedAt <= each.DueAt, ct), await complaints.CountAsync(ct)),
         };
         var isRate = measure is DutyMeasure.Problems or DutyMeasure.Complaints;
         return of == 0
@@ -63,13 +63,13 @@ internal sealed class CountDuty(MattersDb db)
             );
     }
 
-    private async Task<(int, int)> Planned(string area, int year, CancellationToken stop) =>
+    private async Task<(int, int)> Planned(string area, int year, CancellationToken ct) =>
         await db.Set<YearPlan>()
             .Where(each => each.Division == area && each.Year == year && each.State == PlanState.Approved)
             .Select(each => each.Id)
-            .FirstOrDefaultAsync(stop)
+            .FirstOrDefaultAsync(ct)
             is { } id
-        && await PlannedVisits.Of(db, id, stop) is { } made
+        && await PlannedVisits.Of(db, id, ct) is { } made
             ? (made.Visits.Count, made.Plan.Lines.Sum(line => line.Quarters.Sum()))
             : (0, 0);
 }
@@ -78,10 +78,10 @@ internal sealed class CountDuty(MattersDb db)
 [Job("更新责任清单进度")]
 internal sealed class WatchDuties(MattersDb db, CountDuty count, Desk<DutyItem> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        foreach (var item in await db.Set<DutyItem>().AsNoTracking().Where(each => each.Measure != null && each.State == DutyState.Running).ToListAsync(stop))
-            if (await count.Of(item, stop) is { } now && (now.Words != item.Progress || (now.Reached && item.ReportedBy is null)))
-                await desk.Each<RecountDuty, CountDuty.Counted>([item.Id], _ => now, stop);
+        foreach (var item in await db.Set<DutyItem>().AsNoTracking().Where(each => each.Measure != null && each.State == DutyState.Running).ToListAsync(ct))
+            if (await count.Of(item, ct) is { } now && (now.Words != item.Progress || (now.Reached && item.ReportedBy is null)))
+                await desk.Each<RecountDuty, CountDuty.Counted>([item.Id], _ => now, ct);
     }
 }

@@ -33,7 +33,7 @@ internal sealed class ReportProgress(FileStore files) : ActOn<DutyItem, ReportPr
 
     public override async Task<Refusal?> Do(DutyItem thing, Request ask, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Stop) is { } lacking)
+        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         var proofs = thing.FileIds.Concat(ask.FileIds ?? []).Distinct().ToList();
         if (ask.Percent == 100 && proofs.Count == 0)

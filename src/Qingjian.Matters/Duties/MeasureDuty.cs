@@ -28,7 +28,7 @@ internal sealed class MeasureDuty(CountDuty count) : ActOn<DutyItem, MeasureDuty
     public override async Task<Refusal?> Do(DutyItem thing, Request ask, Work work)
     {
         thing.Measure = ask.Measure;
-        if (await count.Of(thing, work.Stop) is { } counted)
+        if (await count.Of(thing, work.Cancellation) is { } counted)
             counted.Enter(thing, work);
         work.Say(ask.Measure is { } measure ? $"按{measure.InChinese()}计算进展" : "改回人工报进展");
         return null;

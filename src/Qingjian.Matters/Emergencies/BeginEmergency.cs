@@ -28,7 +28,7 @@ internal static class BeginEmergency
         IDivisions divisions,
         EmergencyLaw law,
         Desk<Emergency> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -38,7 +38,7 @@ internal static class BeginEmergency
         var reported = request.ReportedAt?.ToUniversalTime() ?? db.Now;
         if (reported < request.HappenedAt || reported > db.Now)
             return Refusal.OfField("emergency-time", "reportedAt", "接报时间不得早于发生时间，不得晚于现在。").ToProblem();
-        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, stop);
+        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
             return Refusal.OfField("emergency-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
         var division = firm?.Division ?? request.Division ?? "";
@@ -61,7 +61,7 @@ internal static class BeginEmergency
             ReportedBy = db.Caller.Name,
             Steps = law.For(request.Level, reported, BeijingTime.DayOf(reported)),
         };
-        await desk.Commit(emergency, desk.Begin(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", stop));
+        await desk.Commit(emergency, desk.Begin(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", ct));
         return TypedResults.Ok(new Begun(emergency.Id));
     }
 }

@@ -22,11 +22,11 @@ internal sealed class EmergencySet(MattersDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db.Set<Emergency>()
             .AsNoTracking()
             .Where(one => !one.Drill)
             .In(slice.Division)
             .Between(slice, one => one.HappenedAt)
-            .ToCounted(one => new Row(one) { EnterpriseId = one.EnterpriseId }, stop);
+            .ToCounted(one => new Row(one) { EnterpriseId = one.EnterpriseId }, ct);
 }

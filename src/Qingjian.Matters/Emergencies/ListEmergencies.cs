@@ -58,9 +58,9 @@ internal static class ListEmergencies
         emergencies.MapGet("/{id}/monitoring", Plan).Requires(Duty.ReadDuty).WithSummary("应急监测方案的限值、应测和缺测");
     }
 
-    private static async Task<Results<Ok<List<Planned>>, ProblemHttpResult>> Plan(string id, MattersDb db, EmergencyLimits limits, CancellationToken stop)
+    private static async Task<Results<Ok<List<Planned>>, ProblemHttpResult>> Plan(string id, MattersDb db, EmergencyLimits limits, CancellationToken ct)
     {
-        if (await db.Set<Emergency>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } thing)
+        if (await db.Set<Emergency>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } thing)
             return Problems.NotFound();
         var lines =
             from line in WatchPlan.Of(thing, db.Now)
@@ -75,16 +75,16 @@ internal static class ListEmergencies
         IEntries entries,
         ISources sources,
         IOfficers officers,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Emergency>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } at)
+        if (await db.Set<Emergency>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } at)
             return Problems.NotFound();
-        var firms = (await sources.AllEnterprises(stop)).ToDictionary(each => each.Id);
-        var supplies = await entries.Of("supplies", null, null, db.Today, stop);
+        var firms = (await sources.AllEnterprises(ct)).ToDictionary(each => each.Id);
+        var supplies = await entries.Of("supplies", null, null, db.Today, ct);
         return TypedResults.Ok(
             new Near(
-                [.. (await officers.Qualified(at.Division, db.Now, stop)).Take(30).Select(each => new Help(each.Name, each.OrganisationName))],
+                [.. (await officers.Qualified(at.Division, db.Now, ct)).Take(30).Select(each => new Help(each.Name, each.OrganisationName))],
                 [
                     .. supplies
                         .Where(each => firms.ContainsKey(each.EnterpriseId))

@@ -57,7 +57,7 @@ internal sealed class ReportEmergency(MattersDb db) : ActOn<Emergency, ReportEme
             ],
             // A drill leaves no gap in the numbers of real reports.
             thing.Drill
-                ? $"演练快报〔{work.Today.Year}〕{await db.NextNumber("drill-report", thing.Division, work.Today.Year, work.Stop)}号"
+                ? $"演练快报〔{work.Today.Year}〕{await db.NextNumber("drill-report", thing.Division, work.Today.Year, work.Cancellation)}号"
                 : null
         );
     }

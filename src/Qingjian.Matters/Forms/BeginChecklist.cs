@@ -14,15 +14,15 @@ internal static class BeginChecklist
         [AsParameters] ShowChecklists.Shelf shelf,
         ChecklistDrafts drafts,
         Desk<OwnChecklist> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var source = request.CopyOf is { } id ? (await shelf.Own(id, stop))?.Form ?? shelf.OneShipped(id) : new FormDefinition("", "", "", [], []);
+        var source = request.CopyOf is { } id ? (await shelf.Own(id, ct))?.Form ?? shelf.OneShipped(id) : new FormDefinition("", "", "", [], []);
         if (source is null)
             return Problems.NotFound();
         var checklist = drafts.New(source with { Id = request.Revises ? source.Id : "", Version = "" }, "", []);
         var line = request.CopyOf is null ? "新建清单" : $"{(request.Revises ? "修订" : "复制")}{checklist.Title}";
-        await desk.Commit(checklist, desk.Begin(checklist, "begin", line, stop));
+        await desk.Commit(checklist, desk.Begin(checklist, "begin", line, ct));
         return TypedResults.Ok(new Begun(checklist.Id));
     }
 }

@@ -35,16 +35,16 @@ internal sealed class ChecklistDrafts(MattersDb db, Rulebook book, IDivisions di
         checklist.Industries = form.Industries.Count > 0 ? Codes.IndustriesOf(form) : "未定";
     }
 
-    public async Task<IReadOnlyList<ChecklistFlaw>> Flaws(OwnChecklist checklist, CancellationToken stop)
+    public async Task<IReadOnlyList<ChecklistFlaw>> Flaws(OwnChecklist checklist, CancellationToken ct)
     {
         var flaws = ChecklistFlaws.Of(checklist.Form, Codes).ToList();
-        if (await EditionTaken(checklist, stop))
+        if (await EditionTaken(checklist, ct))
             flaws.Insert(0, new(null, $"这份清单已经有第{checklist.Edition}版，请填写新的版本号"));
         return flaws;
     }
 
     // A record names its checklist by code and edition: the two must not stand for different questions.
-    public async Task<bool> EditionTaken(OwnChecklist checklist, CancellationToken stop)
+    public async Task<bool> EditionTaken(OwnChecklist checklist, CancellationToken ct)
     {
         var (id, version) = (checklist.Id, checklist.Form.Version);
         return book.ChecklistsOn(db.Today)
@@ -52,7 +52,7 @@ internal sealed class ChecklistDrafts(MattersDb db, Rulebook book, IDivisions di
             || await db.EditionsOf(checklist.Division, checklist.Code)
                 .AnyAsync(
                     each => each.Id != id && each.Edition == version && each.State != ChecklistState.Dropped && each.State != ChecklistState.Editing,
-                    stop
+                    ct
                 );
     }
 

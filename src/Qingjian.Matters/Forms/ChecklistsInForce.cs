@@ -5,7 +5,7 @@ internal sealed class ChecklistsInForce(MattersDb db, Rulebook book)
 {
     /// <summary>The checklist of an industry in a division on a Beijing day, with its digest; null where there is none. Among own ones the nearest bureau
     /// wins, then the narrower industry, then the later first day.</summary>
-    public async Task<(FormDefinition Form, string Sha256)?> For(string industry, string division, DateOnly day, CancellationToken stop)
+    public async Task<(FormDefinition Form, string Sha256)?> For(string industry, string division, DateOnly day, CancellationToken ct)
     {
         var around = Enumerable.Range(0, division.Length + 1).Select(length => division[..length].PadRight(6, '0')).Distinct().ToList();
         // The place of the visit decides, whoever makes it: also an officer of another area.
@@ -13,7 +13,7 @@ internal sealed class ChecklistsInForce(MattersDb db, Rulebook book)
             .AsNoTracking()
             .IgnoreQueryFilters()
             .Where(each => around.Contains(each.Division) && each.FirstDay <= day && (each.LastDay == null || each.LastDay >= day))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var own = (
             from editions in held.GroupBy(each => (each.Division, each.Code))
             let latest = editions.MaxBy(each => (each.FirstDay, each.ImportedAt))!

@@ -17,21 +17,21 @@ internal static class ImportChecklist
         ChecklistDrafts drafts,
         Desk<OwnChecklist> desk,
         MattersDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await files.Find([request.FileId], stop) is not [var file])
+        if (await files.Find([request.FileId], ct) is not [var file])
             return Refusal.Of("checklist-file", "没有找到上传的文件，请重新选择。").ToProblem();
         await using var content = files.Open(file);
         if (!XlsForm.Read(content, drafts.Codes).Try(out var read, out var why))
             return why.ToProblem();
         var checklist = drafts.New(read.Form, file.Id, read.Remarks);
-        await db.ClaimUnique(["checklist", checklist.Code], stop);
-        if (request.Edit != true && await drafts.EditionTaken(checklist, stop))
+        await db.ClaimUnique(["checklist", checklist.Code], ct);
+        if (request.Edit != true && await drafts.EditionTaken(checklist, ct))
             return Refusal.Of("checklist-edition", $"{checklist.Code}已经有第{checklist.Edition}版。请在settings表的version列填写新的版本号。").ToProblem();
-        if (request.Edit != true && await drafts.Flaws(checklist, stop) is [])
+        if (request.Edit != true && await drafts.Flaws(checklist, ct) is [])
             checklist.State = ChecklistState.Drafted;
-        await desk.Commit(checklist, desk.Begin(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", stop).Fixed(file.Sha256));
+        await desk.Commit(checklist, desk.Begin(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", ct).Fixed(file.Sha256));
         return TypedResults.Ok(new Imported(checklist.Id));
     }
 }

@@ -6,7 +6,7 @@ internal sealed class ReplaceChecklist : ActOn<OwnChecklist, OwnChecklist>
     /// <summary>Ends the edition that was in force before one that comes into force with this act.</summary>
     public static async Task<Refusal?> Before(OwnChecklist next, MattersDb db, Work work)
     {
-        foreach (var old in await db.EditionsOf(next.Division, next.Code).Where(each => each.State == ChecklistState.InForce).ToListAsync(work.Stop))
+        foreach (var old in await db.EditionsOf(next.Division, next.Code).Where(each => each.State == ChecklistState.InForce).ToListAsync(work.Cancellation))
             if (await work.Along<OwnChecklist, ReplaceChecklist, OwnChecklist>(old, next) is { } why)
                 return why;
         return null;

@@ -63,7 +63,7 @@ internal static class ShowChecklists
     {
         own.MapGet("/causes", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.Causes())).Requires(Duty.ReadClues).WithSummary("检查清单可以指向的案由");
         own.MapGet("/{id}/questions", ShowOwn).Requires(Duty.ReadClues).WithSummary("检查清单的问题");
-        own.MapGet("/{id}/xlsform", async (string id, [AsParameters] Shelf shelf, CancellationToken stop) => Download((await shelf.Own(id, stop))?.Form))
+        own.MapGet("/{id}/xlsform", async (string id, [AsParameters] Shelf shelf, CancellationToken ct) => Download((await shelf.Own(id, ct))?.Form))
             .Requires(Duty.ReadClues)
             .WithSummary("下载检查清单（XLSForm）");
         shipped.MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped())).Requires(Duty.ReadClues).WithSummary("列出内置的检查清单");
@@ -81,11 +81,11 @@ internal static class ShowChecklists
         string id,
         [AsParameters] Shelf shelf,
         ChecklistDrafts drafts,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var own = await shelf.Own(id, stop);
-        return Show(own?.Form, shelf.Codes, own?.State == ChecklistState.Editing ? await drafts.Flaws(own, stop) : null);
+        var own = await shelf.Own(id, ct);
+        return Show(own?.Form, shelf.Codes, own?.State == ChecklistState.Editing ? await drafts.Flaws(own, ct) : null);
     }
 
     private static Results<Ok<Content>, ProblemHttpResult> Show(FormDefinition? form, KnownCodes codes, IReadOnlyList<ChecklistFlaw>? flaws = null)
@@ -106,8 +106,8 @@ internal static class ShowChecklists
 
         internal KnownCodes Codes => new(Book, Divisions, Today);
 
-        internal Task<OwnChecklist?> Own(string id, CancellationToken stop) =>
-            Db.Set<OwnChecklist>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop);
+        internal Task<OwnChecklist?> Own(string id, CancellationToken ct) =>
+            Db.Set<OwnChecklist>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
 
         internal List<OfferedCause> Causes() =>
             [

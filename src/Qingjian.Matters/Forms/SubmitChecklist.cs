@@ -7,8 +7,8 @@ internal sealed class SubmitChecklist(ChecklistDrafts drafts, MattersDb db) : Ac
 
     public override async Task<Refusal?> Do(OwnChecklist thing, Plain ask, Work work)
     {
-        await db.ClaimUnique(["checklist", thing.Code], work.Stop);
-        if (await drafts.Flaws(thing, work.Stop) is [var first, ..] flaws)
+        await db.ClaimUnique(["checklist", thing.Code], work.Cancellation);
+        if (await drafts.Flaws(thing, work.Cancellation) is [var first, ..] flaws)
             return Refusal.Of("checklist-flaws", $"清单还有{flaws.Count}处需要修改，请点“修改”逐一改好。第一处：{first.Message}。");
         work.Fixed(thing.Sha256);
         return null;

@@ -4,10 +4,10 @@ namespace Qingjian.Matters.Forms;
 [Job("检查清单到期启用")]
 internal sealed class WatchChecklists(MattersDb db, Desk<OwnChecklist> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
         var due = db.Set<OwnChecklist>().Where(each => each.State == ChecklistState.Scheduled && each.FirstDay <= today);
-        await desk.Each<StartChecklist, Plain>(await due.Select(each => each.Id).ToListAsync(stop), each => new(each.Version), stop);
+        await desk.Each<StartChecklist, Plain>(await due.Select(each => each.Id).ToListAsync(ct), each => new(each.Version), ct);
     }
 }

@@ -91,11 +91,11 @@ internal static class HandbookModule
 
         var texts = app.MapGroup("/api/statute-texts").WithTags("法规全文");
         texts
-            .MapPost("/", (BringStatute.Pasted request, BringStatute bring, CancellationToken stop) => bring.OfPaste(request, stop))
+            .MapPost("/", (BringStatute.Pasted request, BringStatute bring, CancellationToken ct) => bring.OfPaste(request, ct))
             .Requires(Duty.ConfirmRules)
             .WithSummary("粘贴一条或者几条法规条文");
         texts
-            .MapPost("/files", (IFormFile file, BringStatute bring, CancellationToken stop) => bring.OfFile(file, stop))
+            .MapPost("/files", (IFormFile file, BringStatute bring, CancellationToken ct) => bring.OfFile(file, ct))
             .Requires(Duty.ConfirmRules)
             .DisableAntiforgery()
             .WithMetadata(new FileSizeLimit(StatuteFile.Largest, Margin: StatuteFile.Largest))

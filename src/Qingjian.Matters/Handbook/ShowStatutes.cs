@@ -20,14 +20,14 @@ internal static class ShowStatutes
         Rulebook book,
         MattersDb db,
         IInstallationArea area,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         TypedResults.Ok(
             new Shelf(
                 [.. statutes.All.Select(text => new Held(text.Id, text.Title, text.InForceFrom, text.InForceUntil, text.Whole, text.Articles.Count))],
                 check.Of(book.Causes(db.Today), db.Today),
-                await Waiting(db, stop),
-                (await area.NotForStatutes(stop))?.Message,
+                await Waiting(db, ct),
+                (await area.NotForStatutes(ct))?.Message,
                 StatuteFile.Largest
             )
         );
@@ -36,16 +36,16 @@ internal static class ShowStatutes
     public static Results<Ok<Statute>, ProblemHttpResult> One(string? law, DateOnly? day, Statutes statutes) =>
         statutes.Versions(law ?? "").LastOrDefault(each => day is null || each.HoldsOn(day.Value)) is { } text ? TypedResults.Ok(text) : Problems.NotFound();
 
-    public static Task<int> Waiting(MattersDb db, CancellationToken stop) =>
-        db.Set<StatuteText>().CountAsync(each => each.State == StatuteTextState.Drafted, stop);
+    public static Task<int> Waiting(MattersDb db, CancellationToken ct) =>
+        db.Set<StatuteText>().CountAsync(each => each.State == StatuteTextState.Drafted, ct);
 }
 
 /// <summary>For the opening guide: the laws that the catalogue cites and whose words are missing. No case stops for it.</summary>
 internal sealed class StatutesOpening(MattersDb db, LastCatalogueCheck last, Rulebook book) : IOpeningSource
 {
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var (check, waiting) = (last.Of(book.Causes(db.Today), db.Today), await ShowStatutes.Waiting(db, stop));
+        var (check, waiting) = (last.Of(book.Causes(db.Today), db.Today), await ShowStatutes.Waiting(db, ct));
         var lacks = new List<OpeningLack>();
         if (check.Missing.Count > 0)
             lacks.Add(

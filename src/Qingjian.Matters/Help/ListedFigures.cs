@@ -11,19 +11,19 @@ internal static class ListedFigures
     /// <param name="Services">Questions answered and visits of help held.</param>
     internal sealed record View(int Firms, int OffSite, int Services);
 
-    public static async Task<Ok<View>> Handle(MattersDb db, IListings listings, CancellationToken stop)
+    public static async Task<Ok<View>> Handle(MattersDb db, IListings listings, CancellationToken ct)
     {
-        var firms = (await listings.Today(stop)).Where(lists => lists.Any(list => list.ExemptsFromVisit)).Select(lists => lists.Key).ToList();
+        var firms = (await listings.Today(ct)).Where(lists => lists.Any(list => list.ExemptsFromVisit)).Select(lists => lists.Key).ToList();
         var since = BeijingTime.StartOf(new(db.Today.Year, 1, 1));
         return TypedResults.Ok(
             new View(
                 firms.Count,
-                await db.Set<RemoteCheck>().CountAsync(check => firms.Contains(check.EnterpriseId) && check.BegunAt >= since, stop),
+                await db.Set<RemoteCheck>().CountAsync(check => firms.Contains(check.EnterpriseId) && check.BegunAt >= since, ct),
                 await db.Set<HelpRequest>()
                     .CountAsync(
                         help =>
                             firms.Contains(help.EnterpriseId) && help.AskedAt >= since && (help.State == HelpState.Answered || help.State == HelpState.Held),
-                        stop
+                        ct
                     )
             )
         );

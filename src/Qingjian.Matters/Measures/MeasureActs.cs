@@ -31,14 +31,14 @@ internal static class AskForMeasure
         ISources sources,
         Desk<LinkedMeasure> desk,
         FileStore files,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await files.Lacking(request.FileIds, stop) is { } lacking)
+        if (await files.Lacking(request.FileIds, ct) is { } lacking)
             return lacking.ToProblem();
-        if (await sources.Enterprise(request.EnterpriseId, stop) is not { } firm)
+        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
             return Refusal.OfField("measure-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
         var measure = new LinkedMeasure
         {
@@ -53,7 +53,7 @@ internal static class AskForMeasure
             AskedAt = db.Now,
             FileIds = request.FileIds,
         };
-        await desk.Commit(measure, desk.Begin(measure, "ask", $"提请{measure.By}{measure.Kind.InChinese()}", stop));
+        await desk.Commit(measure, desk.Begin(measure, "ask", $"提请{measure.By}{measure.Kind.InChinese()}", ct));
         return TypedResults.Ok(new Asked(measure.Id));
     }
 }
@@ -70,7 +70,7 @@ internal sealed class EnforceMeasure(FileStore files) : ActOn<LinkedMeasure, Enf
 
     public override async Task<Refusal?> Do(LinkedMeasure thing, Request ask, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Stop) is { } lacking)
+        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         if (ask.From > work.Today || ask.Until < ask.From)
             return Refusal.OfField(

@@ -24,12 +24,12 @@ internal static class CorrectPast
         past.MapPost("/{id}/remove", Remove).Requires(Duty.Publish).WithSummary("撤回一条历史数据");
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, MattersDb db, IEnumerable<IPastImport> kinds, CancellationToken stop)
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, MattersDb db, IEnumerable<IPastImport> kinds, CancellationToken ct)
     {
-        if (await db.Set<BroughtIn>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } row)
+        if (await db.Set<BroughtIn>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } row)
             return Problems.NotFound();
         var kind = kinds.Of(row);
-        var cells = (await kind.Columns(stop)).Select(column => new Cell(
+        var cells = (await kind.Columns(ct)).Select(column => new Cell(
             column.Title,
             column.Hint,
             column.Required,
@@ -38,7 +38,7 @@ internal static class CorrectPast
             row.Cells.GetValueOrDefault(column.Title, "")
         ));
         return TypedResults.Ok(
-            new View(ListPast.View(row, kinds), row.Version, [.. cells], db.Caller.May(kind.Duty), (await kind.WorkedOn(id, stop))?.Message)
+            new View(ListPast.View(row, kinds), row.Version, [.. cells], db.Caller.May(kind.Duty), (await kind.WorkedOn(id, ct))?.Message)
         );
     }
 
@@ -47,7 +47,7 @@ internal static class CorrectPast
         Correction correction,
         MattersDb db,
         IEnumerable<IPastImport> kinds,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         Change(
             id,
@@ -56,11 +56,11 @@ internal static class CorrectPast
             {
                 db.Expect(row, correction.Version);
                 db.Entry(row).Property(each => each.Cells).IsModified = true;
-                return kind.Correct(row, correction.Cells, correction.Reason.Trim(), stop);
+                return kind.Correct(row, correction.Cells, correction.Reason.Trim(), ct);
             },
             db,
             kinds,
-            stop
+            ct
         );
 
     private static Task<Results<NoContent, ProblemHttpResult>> Remove(
@@ -68,8 +68,8 @@ internal static class CorrectPast
         Removal removal,
         MattersDb db,
         IEnumerable<IPastImport> kinds,
-        CancellationToken stop
-    ) => Change(id, AskedFields.Fault(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), stop), db, kinds, stop);
+        CancellationToken ct
+    ) => Change(id, AskedFields.Fault(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), ct), db, kinds, ct);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Change(
         string id,
@@ -77,10 +77,10 @@ internal static class CorrectPast
         Func<IPastImport, BroughtIn, Task<Refusal?>> change,
         MattersDb db,
         IEnumerable<IPastImport> kinds,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<BroughtIn>().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } row)
+        if (await db.Set<BroughtIn>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } row)
             return Problems.NotFound();
         var kind = kinds.Of(row);
         db.StandInPostThat(post => post.May(kind.Duty));

@@ -12,14 +12,14 @@ internal sealed class FindKnownDays(MattersDb db) : IKnownDays
     private readonly Dictionary<(PastKind, string), List<(DateOnly, DateOnly)>> tables = [];
     private DateOnly? opened;
 
-    public async Task<KnownDays?> Of(string? imported, ListQuery asked, Func<ListQuery, Task<IEnumerable<DateOnly>>> daysOf, CancellationToken stop)
+    public async Task<KnownDays?> Of(string? imported, ListQuery asked, Func<ListQuery, Task<IEnumerable<DateOnly>>> daysOf, CancellationToken ct)
     {
-        var since = opened ??= await db.FirstDay(stop) ?? db.Today;
+        var since = opened ??= await db.FirstDay(ct) ?? db.Today;
         if (asked.From is not { Year: > 1 } from || from >= since)
             return null;
         var (eve, area) = (since.AddDays(-1), DivisionScope.Prefix(asked.Division ?? ""));
         var to = asked.To < eve ? asked.To.Value : eve;
-        var known = KnownDays.Of(since, imported is null ? [] : await Tables(Enum.Parse<PastKind>(imported), area, stop));
+        var known = KnownDays.Of(since, imported is null ? [] : await Tables(Enum.Parse<PastKind>(imported), area, ct));
         if (known.Brief(from, to) is null)
             return known;
         // The months on both sides tell whether the rows go on there.
@@ -30,7 +30,7 @@ internal sealed class FindKnownDays(MattersDb db) : IKnownDays
     private static DateOnly FirstOf(DateOnly day) => day.AddDays(1 - day.Day);
 
     // A city's table speaks for each county that it has a row of, on all its days.
-    private async Task<List<(DateOnly, DateOnly)>> Tables(PastKind kind, string area, CancellationToken stop)
+    private async Task<List<(DateOnly, DateOnly)>> Tables(PastKind kind, string area, CancellationToken ct)
     {
         if (tables.TryGetValue((kind, area), out var found))
             return found;
@@ -38,8 +38,8 @@ internal sealed class FindKnownDays(MattersDb db) : IKnownDays
         var imports = await rows.Where(row => row.Division.StartsWith(area) && row.Division.StartsWith(own))
             .Select(row => row.ImportId)
             .Distinct()
-            .ToListAsync(stop);
-        var days = await rows.Where(row => imports.Contains(row.ImportId)).Select(row => new { row.ImportId, row.Day }).Distinct().ToListAsync(stop);
+            .ToListAsync(ct);
+        var days = await rows.Where(row => imports.Contains(row.ImportId)).Select(row => new { row.ImportId, row.Day }).Distinct().ToListAsync(ct);
         return tables[(kind, area)] = [.. days.GroupBy(each => each.ImportId, each => each.Day).SelectMany(table => Runs(table, MonthsApartInTable))];
     }
 

@@ -14,23 +14,23 @@ internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealI
     private readonly HashSet<Quote> quotes = [];
     private readonly List<(string Type, string Id, string Number, string Label, string Text)> originals = [];
 
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
-        await Each<Complaint>("matters_complaint", Complaints, stop);
-        await Each<Clue>("matters_clue", Clues, stop);
-        return !await house.Any("SELECT 1 FROM matters_complaint WHERE NOT screened UNION ALL SELECT 1 FROM matters_clue WHERE NOT screened", stop);
+        await Each<Complaint>("matters_complaint", Complaints, ct);
+        await Each<Clue>("matters_clue", Clues, ct);
+        return !await house.Any("SELECT 1 FROM matters_complaint WHERE NOT screened UNION ALL SELECT 1 FROM matters_clue WHERE NOT screened", ct);
     }
 
-    private async Task Each<T>(string table, Func<List<T>, CancellationToken, Task<List<string>>> look, CancellationToken stop)
+    private async Task Each<T>(string table, Func<List<T>, CancellationToken, Task<List<string>>> look, CancellationToken ct)
         where T : class
     {
-        foreach (var ids in (await house.Rows($"SELECT id FROM {table} WHERE NOT screened", row => row.GetString(0), stop)).Chunk(AtOnce))
+        foreach (var ids in (await house.Rows($"SELECT id FROM {table} WHERE NOT screened", row => row.GetString(0), ct)).Chunk(AtOnce))
             try
             {
                 await StoredQuotes.AsStored(async () =>
                 {
-                    var done = await look(await Rows(ids).AsNoTracking().ToListAsync(stop), stop);
-                    await Rows([.. done]).ExecuteUpdateAsync(set => set.SetProperty(row => EF.Property<bool>(row, nameof(Clue.Screened)), true), stop);
+                    var done = await look(await Rows(ids).AsNoTracking().ToListAsync(ct), ct);
+                    await Rows([.. done]).ExecuteUpdateAsync(set => set.SetProperty(row => EF.Property<bool>(row, nameof(Clue.Screened)), true), ct);
                 });
             }
             // The program starts without its keys too, and says so.
@@ -43,15 +43,15 @@ internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealI
         IQueryable<T> Rows(string[] ids) => db.Set<T>().Where(row => ids.Contains(EF.Property<string>(row, nameof(Clue.Id))));
     }
 
-    private async Task<List<string>> Complaints(List<Complaint> rows, CancellationToken stop)
+    private async Task<List<string>> Complaints(List<Complaint> rows, CancellationToken ct)
     {
         var (ids, clueIds) = (rows.ConvertAll(each => each.Id), rows.ConvertAll(each => each.ClueId));
-        var clues = await db.Clues.AsNoTracking().Where(clue => clueIds.Contains(clue.Id)).ToDictionaryAsync(clue => clue.Id, stop);
-        var steps = (await db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId)).ToListAsync(stop)).ToLookup(step => step.ObjectId);
+        var clues = await db.Clues.AsNoTracking().Where(clue => clueIds.Contains(clue.Id)).ToDictionaryAsync(clue => clue.Id, ct);
+        var steps = (await db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId)).ToListAsync(ct)).ToLookup(step => step.ObjectId);
         List<string> done = [];
         foreach (var one in rows)
         {
-            var (mask, whole) = await seal.Recall(one, one.EnterpriseId, stop);
+            var (mask, whole) = await seal.Recall(one, one.EnterpriseId, ct);
             foreach (var (label, text, officePhones) in SealInformant.TextsOf(one))
                 Note(("complaint", one.Id, one.Number), label, text, mask, officePhones);
             quotes.UnionWith(mask.QuotesIn(one.Standing().Title));
@@ -66,21 +66,21 @@ internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealI
             else
                 originals.RemoveAll(each => each.Id == one.Id || each.Id == one.ClueId);
         }
-        await Keep(stop);
+        await Keep(ct);
         foreach (var one in rows)
-            await masks.SealFiles("complaint", one.Id, one.Number, one.FileIds, stop);
+            await masks.SealFiles("complaint", one.Id, one.Number, one.FileIds, ct);
         await db.Forget();
         return done;
     }
 
-    private async Task<List<string>> Clues(List<Clue> rows, CancellationToken stop)
+    private async Task<List<string>> Clues(List<Clue> rows, CancellationToken ct)
     {
         foreach (var clue in rows)
-            if (await masks.OfClue(clue, stop) is { } mask)
+            if (await masks.OfClue(clue, ct) is { } mask)
                 Note(clue, mask);
-        await Keep(stop);
+        await Keep(ct);
         foreach (var clue in rows)
-            await masks.SealFiles(clue, stop);
+            await masks.SealFiles(clue, ct);
         await db.Forget();
         return rows.ConvertAll(clue => clue.Id);
     }
@@ -104,7 +104,7 @@ internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealI
     }
 
     // The quotes first, for they need no key. The originals are copied because a later act may save the text as it was read.
-    private async Task Keep(CancellationToken stop)
+    private async Task Keep(CancellationToken ct)
     {
         var (found, texts) = (quotes.ToList(), originals.Distinct().ToList());
         quotes.Clear();
@@ -114,7 +114,7 @@ internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealI
                 "INSERT INTO matters_stored_quote (id, words_before, hidden, words_after) VALUES "
                     + string.Join(", ", some.Select((_, at) => $"(@p{4 * at}, @p{(4 * at) + 1}, @p{(4 * at) + 2}, @p{(4 * at) + 3})"))
                     + " ON CONFLICT (id) DO NOTHING",
-                stop,
+                ct,
                 [.. some.SelectMany(quote => new[] { IdOf(quote), quote.Before, quote.Hidden, quote.After })]
             );
         if (texts.Count == 0)
@@ -122,7 +122,7 @@ internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealI
         texts.ForEach(each => db.KeepSealed(each.Id, each.Label, each.Text));
         await db.CommitAll(
             [.. texts.DistinctBy(each => each.Id).Select(each => new Act($"{each.Type}.seal", each.Type, each.Id, $"{each.Number} 封存原文中的个人信息"))],
-            stop
+            ct
         );
 
         static string IdOf(Quote quote) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{quote.Before}\n{quote.Hidden}\n{quote.After}")));

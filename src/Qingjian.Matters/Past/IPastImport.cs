@@ -11,14 +11,14 @@ internal interface IPastImport : IUndoingKind
     string Path { get; }
 
     /// <summary>Why the thing is no longer only what was imported; null while it is.</summary>
-    Task<Refusal?> WorkedOn(string id, CancellationToken stop);
+    Task<Refusal?> WorkedOn(string id, CancellationToken ct);
 
     /// <summary>Makes the thing anew of other cells, as an import would, and commits.</summary>
     /// <returns>What is wrong, by the titles of the columns; null when it was done.</returns>
-    Task<Refusal?> Correct(BroughtIn row, IReadOnlyDictionary<string, string> cells, string reason, CancellationToken stop);
+    Task<Refusal?> Correct(BroughtIn row, IReadOnlyDictionary<string, string> cells, string reason, CancellationToken ct);
 
     /// <summary>Removes the thing, and commits.</summary>
-    Task<Refusal?> Remove(BroughtIn row, string reason, CancellationToken stop);
+    Task<Refusal?> Remove(BroughtIn row, string reason, CancellationToken ct);
 }
 
 /// <summary>What a row of the past says.</summary>

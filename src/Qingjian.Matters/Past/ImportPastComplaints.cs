@@ -71,7 +71,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
     protected override (string Key, string Party) Titles => (Number, Firm);
     protected override IQueryable<string> ListedNumbers => Db.Set<Complaint>().Select(each => each.Number);
 
-    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Number, "原来的编号；不填的，同一天收到的相同内容算一件。", Width: 22) { Also = ["编号", "工单编号", "工单号", "受理编号", "交办编号"] },
             new(Received, "收到举报的那一天；督察信访不填的，按受理编号。", Example: "2025-04-16", Width: 12)
@@ -108,7 +108,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
             new(Rating, "举报人作了评价的才填。", Width: 10) { Also = ["评价", "是否满意"], Offers = Cells.Words(Ratings) },
         ]);
 
-    protected override async Task<Func<Cells, Task<PastRow<Complaint>>>> Read(CancellationToken stop)
+    protected override async Task<Func<Cells, Task<PastRow<Complaint>>>> Read(CancellationToken ct)
     {
         var made = await Db.Set<Complaint>()
             .IgnoreQueryFilters()
@@ -119,22 +119,22 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
                 each.OuterNumber,
                 each.ReceivedAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var own = made.SelectMany(
                 each => new[] { each.Number, each.OuterNumber }.OfType<string>(),
                 (each, number) => PastNumbers.KeyOf(number, BeijingTime.DayOf(each.ReceivedAt))
             )
             .ToHashSet();
-        return cells => Task.FromResult(Row(cells, own, stop));
+        return cells => Task.FromResult(Row(cells, own, ct));
     }
 
-    protected override async Task Clear(Complaint thing, bool forGood, CancellationToken stop)
+    protected override async Task Clear(Complaint thing, bool forGood, CancellationToken ct)
     {
         if (forGood)
-            Db.RemoveRange(await Db.Set<InformantWords>().Where(each => each.ObjectId == thing.Id).ToListAsync(stop));
+            Db.RemoveRange(await Db.Set<InformantWords>().Where(each => each.ObjectId == thing.Id).ToListAsync(ct));
     }
 
-    private PastRow<Complaint> Row(Cells cells, HashSet<string> own, CancellationToken stop)
+    private PastRow<Complaint> Row(Cells cells, HashSet<string> own, CancellationToken ct)
     {
         var taken = InspectorateNumber.DayOf(cells.Text(Number)) is { } named && named <= Db.Today ? named : (DateOnly?)null;
         var (party, day) = (Reader.Party(cells, Firm, required: false), Reader.Day(cells, Received, required: taken is null) ?? taken);
@@ -177,7 +177,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
             var complaint = new Complaint
             {
                 Id = id,
-                Number = await Numbers.Take(number, "信访", day.Value, party.Division, former, stop),
+                Number = await Numbers.Take(number, "信访", day.Value, party.Division, former, ct),
                 Code = NewId.Make()[..12].ToUpperInvariant(),
                 Division = party.Division,
                 State = state,

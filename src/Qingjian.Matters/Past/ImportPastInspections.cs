@@ -41,7 +41,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
     protected override (string Key, string Party) Titles => (Number, Target);
     protected override IQueryable<string> ListedNumbers => Db.Tasks.Select(each => each.Number);
 
-    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Target, "单位全称，或者工地、点位的名称。", Required: true, Width: 32)
             {
@@ -85,10 +85,10 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
             new(Measures, "当时怎样处理。", Width: 30) { Also = ["处理情况", "处理意见", "整改要求"] },
         ]);
 
-    protected override async Task<Func<Cells, Task<PastRow<FieldTask>>>> Read(CancellationToken stop)
+    protected override async Task<Func<Cells, Task<PastRow<FieldTask>>>> Read(CancellationToken ct)
     {
-        var made = await Db.Tasks.IgnoreQueryFilters().Where(task => task.ImportedOn == null).Select(task => task.Number).ToListAsync(stop);
-        var records = await Db.Set<Inspection>().Select(each => new { each.Number, each.Target }).ToListAsync(stop);
+        var made = await Db.Tasks.IgnoreQueryFilters().Where(task => task.ImportedOn == null).Select(task => task.Number).ToListAsync(ct);
+        var records = await Db.Set<Inspection>().Select(each => new { each.Number, each.Target }).ToListAsync(ct);
         var recorded = records.Select(each => (each.Number, Typed.NameKey(each.Target))).ToHashSet();
         var (own, elements) = (made.Select(PastNumbers.KeyOf).ToHashSet(), law.Sources(Db.Today).Elements);
         return async cells =>
@@ -100,7 +100,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
                 cells.Known(Number, "本系统已经有这份笔录。");
             else if (own.Contains(PastNumbers.KeyOf(number)))
                 cells.Fault(Number, "本系统已经有这个编号的任务，不必导入；不是同一次检查的，请改一个编号或者不填。");
-            var (reason, crew) = (ReasonOf(cells), await Reader.Officers(cells, Crew, party.Division, stop));
+            var (reason, crew) = (ReasonOf(cells), await Reader.Officers(cells, Crew, party.Division, ct));
             var element =
                 Typed.Choice(cells.Text(Element), [.. elements.Select(each => each.Name)]) is >= 0 and var at ? elements[at].Code
                 : elements.Where(each => each.Name.Length > 1 && Typed.Mention(cells.Text(Element), each.Name) >= 0).ToList() is [var named] ? named.Code
@@ -127,7 +127,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
                 var task = new FieldTask
                 {
                     Id = id,
-                    Number = await Numbers.Take(number, "检查", day.Value, party.Division, former, stop),
+                    Number = await Numbers.Take(number, "检查", day.Value, party.Division, former, ct),
                     ThreadId = id,
                     State = TaskState.Closed,
                     ImportedOn = Db.Today,

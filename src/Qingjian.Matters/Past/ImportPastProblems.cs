@@ -38,7 +38,7 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
     protected override (string Key, string Party) Titles => (Number, Target);
     protected override IQueryable<string> ListedNumbers => Db.Set<Problem>().Select(each => each.Number);
 
-    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public override Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Target, "单位全称，或者工地、点位的名称。", Required: true, Width: 32) { Also = ["企业名称", "单位名称", "问题单位", "点位名称"] },
             new(Matter, "什么地方存在什么问题。", Required: true, Width: 50) { Also = ["存在问题", "问题描述", "问题内容", "具体问题"] },
@@ -56,14 +56,14 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
             new(ClosedBy, "姓名或者单位。", Width: 12),
         ]);
 
-    protected override async Task<Func<Cells, Task<PastRow<Problem>>>> Read(CancellationToken stop)
+    protected override async Task<Func<Cells, Task<PastRow<Problem>>>> Read(CancellationToken ct)
     {
-        var made = await Db.Set<Problem>().IgnoreQueryFilters().Where(each => each.ImportedOn == null).Select(each => each.Number).ToListAsync(stop);
+        var made = await Db.Set<Problem>().IgnoreQueryFilters().Where(each => each.ImportedOn == null).Select(each => each.Number).ToListAsync(ct);
         var own = made.Select(PastNumbers.KeyOf).ToHashSet();
-        return cells => Task.FromResult(Row(cells, own, stop));
+        return cells => Task.FromResult(Row(cells, own, ct));
     }
 
-    private PastRow<Problem> Row(Cells cells, HashSet<string> own, CancellationToken stop)
+    private PastRow<Problem> Row(Cells cells, HashSet<string> own, CancellationToken ct)
     {
         var (party, day) = (Reader.Party(cells, Target), Reader.Day(cells, Found, required: true));
         PastReader.NoteUnregistered(cells, Target, party);
@@ -103,7 +103,7 @@ internal sealed class ImportPastProblems(PastOffice office, Desk<Problem> desk) 
             var problem = new Problem
             {
                 Id = id,
-                Number = await Numbers.Take(number, "问题", day!.Value, party.Division, former, stop),
+                Number = await Numbers.Take(number, "问题", day!.Value, party.Division, former, ct),
                 Division = party.Division,
                 State = state!.Value,
                 ImportedOn = Db.Today,

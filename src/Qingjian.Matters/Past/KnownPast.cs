@@ -11,7 +11,7 @@ internal sealed class KnownPast
     /// <summary>Ids of the rows of one kind, by their keys.</summary>
     public Dictionary<string, string> Rows { get; } = [];
 
-    public static async Task<KnownPast> Of(MattersDb db, PastKind kind, CancellationToken stop)
+    public static async Task<KnownPast> Of(MattersDb db, PastKind kind, CancellationToken ct)
     {
         var (known, cases) = (new KnownPast(), kind is PastKind.Decision or PastKind.OpenCase);
         var stored = await db.Set<BroughtIn>()
@@ -25,7 +25,7 @@ internal sealed class KnownPast
                 each.Number,
                 each.PaperNumbers,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var row in stored)
         {
             foreach (var number in row.PaperNumbers.Split('\n', StringSplitOptions.RemoveEmptyEntries))
@@ -39,7 +39,7 @@ internal sealed class KnownPast
         if (cases)
         {
             var papers = db.Set<Paper>().IgnoreQueryFilters().Where(paper => paper.OwnerType == "case" && paper.Number != null);
-            known.issued = [.. (await papers.Select(paper => paper.Number!).ToListAsync(stop)).Select(PastNumbers.KeyOf)];
+            known.issued = [.. (await papers.Select(paper => paper.Number!).ToListAsync(ct)).Select(PastNumbers.KeyOf)];
         }
         return known;
     }

@@ -45,23 +45,23 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
     /// <summary>What the first of these columns holds in an export of the things' list.</summary>
     protected abstract IQueryable<string> ListedNumbers { get; }
 
-    public abstract Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop);
+    public abstract Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct);
 
     /// <summary>Gives what reads one row; whatever is wrong with it goes to its cells.</summary>
-    protected abstract Task<Func<Cells, Task<PastRow<T>>>> Read(CancellationToken stop);
+    protected abstract Task<Func<Cells, Task<PastRow<T>>>> Read(CancellationToken ct);
 
     /// <summary>Removes what was made along with a thing, before it is made anew or removed itself.</summary>
-    protected virtual Task Clear(T thing, bool forGood, CancellationToken stop) => Task.CompletedTask;
+    protected virtual Task Clear(T thing, bool forGood, CancellationToken ct) => Task.CompletedTask;
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (read, known) = await Prepare(stop);
+        var (read, known) = await Prepare(ct);
         var above = new Dictionary<string, string>();
         HashSet<string>? listed = null;
         return async row =>
         {
             var cells = new Cells(columns, row);
-            if (row.Exported && (listed ??= [.. await ListedNumbers.ToListAsync(stop)]).Contains(cells.Text(Titles.Key)))
+            if (row.Exported && (listed ??= [.. await ListedNumbers.ToListAsync(ct)]).Contains(cells.Text(Titles.Key)))
             {
                 cells.Known(Titles.Key, "这是从本系统导出的记录，已经有了。要更正，请到它自己的页面或者“历史数据”。");
                 return cells.Close(NoFields, () => Task.FromResult<Act?>(null));
@@ -72,7 +72,7 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
                 cells.Fault(Titles.Key, $"与{above[key]}是同一条记录；确实不同的，请填写不同的{Titles.Key}。");
             else if (past.Key is not null && known.Rows.TryGetValue(past.Key, out var id))
             {
-                was = changes ? await Db.Set<BroughtIn>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) : null;
+                was = changes ? await Db.Set<BroughtIn>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) : null;
                 if (was is null)
                     cells.Known(Titles.Key, "这条记录已经导入过。");
                 else
@@ -90,61 +90,61 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
             var changed = was is null ? null : Changes(was, columns, row, past);
             if (changed is [])
                 return cells.Close(NoFields, () => Task.FromResult<Act?>(null)) with { Faults = [], Notes = [], Changes = changed };
-            if (was is not null && await WorkedOn(was.Id, stop) is { } worked)
+            if (was is not null && await WorkedOn(was.Id, ct) is { } worked)
                 cells.Fault(Titles.Key, worked.Message);
             known.Claim(cells, past.Papers, was?.Id ?? row.Place());
             return cells.Close(NoFields, async () =>
             {
-                var kept = was is null ? New(NewId.Make(), Db.Caller.Name, Db.Now) : await Db.Set<BroughtIn>().SingleAsync(each => each.Id == was.Id, stop);
+                var kept = was is null ? New(NewId.Make(), Db.Caller.Name, Db.Now) : await Db.Set<BroughtIn>().SingleAsync(each => each.Id == was.Id, ct);
                 if (was is not null)
                     (kept.CorrectedBy, kept.FormerCells) = (ImportId, was.Cells);
-                await Keep(kept, past, Filled(columns, row), Corrects, null, stop);
+                await Keep(kept, past, Filled(columns, row), Corrects, null, ct);
                 return null;
             }) with { Changes = changed };
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         foreach (var topic in new[] { "past", $"{Type}s", "inbox" })
             office.Live.Raise(topic);
         return Task.CompletedTask;
     }
 
-    public async Task<Refusal?> WorkedOn(string id, CancellationToken stop) =>
-        (await Worked([id], stop)).Count > 0
+    public async Task<Refusal?> WorkedOn(string id, CancellationToken ct) =>
+        (await Worked([id], ct)).Count > 0
             ? Refusal.Of("past-worked-on", "导入以后已经在本系统里继续办理，不能再按表格更正或者撤回。请在它自己的页面上改正或者撤销。")
             : null;
 
-    public async Task<Refusal?> Correct(BroughtIn row, IReadOnlyDictionary<string, string> cells, string reason, CancellationToken stop)
+    public async Task<Refusal?> Correct(BroughtIn row, IReadOnlyDictionary<string, string> cells, string reason, CancellationToken ct)
     {
-        if ((await WorkedOn(row.Id, stop) ?? await Bring(row, cells, await Prepare(stop), reason, stop)) is { } why)
+        if ((await WorkedOn(row.Id, ct) ?? await Bring(row, cells, await Prepare(ct), reason, ct)) is { } why)
             return why;
-        await Db.Commit(new Act($"{Type}.{Brings}", Type, row.Id, $"更正历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, stop);
-        await Taken(stop);
+        await Db.Commit(new Act($"{Type}.{Brings}", Type, row.Id, $"更正历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, ct);
+        await Taken(ct);
         return null;
     }
 
-    public async Task<Refusal?> Remove(BroughtIn row, string reason, CancellationToken stop)
+    public async Task<Refusal?> Remove(BroughtIn row, string reason, CancellationToken ct)
     {
-        if (await WorkedOn(row.Id, stop) is { } why)
+        if (await WorkedOn(row.Id, ct) is { } why)
             return why;
-        await Drop(row, stop);
-        await Db.Commit(new Act("past.remove", Type, row.Id, $"撤回历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, stop);
-        await Taken(stop);
+        await Drop(row, ct);
+        await Db.Commit(new Act("past.remove", Type, row.Id, $"撤回历史导入的{Kind.InChinese()} {row.Number}") { Reason = reason }, ct);
+        await Taken(ct);
         return null;
     }
 
-    public Task<bool> Holds(string importId, CancellationToken stop) => OfImport(importId).AnyAsync(stop);
+    public Task<bool> Holds(string importId, CancellationToken ct) => OfImport(importId).AnyAsync(ct);
 
-    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken stop)
+    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
     {
-        var prepared = await Prepare(stop);
-        var all = await OfImport(importId).OrderByDescending(each => each.Day).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(stop);
+        var prepared = await Prepare(ct);
+        var all = await OfImport(importId).OrderByDescending(each => each.Day).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct);
         foreach (var ids in all.Chunk(AtOnce))
         {
-            var (act, worked, corrected) = (record?.Invoke(), await Worked(ids, stop), await Corrected(ids, stop));
-            foreach (var row in await Db.Set<BroughtIn>().Where(each => ids.Contains(each.Id)).OrderByDescending(each => each.Day).ToListAsync(stop))
+            var (act, worked, corrected) = (record?.Invoke(), await Worked(ids, ct), await Corrected(ids, ct));
+            foreach (var row in await Db.Set<BroughtIn>().Where(each => ids.Contains(each.Id)).OrderByDescending(each => each.Day).ToListAsync(ct))
             {
                 var line = new UndoLine(null, $"{row.Number} {row.Name}", $"{Path}/{row.Id}");
                 if (worked.TryGetValue(row.Id, out var last))
@@ -157,20 +157,20 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
                 else if (row.ImportId == importId)
                 {
                     if (act is not null)
-                        await Drop(row, stop);
+                        await Drop(row, ct);
                     report.Goes(line, 1, 0);
                 }
-                else if (act is not null && await Bring(row, row.FormerCells, prepared, act.Reason, stop, restores: true) is { } why)
+                else if (act is not null && await Bring(row, row.FormerCells, prepared, act.Reason, ct, restores: true) is { } why)
                     report.Stays(line with { Why = $"原来的内容现在不能恢复：{why.Message}" });
                 else
                     report.Goes(line, 0, 1);
             }
             if (act is not null)
-                await Db.Commit(act, stop);
+                await Db.Commit(act, ct);
             await Db.Forget();
         }
         if (record is not null)
-            await Taken(stop);
+            await Taken(ct);
     }
 
     /// <summary>The record of a row that is not stored yet.</summary>
@@ -185,10 +185,10 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
         };
 
     /// <summary>What reads rows, and what they are held against.</summary>
-    protected async Task<(Func<Cells, Task<PastRow<T>>> Read, KnownPast Known)> Prepare(CancellationToken stop)
+    protected async Task<(Func<Cells, Task<PastRow<T>>> Read, KnownPast Known)> Prepare(CancellationToken ct)
     {
-        await Reader.Load(stop);
-        return (await Read(stop), await KnownPast.Of(Db, Kind, stop));
+        await Reader.Load(ct);
+        return (await Read(ct), await KnownPast.Of(Db, Kind, ct));
     }
 
     /// <summary>Checks cells that come from no table, and prepares what they say.</summary>
@@ -197,11 +197,11 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
         IReadOnlyDictionary<string, string> given,
         (Func<Cells, Task<PastRow<T>>> Read, KnownPast Known) prepared,
         string? reason,
-        CancellationToken stop,
+        CancellationToken ct,
         bool restores = false
     )
     {
-        var columns = await Columns(stop);
+        var columns = await Columns(ct);
         var row = new ImportRow(1, [.. columns.Select(column => given.GetValueOrDefault(column.Title) ?? "")]);
         var cells = new Cells(columns, row);
         var past = await prepared.Read(cells);
@@ -212,7 +212,7 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
         if (cells.Close(NoFields, () => Task.FromResult<Act?>(null)).Faults is [var fault, ..])
             return Refusal.OfField("past-cell", fault.Column < 0 ? Titles.Key : columns[fault.Column].Title, fault.Message);
         (kept.CorrectedBy, kept.FormerCells) = (null, []);
-        await Keep(kept, past, Filled(columns, row), restores ? Restores : Corrects, reason, stop);
+        await Keep(kept, past, Filled(columns, row), restores ? Restores : Corrects, reason, ct);
         return null;
     }
 
@@ -241,22 +241,22 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
         ];
 
     // Those that have a paper or a step of a person, each with the last such step.
-    private async Task<Dictionary<string, Step?>> Worked(string[] ids, CancellationToken stop)
+    private async Task<Dictionary<string, Step?>> Worked(string[] ids, CancellationToken ct)
     {
         var (importer, house) = (Importer.PersonId, Caller.System.PersonId);
-        var owners = await Db.Set<Paper>().Where(paper => ids.Contains(paper.OwnerId)).Select(paper => paper.OwnerId).Distinct().ToListAsync(stop);
+        var owners = await Db.Set<Paper>().Where(paper => ids.Contains(paper.OwnerId)).Select(paper => paper.OwnerId).Distinct().ToListAsync(ct);
         var worked = owners.ToDictionary(id => id, Step? (_) => null);
         var steps = Db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId) && step.PersonId != importer && step.PersonId != house);
-        foreach (var step in await steps.OrderBy(step => step.Position).ToListAsync(stop))
+        foreach (var step in await steps.OrderBy(step => step.Position).ToListAsync(ct))
             worked[step.ObjectId] = step;
         return worked;
     }
 
     // Those with a correction, by hand or by a later table, that was not taken back, each with the moment of its last line.
-    private async Task<Dictionary<string, DateTimeOffset>> Corrected(string[] ids, CancellationToken stop)
+    private async Task<Dictionary<string, DateTimeOffset>> Corrected(string[] ids, CancellationToken ct)
     {
         var importer = Importer.PersonId;
-        var steps = await Db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId) && step.PersonId == importer).ToListAsync(stop);
+        var steps = await Db.Steps.AsNoTracking().Where(step => ids.Contains(step.ObjectId) && step.PersonId == importer).ToListAsync(ct);
         return steps
             .GroupBy(step => step.ObjectId)
             .Where(same => same.Count(step => Begins(step, Corrects)) > same.Count(step => Begins(step, Restores)))
@@ -267,15 +267,15 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
 
     private IQueryable<BroughtIn> OfImport(string importId) => Db.Set<BroughtIn>().Where(each => each.ImportId == importId || each.CorrectedBy == importId);
 
-    private async Task Keep(BroughtIn kept, PastRow<T> past, Dictionary<string, string> cells, string change, string? reason, CancellationToken stop)
+    private async Task Keep(BroughtIn kept, PastRow<T> past, Dictionary<string, string> cells, string change, string? reason, CancellationToken ct)
     {
         foreach (var (title, masked) in past.Masked)
             cells[title] = masked;
-        var was = kept.Version == 0 ? null : await Db.Set<T>().SingleAsync(each => each.Id == kept.Id, stop);
+        var was = kept.Version == 0 ? null : await Db.Set<T>().SingleAsync(each => each.Id == kept.Id, ct);
         if (was is null)
             Db.Add(kept);
         else
-            await Clear(was, forGood: false, stop);
+            await Clear(was, forGood: false, ct);
         kept.Number = await Db.DoneBy(Importer, async () =>
         {
             var (thing, number) = await past.Make(kept.Id, was is null ? null : kept.Number);
@@ -294,10 +294,10 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
     }
 
     // Its lines in the time line and the evidence log stay, as all do.
-    private async Task Drop(BroughtIn row, CancellationToken stop)
+    private async Task Drop(BroughtIn row, CancellationToken ct)
     {
-        var thing = await Db.Set<T>().SingleAsync(each => each.Id == row.Id, stop);
-        await Clear(thing, forGood: true, stop);
+        var thing = await Db.Set<T>().SingleAsync(each => each.Id == row.Id, ct);
+        await Clear(thing, forGood: true, ct);
         Db.RemoveRange(thing, row);
     }
 }

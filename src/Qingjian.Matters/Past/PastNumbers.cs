@@ -32,14 +32,14 @@ internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IE
     /// <summary>A short key for a row that only its words tell from others.</summary>
     public static string Digest(string words) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Typed.NameKey(words))))[..24];
 
-    public async Task<IReadOnlyList<string>> Of(int year, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> Of(int year, CancellationToken ct)
     {
         var digits = year.ToString(CultureInfo.InvariantCulture);
         var rows = await db.Set<BroughtIn>()
             .IgnoreQueryFilters()
             .Where(each => each.PaperNumbers.Contains(digits))
             .Select(each => each.PaperNumbers)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. rows.SelectMany(numbers => numbers.Split('\n')).Where(number => number.Contains(digits, StringComparison.Ordinal))];
     }
 
@@ -49,16 +49,16 @@ internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IE
     /// <param name="day">Beijing day of the row.</param>
     /// <param name="division">Where it lies.</param>
     /// <param name="former">What it had before a correction.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<string> Take(string typed, string word, DateOnly day, string division, string? former, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<string> Take(string typed, string word, DateOnly day, string division, string? former, CancellationToken ct)
     {
         if (typed.Length == 0)
-            return former ?? $"历史{word}〔{day.Year}〕{await db.NextNumber($"past.{word}", "", day.Year, stop)}号";
+            return former ?? $"历史{word}〔{day.Year}〕{await db.NextNumber($"past.{word}", "", day.Year, ct)}号";
         if (Own.Match(KeyOf(typed)) is not { Success: true } own)
             return typed;
         if (!bureaux.TryGetValue(division, out var bureau))
-            bureaux[division] = bureau = (await officers.OrganisationFor(division, OrganisationKind.Bureau, stop))?.Division ?? division;
-        await db.GoOnAfter(Series[own.Groups["word"].Value], bureau, Figure("year"), Figure("serial"), stop);
+            bureaux[division] = bureau = (await officers.OrganisationFor(division, OrganisationKind.Bureau, ct))?.Division ?? division;
+        await db.GoOnAfter(Series[own.Groups["word"].Value], bureau, Figure("year"), Figure("serial"), ct);
         return typed;
 
         int Figure(string name) => int.Parse(own.Groups[name].ValueSpan, CultureInfo.InvariantCulture);

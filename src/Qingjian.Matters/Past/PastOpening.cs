@@ -12,12 +12,12 @@ internal sealed class PastOpening(MattersDb db, IEnumerable<IPastImport> kinds) 
         [PastKind.Inspection] = "今年已经做过的检查不计入企业的年度检查频次。",
     };
 
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
         var counts = await db.Set<BroughtIn>()
             .GroupBy(each => each.Kind)
             .Select(same => new { same.Key, Count = same.Count() })
-            .ToDictionaryAsync(each => each.Key, each => each.Count, stop);
+            .ToDictionaryAsync(each => each.Key, each => each.Count, ct);
         var all = kinds.OrderBy(kind => kind.Kind).ToList();
         var summary = string.Join('，', counts.OrderBy(each => each.Key).Select(each => $"{each.Key.InChinese()} {each.Value} 条"));
         var lacks = all.Where(kind => Needed.ContainsKey(kind.Kind) && !counts.ContainsKey(kind.Kind))

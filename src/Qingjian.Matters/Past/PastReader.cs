@@ -46,9 +46,9 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
         ];
 
     /// <summary>Before the first row.</summary>
-    public async Task Load(CancellationToken stop)
+    public async Task Load(CancellationToken ct)
     {
-        var all = await sources.AllEnterprises(stop);
+        var all = await sources.AllEnterprises(ct);
         byCode = all.Where(each => each.CreditCode is { Length: 18 })
             .SelectMany(each => new[] { each.CreditCode!, each.CreditCode![8..17] }, (source, code) => (source, code))
             .ToLookup(each => each.code, each => each.source);
@@ -103,13 +103,13 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     }
 
     /// <summary>The officers of a cell, with 、 between them; 张三（西夏分局） tells namesakes apart.</summary>
-    public async Task<List<PastOfficer>> Officers(Cells cells, string title, string division, CancellationToken stop)
+    public async Task<List<PastOfficer>> Officers(Cells cells, string title, string division, CancellationToken ct)
     {
         var names = Typed.Narrow(cells.ReadLine(title)).Split(['、', ',', ';', '/'], StringSplitOptions.RemoveEmptyEntries);
         if (names.Length == 0 || divisions.Find(division) is null)
             return [];
         if (!people.TryGetValue(division[..4], out var known))
-            people[division[..4]] = known = (await officers.Colleagues(division, stop))
+            people[division[..4]] = known = (await officers.Colleagues(division, ct))
                 .SelectMany(card => new[] { card.Name, $"{card.Name}({card.Organisation.ShortName})" }, (card, name) => (card, name))
                 .ToLookup(each => Typed.NameKey(each.name), each => each.card);
         // Blanks stand between names, and within a name of two characters.

@@ -27,20 +27,20 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
 
     public static void Map(RouteGroupBuilder dues)
     {
-        dues.MapPost("/check", (Finding request, AnswerDues answers, CancellationToken stop) => answers.Check(request, stop))
+        dues.MapPost("/check", (Finding request, AnswerDues answers, CancellationToken ct) => answers.Check(request, ct))
             .Requires(Duty.CheckOrders)
             .WithSummary("登记许可事项的核对结果");
-        dues.MapPost("/remind", (Chosen request, AnswerDues answers, CancellationToken stop) => answers.Remind(request, stop))
+        dues.MapPost("/remind", (Chosen request, AnswerDues answers, CancellationToken ct) => answers.Remind(request, ct))
             .Requires(Duty.CheckOrders)
             .WithSummary("提醒企业办理许可事项");
-        dues.MapPost("/own", (Claim request, AnswerDues answers, CancellationToken stop) =>
-                answers.Note(request.Ids, AskedFields.Fault(request), PermitNoteKind.Claimed, "企业告知已完成", request.Remark, due => due.IsOpen, stop)
+        dues.MapPost("/own", (Claim request, AnswerDues answers, CancellationToken ct) =>
+                answers.Note(request.Ids, AskedFields.Fault(request), PermitNoteKind.Claimed, "企业告知已完成", request.Remark, due => due.IsOpen, ct)
             )
             .Requires(Duty.AnswerOrders)
             .WithSummary("企业告知许可事项已完成");
     }
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Check(Finding request, CancellationToken stop)
+    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Check(Finding request, CancellationToken ct)
     {
         var (kind, state) = request.Answer switch
         {
@@ -55,12 +55,12 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
             $"核对为{state.InChinese()}",
             request.Remark,
             due => !due.OnFile && (due.State != state || due.Claimed) && (state != PermitDueState.Missed || due.DueOn < db.Today),
-            stop
+            ct
         );
     }
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Remind(Chosen request, CancellationToken stop) =>
-        Note(request.Ids, null, PermitNoteKind.Reminded, "提醒企业", null, due => due.CanRemind(db.Today), stop);
+    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Remind(Chosen request, CancellationToken ct) =>
+        Note(request.Ids, null, PermitNoteKind.Reminded, "提醒企业", null, due => due.CanRemind(db.Today), ct);
 
     private async Task<Results<Ok<PermitTally>, ProblemHttpResult>> Note(
         IReadOnlyList<string> ids,
@@ -69,14 +69,14 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
         string title,
         string? remark,
         Func<PermitDue, bool> allows,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if ((fault ?? PermitTally.Fault(ids)) is { } why)
             return why.ToProblem();
         var (firms, chosen) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
-        var notes = await PermitNotes.Read(db, firms, stop);
-        var dues = (await calendar.Dues(firms, stop)).FindAll(due => chosen.Contains(due.Id) && allows(due));
+        var notes = await PermitNotes.Read(db, firms, ct);
+        var dues = (await calendar.Dues(firms, ct)).FindAll(due => chosen.Contains(due.Id) && allows(due));
         if (kind is PermitNoteKind.Done or PermitNoteKind.Claimed)
             dues.RemoveAll(due => due.IsTooEarly(db.Today));
         if (dues.Count == 0)
@@ -89,7 +89,7 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
             var act = new Act("permit.due", "permit", same.Key, $"{same.First().Firm.Name}：{RemindOfPermits.Named([.. same])}，{title}") { Reason = remark };
             acts.Add(kind is PermitNoteKind.Reminded or PermitNoteKind.Missed ? act.Tell(RemindOfPermits.Notice([.. same])) : act);
         }
-        await db.CommitAll(acts, stop);
+        await db.CommitAll(acts, ct);
         live.Raise("permits");
         live.Raise("inbox");
         return TypedResults.Ok(new PermitTally(dues.Count, chosen.Count - dues.Count));

@@ -33,21 +33,21 @@ internal sealed class AnswerPermitQuestions(
     public static void Map(RouteGroupBuilder questions)
     {
         questions
-            .MapPost("/settle", (Settlement request, AnswerPermitQuestions answers, CancellationToken stop) => answers.Settle(request, stop))
+            .MapPost("/settle", (Settlement request, AnswerPermitQuestions answers, CancellationToken ct) => answers.Settle(request, ct))
             .Requires(Duty.CheckOrders)
             .WithSummary("登记排污许可疑问的核实结论");
         questions
-            .MapPost("/ask", (Demand request, AnswerPermitQuestions answers, CancellationToken stop) => answers.Ask(request, stop))
+            .MapPost("/ask", (Demand request, AnswerPermitQuestions answers, CancellationToken ct) => answers.Ask(request, ct))
             .Requires(Duty.CheckOrders)
             .WithSummary("要求企业说明排污许可疑问");
         // Grid workers may register clues too, but read none of these questions.
         questions
-            .MapPost("/clue", (Suspicion request, AnswerPermitQuestions answers, CancellationToken stop) => answers.Raise(request, stop))
+            .MapPost("/clue", (Suspicion request, AnswerPermitQuestions answers, CancellationToken ct) => answers.Raise(request, ct))
             .Requires(Duty.CheckOrders)
             .WithSummary("把排污许可疑问登记为线索");
     }
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Settle(Settlement request, CancellationToken stop) =>
+    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Settle(Settlement request, CancellationToken ct) =>
         Each(
             request.Ids,
             AskedFields.Fault(request, db.Today),
@@ -58,13 +58,13 @@ internal sealed class AnswerPermitQuestions(
                 note.AskAgainOn = request.AskAgainOn;
                 return db.Commit(
                     new Act("permit.settle", "permit", question.Firm.Id, $"{question.Firm.Name}：核实排污许可疑问") { Reason = note.Remark },
-                    stop
+                    ct
                 );
             },
-            stop
+            ct
         );
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Ask(Demand request, CancellationToken stop) =>
+    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Ask(Demand request, CancellationToken ct) =>
         Each(
             request.Ids,
             AskedFields.Fault(request, db.Today),
@@ -79,12 +79,12 @@ internal sealed class AnswerPermitQuestions(
                     Path = $"/material-requests/{made.Id}",
                     InPerson = true,
                 };
-                return requests.Commit(made, requests.Begin(made, "ask", "要求企业说明", stop).Tell(notice));
+                return requests.Commit(made, requests.Begin(made, "ask", "要求企业说明", ct).Tell(notice));
             },
-            stop
+            ct
         );
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Raise(Suspicion request, CancellationToken stop) =>
+    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Raise(Suspicion request, CancellationToken ct) =>
         Each(
             request.Ids,
             AskedFields.Fault(request),
@@ -104,12 +104,12 @@ internal sealed class AnswerPermitQuestions(
                         Element = question.Element,
                         Content = question.Facts + Typed.Text(request.Remark),
                     },
-                    stop
+                    ct
                 );
                 note.ClueId = clue.Id;
-                await clues.Keep(clue, stop);
+                await clues.Keep(clue, ct);
             },
-            stop
+            ct
         );
 
     // Each question has its own commit, which takes the note along.
@@ -119,14 +119,14 @@ internal sealed class AnswerPermitQuestions(
         PermitNoteKind kind,
         string? remark,
         Func<PermitQuestion, PermitNote, Task> commit,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if ((fault ?? PermitTally.Fault(ids)) is { } why)
             return why.ToProblem();
         var (firms, chosen) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
-        var notes = await PermitNotes.Read(db, firms, stop);
-        List<PermitQuestion> all = [.. await reports.Gaps(firms, stop), .. await unpermitted.Of(firms, stop)];
+        var notes = await PermitNotes.Read(db, firms, ct);
+        List<PermitQuestion> all = [.. await reports.Gaps(firms, ct), .. await unpermitted.Of(firms, ct)];
         var open = all.FindAll(question =>
             chosen.Contains(question.Id)
             && notes.Of(question).State switch

@@ -7,18 +7,18 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
     private static readonly string[] PartsOfPlant = ["全厂直接排放合计", "全厂间接排放合计", "全厂直接排放", "全厂间接排放"];
 
     /// <summary>The reports of this year and the two before that understate something, the largest gap first.</summary>
-    public async Task<List<ReportGap>> Gaps(SomeSources which, CancellationToken stop)
+    public async Task<List<ReportGap>> Gaps(SomeSources which, CancellationToken ct)
     {
         var since = db.Today.Year - 2;
         var reported = await db.Set<ReportedAmount>()
             .AsNoTracking()
             .About(line => line.EnterpriseId, which)
             .Where(line => line.Year >= since)
-            .ToListAsync(stop);
-        var firms = await sources.Enterprises([.. reported.Select(line => line.EnterpriseId).Distinct()], stop);
+            .ToListAsync(ct);
+        var firms = await sources.Enterprises([.. reported.Select(line => line.EnterpriseId).Distinct()], ct);
         List<ReportGap> gaps = [];
         foreach (var same in reported.Where(line => firms.ContainsKey(line.EnterpriseId)).GroupBy(line => line.Period))
-        foreach (var (firm, lines) in await Of(PermitPeriod.Read(same.Key)!.Value, [.. same.Select(line => line.EnterpriseId).Distinct()], same, stop))
+        foreach (var (firm, lines) in await Of(PermitPeriod.Read(same.Key)!.Value, [.. same.Select(line => line.EnterpriseId).Distinct()], same, ct))
             if (lines.FindAll(line => line.Match == AmountMatch.Understated) is [_, ..] understated)
                 gaps.Add(new(firms[firm], same.Key, understated));
         return
@@ -32,13 +32,13 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
         PermitPeriod period,
         IReadOnlyList<string> firms,
         IEnumerable<ReportedAmount> reported,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var last = period.Last < db.Today ? period.Last : db.Today.AddDays(-1);
         var hours = (last.DayNumber - period.First.DayNumber + 1) * 24;
-        var sums = await amounts.ByOutlet(firms, period.First, last, stop);
-        var outlets = await sources.Outlets([.. sums.Select(sum => sum.OutletId).Distinct()], stop);
+        var sums = await amounts.ByOutlet(firms, period.First, last, ct);
+        var outlets = await sources.Outlets([.. sums.Select(sum => sum.OutletId).Distinct()], ct);
         var measured = sums.Where(sum => outlets.ContainsKey(sum.OutletId))
             .ToLookup(sum => outlets[sum.OutletId].EnterpriseId, sum => (outlets[sum.OutletId].Code, Sum: sum));
         // Two merged files may both have had the report.
@@ -46,7 +46,7 @@ internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmo
             .OrderByDescending(line => line.EnteredAt)
             .DistinctBy(line => (line.EnterpriseId, line.Place, line.Factor))
             .ToLookup(line => line.EnterpriseId);
-        var duties = stated.Count > 0 && period.First.AddYears(1) == period.Last.AddDays(1) ? await sources.DutiesOf([.. outlets.Keys], last, stop) : null;
+        var duties = stated.Count > 0 && period.First.AddYears(1) == period.Last.AddDays(1) ? await sources.DutiesOf([.. outlets.Keys], last, ct) : null;
         var rule = law.Checks.On(period.Last).Body;
         return firms.ToDictionary(
             firm => firm,

@@ -30,20 +30,20 @@ internal static class EnterPermitReport
         ISources sources,
         ReportLines reader,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Enterprise(id, stop) is not { } firm)
+        if (await sources.Enterprise(id, ct) is not { } firm)
             return Problems.NotFound();
         if (
             !PermitPeriod.OfReport(request.Period, request.SubmittedOn, db.Today).Try(out var period, out var why)
-            || !Read(request, firm, await sources.OutletsOf(firm.Id, stop), period, reader).Try(out var lines, out why)
+            || !Read(request, firm, await sources.OutletsOf(firm.Id, ct), period, reader).Try(out var lines, out why)
         )
             return why.ToProblem();
-        await db.ClaimUnique(["permit report", firm.Id, period.Name], stop);
-        if (request.Replaces != period.Name && await Stored(db, firm.Id, period.Name).AnyAsync(stop))
+        await db.ClaimUnique(["permit report", firm.Id, period.Name], ct);
+        if (request.Replaces != period.Name && await Stored(db, firm.Id, period.Name).AnyAsync(ct))
             return Refusal.OfField("permit-report-twice", "period", $"{period.Name}的报告已经录入，请打开它更正。").ToProblem();
-        var before = request.Replaces is null ? [] : await Stored(db, firm.Id, request.Replaces).ToListAsync(stop);
+        var before = request.Replaces is null ? [] : await Stored(db, firm.Id, request.Replaces).ToListAsync(ct);
         if (request.Replaces is not null && ReportedAmount.Stamp(before) != request.Stamp)
             return Stale.ToProblem(409);
         var reason = request.Replaces is null ? null : Typed.Text(request.Reason);
@@ -64,7 +64,7 @@ internal static class EnterPermitReport
             }
         db.AddRange(lines.Values);
         var title = $"{(reason is null ? "录入" : "更正")}{period.Name}执行报告{string.Concat(changed.Take(5))}{(changed.Count > 5 ? "等" : "")}";
-        await db.Commit(new Act("permit.report", "permit", firm.Id, $"{firm.Name}：{title}") { Reason = reason }, stop);
+        await db.Commit(new Act("permit.report", "permit", firm.Id, $"{firm.Name}：{title}") { Reason = reason }, ct);
         live.Raise("permits");
         return TypedResults.NoContent();
     }
@@ -75,20 +75,20 @@ internal static class EnterPermitReport
         MattersDb db,
         ISources sources,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Enterprise(id, stop) is not { } firm)
+        if (await sources.Enterprise(id, ct) is not { } firm)
             return Problems.NotFound();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var lines = await Stored(db, firm.Id, request.Period).ToListAsync(stop);
+        var lines = await Stored(db, firm.Id, request.Period).ToListAsync(ct);
         if (lines.Count == 0 || ReportedAmount.Stamp(lines) != request.Stamp)
             return Stale.ToProblem(409);
         db.RemoveRange(lines);
         await db.Commit(
             new Act("permit.report-remove", "permit", firm.Id, $"{firm.Name}：删除{request.Period}执行报告") { Reason = request.Reason.Trim() },
-            stop
+            ct
         );
         live.Raise("permits");
         return TypedResults.NoContent();

@@ -27,25 +27,25 @@ internal sealed record Unpermitted(PermitFile File, PermitLack Lack, string Why)
 internal interface IPermitsElsewhere
 {
     /// <summary>The numbers of the permits that hold today in an imported list, by source.</summary>
-    Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken stop);
+    Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken ct);
 
     /// <summary>The sources that were found to produce without a permit, each with the day on which that was decided; null while it is open.</summary>
-    Task<ILookup<string, DateOnly?>> Producing(SomeSources which, CancellationToken stop);
+    Task<ILookup<string, DateOnly?>> Producing(SomeSources which, CancellationToken ct);
 }
 
 /// <summary>Holds the industries of sources against the 分类管理名录.</summary>
 internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources sources, PermitLaw law, IPermitsElsewhere elsewhere)
 {
-    public async Task<List<Unpermitted>> Of(SomeSources which, CancellationToken stop)
+    public async Task<List<Unpermitted>> Of(SomeSources which, CancellationToken ct)
     {
-        var (today, classes, key) = (db.Today, law.Classes.On(db.Today).Body, await sources.KeyUnits(stop));
+        var (today, classes, key) = (db.Today, law.Classes.On(db.Today).Body, await sources.KeyUnits(ct));
         List<Unpermitted> lacks =
         [
-            .. (await files.Of(which, stop)).Where(file => file.Firm.State != EnterpriseState.Closed).Select(Judge).OfType<Unpermitted>(),
+            .. (await files.Of(which, ct)).Where(file => file.Firm.State != EnterpriseState.Closed).Select(Judge).OfType<Unpermitted>(),
         ];
         if (lacks.Count == 0)
             return [];
-        var (listed, producing) = (await elsewhere.Listed(lacks.ConvertAll(each => each.Firm), stop), await elsewhere.Producing(which, stop));
+        var (listed, producing) = (await elsewhere.Listed(lacks.ConvertAll(each => each.Firm), ct), await elsewhere.Producing(which, ct));
         // Where the tables show production the lack is a hit of the cross-checks, and is decided there. A later expiry is a new question.
         return
         [

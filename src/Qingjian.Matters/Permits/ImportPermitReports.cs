@@ -28,7 +28,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
     public int Order => 87;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Owners.EnterpriseTitle, "全称、统一社会信用代码或者许可证编号。", Required: true, Width: 36)
             {
@@ -51,9 +51,9 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
             new(Submitted, "企业在全国平台提交的日期，不知道的不填。") { Also = ["提交时间", "上报时间"] },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(stop);
+        var owners = await sources.Owners(ct);
         var titles = columns.Select(column => column.Title).ToList();
         var (stored, seen) = (new Dictionary<string, ILookup<string, ReportedAmount>>(), new Dictionary<string, string>());
         return async row =>
@@ -65,7 +65,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
                 cells.Fault(Pollutant, $"{seen[line.Id]}已经有{line.Place}的{line.FactorName}，请只留整个报告期的合计。");
             if (!stored.TryGetValue(line.Period, out var ofPeriod))
                 stored[line.Period] = ofPeriod = (
-                    await db.Set<ReportedAmount>().AsNoTracking().Where(each => each.Year == line.Year && each.Period == line.Period).ToListAsync(stop)
+                    await db.Set<ReportedAmount>().AsNoTracking().Where(each => each.Year == line.Year && each.Period == line.Period).ToListAsync(ct)
                 ).ToLookup(each => each.Key());
             var known = ofPeriod[line.Id].MaxBy(each => each.EnteredAt);
             // A blank cell takes nothing away.
@@ -97,7 +97,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("permits");
         return Task.CompletedTask;

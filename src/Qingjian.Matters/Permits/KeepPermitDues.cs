@@ -8,14 +8,14 @@ internal sealed class KeepPermitDues(MattersDb db, PermitCalendar calendar, ISou
 
     protected override bool Daily => true;
 
-    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop) =>
-        [.. changed ?? (await sources.Industries(stop)).Keys.Union(await Kept.Select(row => row.EnterpriseId).Distinct().ToListAsync(stop))];
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct) =>
+        [.. changed ?? (await sources.Industries(ct)).Keys.Union(await Kept.Select(row => row.EnterpriseId).Distinct().ToListAsync(ct))];
 
-    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        var (today, kept) = (db.Today, await Kept.Where(row => ids.Contains(row.EnterpriseId)).ToDictionaryAsync(row => row.Id, stop));
+        var (today, kept) = (db.Today, await Kept.Where(row => ids.Contains(row.EnterpriseId)).ToDictionaryAsync(row => row.Id, ct));
         var changed = false;
-        foreach (var firm in (await calendar.CurrentDues(new([.. ids]), stop)).GroupBy(due => due.Firm.Id))
+        foreach (var firm in (await calendar.CurrentDues(new([.. ids]), ct)).GroupBy(due => due.Firm.Id))
         foreach (var (ordinal, due) in firm.Index())
         {
             var row = ListPermitDues.Stored(due, today) with { Urgency = (int)due.State, Ordinal = ordinal };
@@ -26,7 +26,7 @@ internal sealed class KeepPermitDues(MattersDb db, PermitCalendar calendar, ISou
         }
         db.RemoveRange(kept.Values);
         if (changed || kept.Count > 0)
-            await db.Commit(new Act("permit.keep-dues", "list", "permit-dues", $"更新许可事项 {ids.Count} 家"), stop);
+            await db.Commit(new Act("permit.keep-dues", "list", "permit-dues", $"更新许可事项 {ids.Count} 家"), ct);
     }
 
     private IQueryable<PermitDueRow> Kept => db.Set<PermitDueRow>().AsNoTracking();

@@ -83,9 +83,9 @@ internal static class ListPermitDues
         PermitCalendar calendar,
         KeepPermitDues keeper,
         Jobs jobs,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        filter == new Filter() && db.Caller.EnterpriseId is null && await keeper.CatchUp(jobs, stop)
+        filter == new Filter() && db.Caller.EnterpriseId is null && await keeper.CatchUp(jobs, ct)
             ? db.Set<PermitDueRow>()
                 .AsNoTracking()
                 .OrderBy(row => row.Urgency)
@@ -93,11 +93,11 @@ internal static class ListPermitDues
                 .ThenBy(row => row.EnterpriseName)
                 .ThenBy(row => row.Ordinal)
                 .ThenBy(row => row.Id)
-            : (await db.Shared($"permit dues {filter}", () => WorkOut(filter, db.Today, calendar, stop), stop)).ToList();
+            : (await db.Shared($"permit dues {filter}", () => WorkOut(filter, db.Today, calendar, ct), ct)).ToList();
 
-    private static async Task<List<PermitDueRow>> WorkOut(Filter filter, DateOnly today, PermitCalendar calendar, CancellationToken stop)
+    private static async Task<List<PermitDueRow>> WorkOut(Filter filter, DateOnly today, PermitCalendar calendar, CancellationToken ct)
     {
-        var dues = filter.Earlier ? await calendar.Dues(filter.EnterpriseId, stop) : await calendar.CurrentDues(filter.EnterpriseId, stop);
+        var dues = filter.Earlier ? await calendar.Dues(filter.EnterpriseId, ct) : await calendar.CurrentDues(filter.EnterpriseId, ct);
         return
         [
             .. dues.Where(due => due.Current || due.DueOn < today)

@@ -56,10 +56,10 @@ internal static class ListReportGaps
         ["divisionName"] = new("区县", 16) { Hidden = true },
     };
 
-    private static async Task<List<Row>> Read(Filter filter, MattersDb db, CompareReports reports, CancellationToken stop)
+    private static async Task<List<Row>> Read(Filter filter, MattersDb db, CompareReports reports, CancellationToken ct)
     {
-        var notes = await PermitNotes.Read(db, filter.EnterpriseId, stop);
-        return (await reports.Gaps(filter.EnterpriseId, stop))
+        var notes = await PermitNotes.Read(db, filter.EnterpriseId, ct);
+        return (await reports.Gaps(filter.EnterpriseId, ct))
             .OrderBy(gap => notes.Of(gap).State is PermitQuestionState.Clue or PermitQuestionState.Settled)
             .ToList()
             .ConvertAll(gap =>

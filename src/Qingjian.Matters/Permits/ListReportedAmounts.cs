@@ -34,19 +34,19 @@ internal static class ListReportedAmounts
         ["enteredAt"] = new("录入时间") { Hidden = true },
     };
 
-    private static async Task<IQueryable<ReportedAmount>> Read(ListQuery query, MattersDb db, ISources sources, CancellationToken stop)
+    private static async Task<IQueryable<ReportedAmount>> Read(ListQuery query, MattersDb db, ISources sources, CancellationToken ct)
     {
         var lines = db.Set<ReportedAmount>().AsNoTracking().In(query.Division);
         if (query.Text is not { } text)
             return lines;
-        var firms = (await sources.AllEnterprises(stop)).Where(firm => query.Says([firm.Name, firm.PermitNo])).Select(firm => firm.Id).ToList();
+        var firms = (await sources.AllEnterprises(ct)).Where(firm => query.Says([firm.Name, firm.PermitNo])).Select(firm => firm.Id).ToList();
         var period = PermitPeriod.Read(text)?.Name ?? "";
         return lines.Where(line => firms.Contains(line.EnterpriseId) || line.Period == period || line.FactorName == text);
     }
 
-    private static async Task<List<Row>> Rows(List<ReportedAmount> lines, ISources sources, CancellationToken stop)
+    private static async Task<List<Row>> Rows(List<ReportedAmount> lines, ISources sources, CancellationToken ct)
     {
-        var firms = await sources.Enterprises([.. lines.Select(line => line.EnterpriseId).Distinct()], stop);
+        var firms = await sources.Enterprises([.. lines.Select(line => line.EnterpriseId).Distinct()], ct);
         return lines.ConvertAll(line => new Row(
             line.Id,
             line.EnterpriseId,

@@ -49,10 +49,10 @@ internal static class ListUnpermitted
         ["divisionName"] = new("区县", 16) { Hidden = true },
     };
 
-    private static async Task<List<Row>> Read(Filter filter, MattersDb db, FindUnpermitted unpermitted, CancellationToken stop)
+    private static async Task<List<Row>> Read(Filter filter, MattersDb db, FindUnpermitted unpermitted, CancellationToken ct)
     {
-        var notes = await PermitNotes.Read(db, filter.EnterpriseId, stop);
-        return (await unpermitted.Of(filter.EnterpriseId, stop))
+        var notes = await PermitNotes.Read(db, filter.EnterpriseId, ct);
+        return (await unpermitted.Of(filter.EnterpriseId, ct))
             .OrderBy(each => notes.Of(each).State is PermitQuestionState.Clue or PermitQuestionState.Settled)
             .ToList()
             .ConvertAll(each =>

@@ -62,25 +62,25 @@ internal sealed record PermitDue(SourceEnterprise Firm, PermitDuty Duty, PermitP
 /// <summary>Works out where each due day stands, from reports, results and notes.</summary>
 internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSamples samples, ReportLines names, PermitLaw law)
 {
-    public async Task<List<PermitDue>> Dues(SomeSources which, CancellationToken stop) => [.. (await Of(which, stop)).SelectMany(each => each.Dues)];
+    public async Task<List<PermitDue>> Dues(SomeSources which, CancellationToken ct) => [.. (await Of(which, ct)).SelectMany(each => each.Dues)];
 
     /// <summary>Only those that are <see cref="PermitDue.Current"/>, which spares judging most of the others.</summary>
-    public async Task<List<PermitDue>> CurrentDues(SomeSources which, CancellationToken stop) =>
-        [.. (await Judged(which, onlyCurrent: true, stop)).SelectMany(each => each.Dues)];
+    public async Task<List<PermitDue>> CurrentDues(SomeSources which, CancellationToken ct) =>
+        [.. (await Judged(which, onlyCurrent: true, ct)).SelectMany(each => each.Dues)];
 
-    public async Task<List<(PermitDuty Duty, List<PermitDue> Dues)>> Of(SomeSources which, CancellationToken stop) =>
-        [.. await Judged(which, onlyCurrent: false, stop)];
+    public async Task<List<(PermitDuty Duty, List<PermitDue> Dues)>> Of(SomeSources which, CancellationToken ct) =>
+        [.. await Judged(which, onlyCurrent: false, ct)];
 
-    private async Task<IEnumerable<(PermitDuty Duty, List<PermitDue> Dues)>> Judged(SomeSources which, bool onlyCurrent, CancellationToken stop)
+    private async Task<IEnumerable<(PermitDuty Duty, List<PermitDue> Dues)>> Judged(SomeSources which, bool onlyCurrent, CancellationToken ct)
     {
-        var holders = (await files.Of(which, stop)).FindAll(file => file.HasDuties);
+        var holders = (await files.Of(which, ct)).FindAll(file => file.HasDuties);
         if (holders.Count == 0)
             return [];
-        var (stated, plans) = (await files.Entries("permit-duty", which, stop), await files.Entries("self-monitoring", which, stop));
-        var notes = await PermitNotes.Read(db, which, stop);
+        var (stated, plans) = (await files.Entries("permit-duty", which, ct), await files.Entries("self-monitoring", which, ct));
+        var notes = await PermitNotes.Read(db, which, ct);
         var today = db.Today;
         var (since, rules) = (holders.Min(FirstYear), law.Duties.On(today).Body);
-        var sampled = (await samples.Since(new(since, 1, 1), which, stop)).ToLookup(sample => (sample.EnterpriseId, sample.Factor));
+        var sampled = (await samples.Since(new(since, 1, 1), which, ct)).ToLookup(sample => (sample.EnterpriseId, sample.Factor));
         var reports = (
             await db.Set<ReportedAmount>()
                 .About(line => line.EnterpriseId, which)
@@ -92,7 +92,7 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
                     line.SubmittedOn,
                 })
                 .Distinct()
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(line => (line.EnterpriseId, line.Period), line => line.SubmittedOn);
         var periods = reports.ToLookup(same => same.Key.EnterpriseId, same => PermitPeriod.Read(same.Key.Period)!.Value);
         var rulesOn = new Dictionary<DateOnly, PermitDutyRules>();

@@ -21,9 +21,9 @@ internal sealed class PermitChecklist(
     // A cement works has a hundred outlets, and nobody walks to all of them on one visit.
     private const int MostOfKind = 20;
 
-    public async Task<FormDefinition?> Extend(FormDefinition? industry, string enterpriseId, CancellationToken stop)
+    public async Task<FormDefinition?> Extend(FormDefinition? industry, string enterpriseId, CancellationToken ct)
     {
-        if (await files.Of(enterpriseId, stop) is not [{ HasDuties: true } file])
+        if (await files.Of(enterpriseId, ct) is not [{ HasDuties: true } file])
             return null;
         var version = law.Checks.On(db.Today);
         var form = industry ?? new("permit", "按证检查清单", $"{version.From:O}", [], []);
@@ -32,7 +32,7 @@ internal sealed class PermitChecklist(
         {
             if (item.AskedFor == General && IsAsked(item, form))
                 continue;
-            foreach (var (name, hint) in (await Things(item.AskedFor, file, stop)).DistinctBy(thing => thing.Name))
+            foreach (var (name, hint) in (await Things(item.AskedFor, file, ct)).DistinctBy(thing => thing.Name))
             {
                 // Braces in a sentence are blanks for the officer.
                 string Named(string text) => text.Replace("〔〕", name.Replace('{', '（').Replace('}', '）'), StringComparison.Ordinal);
@@ -79,7 +79,7 @@ internal sealed class PermitChecklist(
         return form.Items.Any(asked => same.Contains(asked.Id) || item.SameAs.Intersect(asked.SameAs ?? []).Any());
     }
 
-    private async Task<IEnumerable<(string Name, string? Hint)>> Things(string kind, PermitFile file, CancellationToken stop)
+    private async Task<IEnumerable<(string Name, string? Hint)>> Things(string kind, PermitFile file, CancellationToken ct)
     {
         var id = file.Firm.Id;
         switch (kind)
@@ -87,23 +87,23 @@ internal sealed class PermitChecklist(
             case General:
                 return [("", null)];
             case "报告与实测不符":
-                var notes = await PermitNotes.Read(db, id, stop);
+                var notes = await PermitNotes.Read(db, id, ct);
                 return (
-                    from gap in await reports.Gaps(id, stop)
+                    from gap in await reports.Gaps(id, ct)
                     where notes.Of(gap).State != PermitQuestionState.Settled
                     from line in gap.Lines.DistinctBy(each => each.Factor)
                     select Thing($"{gap.Period}执行报告中{line.Place}的{line.FactorName}", line.InWords())
                 ).Take(MostOfKind);
             case "逾期事项":
-                return (await calendar.Dues(id, stop))
+                return (await calendar.Dues(id, ct))
                     .Where(due => due.State == PermitDueState.Missed)
                     .Take(MostOfKind)
                     .Select(due => Thing(due.Title, $"期限为{BeijingTime.InChinese(due.DueOn)}"));
             case "排放口":
                 var outlets = await sources.DutiesOf(
-                    [.. (await sources.OutletsOf(id, stop)).Where(outlet => !outlet.Closed).Select(outlet => outlet.Id)],
+                    [.. (await sources.OutletsOf(id, ct)).Where(outlet => !outlet.Closed).Select(outlet => outlet.Id)],
                     db.Today,
-                    stop
+                    ct
                 );
                 return outlets
                     .Values.OrderBy(each => each.Factors.Count == 0)
@@ -137,6 +137,6 @@ internal sealed class PermitChecklist(
         }
 
         static (string, string?) Thing(string name, string? hint) => (name, hint);
-        async Task<IEnumerable<HeldEntry>> Entries(string of) => (await files.Entries(of, id, stop))[id];
+        async Task<IEnumerable<HeldEntry>> Entries(string of) => (await files.Entries(of, id, ct))[id];
     }
 }

@@ -22,10 +22,10 @@ internal sealed record PermitFile(SourceEnterprise Firm, HeldEntry? Entry, bool 
 /// <summary>Reads permits from the files of some sources.</summary>
 internal sealed class PermitFiles(MattersDb db, ISources sources, IEntries entries)
 {
-    public async Task<List<PermitFile>> Of(SomeSources which, CancellationToken stop)
+    public async Task<List<PermitFile>> Of(SomeSources which, CancellationToken ct)
     {
-        var firms = which.Ids is { } ids ? (await sources.Enterprises(ids, stop)).Values : await sources.AllEnterprises(stop);
-        var permits = await Entries("permit", which, stop);
+        var firms = which.Ids is { } ids ? (await sources.Enterprises(ids, ct)).Values : await sources.AllEnterprises(ct);
+        var permits = await Entries("permit", which, ct);
         return
         [
             .. firms.Select(firm => new PermitFile(
@@ -37,6 +37,6 @@ internal sealed class PermitFiles(MattersDb db, ISources sources, IEntries entri
     }
 
     /// <summary>Today's entries of a kind, by source.</summary>
-    public async Task<ILookup<string, HeldEntry>> Entries(string kind, SomeSources which, CancellationToken stop) =>
-        (await entries.Of(kind, null, which, db.Today, stop)).OrderBy(entry => entry.Id, StringComparer.Ordinal).ToLookup(entry => entry.EnterpriseId);
+    public async Task<ILookup<string, HeldEntry>> Entries(string kind, SomeSources which, CancellationToken ct) =>
+        (await entries.Of(kind, null, which, db.Today, ct)).OrderBy(entry => entry.Id, StringComparer.Ordinal).ToLookup(entry => entry.EnterpriseId);
 }

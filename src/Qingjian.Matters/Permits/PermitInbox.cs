@@ -9,12 +9,12 @@ internal sealed class PermitInbox(MattersDb db, PermitCalendar calendar, PermitL
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || db.Caller.EnterpriseId is null)
             return InboxSlice.Empty;
         var ahead = law.Duties.On(db.Today).Body.RemindDays;
-        var dues = (await calendar.Dues(null, stop)).FindAll(due =>
+        var dues = (await calendar.Dues(null, ct)).FindAll(due =>
             due.IsOpen && due.Duty.Kind != PermitDuty.Renewal && (due.State is PermitDueState.Missed or PermitDueState.Soon || due.RemindedOn is not null)
         );
         return new(

@@ -38,9 +38,9 @@ internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> note
             .Where(note => note is { TakenBackAt: null, Kind: PermitNoteKind.Done or PermitNoteKind.Missed })
             .ToLookup(note => note.EnterpriseId, note => BeijingTime.DayOf(note.NotedAt));
 
-    public static async Task<PermitNotes> Read(MattersDb db, SomeSources which, CancellationToken stop)
+    public static async Task<PermitNotes> Read(MattersDb db, SomeSources which, CancellationToken ct)
     {
-        var notes = await db.Set<PermitNote>().AsNoTracking().About(note => note.EnterpriseId, which).ToListAsync(stop);
+        var notes = await db.Set<PermitNote>().AsNoTracking().About(note => note.EnterpriseId, which).ToListAsync(ct);
         var linked = notes.Select(note => note.RequestId ?? note.ClueId).OfType<string>().ToList();
         return new(
             db,
@@ -50,8 +50,8 @@ internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> note
                 : await db.Set<MaterialRequest>()
                     .AsNoTracking()
                     .Where(each => linked.Contains(each.Id) && each.State != MaterialState.Withdrawn)
-                    .ToDictionaryAsync(each => each.Id, stop),
-            linked.Count == 0 ? [] : await db.Withdrawals.Where(each => linked.Contains(each.Id)).Select(each => each.Id).ToHashSetAsync(stop)
+                    .ToDictionaryAsync(each => each.Id, ct),
+            linked.Count == 0 ? [] : await db.Withdrawals.Where(each => linked.Contains(each.Id)).Select(each => each.Id).ToHashSetAsync(ct)
         );
     }
 

@@ -6,12 +6,12 @@ internal sealed class PermitRenewals(MattersDb db) : IPermitRenewals
     /// <summary>The key of the duty is this, followed by the year.</summary>
     public const string Key = "renewal";
 
-    public async Task<IReadOnlySet<(string EnterpriseId, int Year)>> Settled(CancellationToken stop)
+    public async Task<IReadOnlySet<(string EnterpriseId, int Year)>> Settled(CancellationToken ct)
     {
         var notes = await db.Set<PermitNote>()
             .AsNoTracking()
             .Where(note => note.Subject.StartsWith(Key) && note.TakenBackAt == null && note.Kind != PermitNoteKind.Reminded)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return notes
             .OrderByDescending(note => note.Position)
             .DistinctBy(note => (note.EnterpriseId, note.Subject))

@@ -22,17 +22,17 @@ internal static class PermitVisits
         MattersDb db,
         ISources sources,
         IPermitChecklist checklist,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Enterprise(id, stop) is not { } firm)
+        if (await sources.Enterprise(id, ct) is not { } firm)
             return Problems.NotFound();
-        var items = (await checklist.Extend(null, firm.Id, stop))?.Items ?? [];
+        var items = (await checklist.Extend(null, firm.Id, ct))?.Items ?? [];
         var tasks = await db
             .Tasks.AsNoTracking()
             .Where(task => task.EnterpriseId == firm.Id && Planned.Contains(task.State))
             .OrderBy(task => task.InitiatedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             new Checklist(
                 [
@@ -63,12 +63,12 @@ internal static class PermitVisits
         MattersDb db,
         ISources sources,
         Desk<FieldTask> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (
-            await sources.Enterprise(id, stop) is not { } firm
-            || await db.Tasks.FirstOrDefaultAsync(each => each.Id == request.TaskId && each.EnterpriseId == firm.Id, stop) is not { } task
+            await sources.Enterprise(id, ct) is not { } firm
+            || await db.Tasks.FirstOrDefaultAsync(each => each.Id == request.TaskId && each.EnterpriseId == firm.Id, ct) is not { } task
             || !task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
         )
             return Problems.NotFound();
@@ -78,7 +78,7 @@ internal static class PermitVisits
             return Refusal.Of("permit-visit-drawn", "双随机抽查的事项在抽取时已经确定；请另行发起任务。").ToProblem();
         db.Expect(task, request.Version);
         task.Matters = [.. request.Included ? task.Matters.Union([IPermitChecklist.Matter]) : task.Matters.Except([IPermitChecklist.Matter])];
-        await desk.Commit(task, desk.BeginChange(task, "permit-checklist", request.Included ? "并入按证检查清单" : "取消按证检查清单", stop));
+        await desk.Commit(task, desk.BeginChange(task, "permit-checklist", request.Included ? "并入按证检查清单" : "取消按证检查清单", ct));
         return TypedResults.NoContent();
     }
 }

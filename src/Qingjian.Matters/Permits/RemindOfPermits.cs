@@ -35,16 +35,16 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
         };
     }
 
-    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop)
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct)
     {
-        var soon = (await calendar.CurrentDues(new(changed), stop)).FindAll(due => due.State == PermitDueState.Soon);
+        var soon = (await calendar.CurrentDues(new(changed), ct)).FindAll(due => due.State == PermitDueState.Soon);
         var (today, keys) = (db.Today, changed is null ? null : soon.Select(KeyOf).ToArray());
-        var told = (await Among(db.Set<PermitReminder>().Where(each => each.DueOn >= today).Select(each => each.Id), keys, stop)).ToHashSet();
+        var told = (await Among(db.Set<PermitReminder>().Where(each => each.DueOn >= today).Select(each => each.Id), keys, ct)).ToHashSet();
         untold = soon.FindAll(due => !told.Contains(KeyOf(due)));
         return [.. untold.Select(due => due.Firm.Id).Distinct()];
     }
 
-    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
         List<Act> acts = [];
         foreach (var same in untold.GroupBy(due => due.Firm.Id))
@@ -59,7 +59,7 @@ internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : Q
             db.AddRange(told);
             acts.Add(new Act("permit.remind", "permit", same.Key, $"提醒{same.First().Firm.Name}：{Named([.. same])}") { Rows = told }.Tell(Notice([.. same])));
         }
-        await db.CommitAll(acts, stop);
+        await db.CommitAll(acts, ct);
     }
 
     private static string KeyOf(PermitDue due) => PermitKey.Of(due.Id, $"{due.DueOn:O}");

@@ -7,16 +7,16 @@ internal sealed class SeedPermitReports(MattersDb db, ISources sources, PermitFi
     private const string Nitrogen = "a21002";
     private static readonly string[] Reported = [Nitrogen, "a21026", "a34013"];
 
-    public async Task Run(string file, CancellationToken stop)
+    public async Task Run(string file, CancellationToken ct)
     {
         // The demo gives duties of their own to the cement works alone.
-        var stated = await files.Entries("permit-duty", null, stop);
-        if (stated.Count == 0 || await db.Set<ReportedAmount>().AnyAsync(stop))
+        var stated = await files.Entries("permit-duty", null, ct);
+        if (stated.Count == 0 || await db.Set<ReportedAmount>().AnyAsync(ct))
             return;
-        var works = (await sources.Enterprises([.. stated.Select(same => same.Key)], stop)).Values;
+        var works = (await sources.Enterprises([.. stated.Select(same => same.Key)], ct)).Values;
         var month = new PermitPeriod(db.Today.AddDays(1 - db.Today.Day).AddMonths(-1), 1);
         var periods = PermitPeriod.OfYear(month.First.Year, 3).Where(each => each.Last < month.First).Append(month).ToList();
-        using var city = JsonDocument.Parse(await File.ReadAllBytesAsync(file, stop));
+        using var city = JsonDocument.Parse(await File.ReadAllBytesAsync(file, ct));
         var stacks =
             from described in city.RootElement.GetProperty("enterprises").EnumerateArray()
             join firm in works on described.GetProperty("name").GetString() equals firm.Name
@@ -34,7 +34,7 @@ internal sealed class SeedPermitReports(MattersDb db, ISources sources, PermitFi
             if (lines.Read(firm, [], period, outlet, factor, Math.Round(slipped ? tonnes / 100 : tonnes, 2), period.Last.AddDays(1)).Try(out var line, out _))
                 db.Add(line);
         }
-        await db.Commit(new Act("demo.permit-reports", "permit", "demo", "录入演示企业的执行报告"), stop);
+        await db.Commit(new Act("demo.permit-reports", "permit", "demo", "录入演示企业的执行报告"), ct);
 
         static string CodeOf(JsonElement thing) => thing.GetProperty("code").GetString()!;
     }

@@ -28,13 +28,13 @@ internal static class ShowPermit
         PermitFiles files,
         PermitCalendar calendar,
         PermitLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Enterprise(id, stop) is not { } firm || await files.Of(firm.Id, stop) is not [var file])
+        if (await sources.Enterprise(id, ct) is not { } firm || await files.Of(firm.Id, ct) is not [var file])
             return Problems.NotFound();
         var rules = law.Duties.On(db.Today).Body;
-        var duties = (await calendar.Of(firm.Id, stop)).ConvertAll(each => new Obligation(
+        var duties = (await calendar.Of(firm.Id, ct)).ConvertAll(each => new Obligation(
             each.Duty.Key,
             each.Duty.Name,
             each.Duty.Kind,
@@ -53,13 +53,13 @@ internal static class ShowPermit
         ISources sources,
         CompareReports compare,
         PermitLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Enterprise(id, stop) is not { } firm)
+        if (await sources.Enterprise(id, ct) is not { } firm)
             return Problems.NotFound();
         var shown = Math.Clamp(year ?? db.Today.Year, 2000, db.Today.Year);
-        var reported = (await db.Set<ReportedAmount>().AsNoTracking().Where(line => line.EnterpriseId == firm.Id && line.Year == shown).ToListAsync(stop))
+        var reported = (await db.Set<ReportedAmount>().AsNoTracking().Where(line => line.EnterpriseId == firm.Id && line.Year == shown).ToListAsync(ct))
             .OrderBy(line => line.Place + line.Factor, StringComparer.Ordinal)
             .ToLookup(line => PermitPeriod.Read(line.Period)!.Value);
         List<Period> periods = [];
@@ -79,7 +79,7 @@ internal static class ShowPermit
                     period.Last < db.Today,
                     lines.Count == 0 ? null : ReportedAmount.Stamp(lines),
                     lines.Min(line => line.SubmittedOn),
-                    (await compare.Of(period, [firm.Id], lines, stop))[firm.Id],
+                    (await compare.Of(period, [firm.Id], lines, ct))[firm.Id],
                     lines.ConvertAll(line => new EnterPermitReport.Line(line.Place, line.FactorName, line.Figure()))
                 )
             );

@@ -5,11 +5,11 @@ internal static class TakeBackPermitNotes
 {
     internal sealed record Request(IReadOnlyList<string> Ids, [Asks("理由", Most = 500)] string Reason);
 
-    public static async Task<Results<Ok<PermitTally>, ProblemHttpResult>> Handle(Request request, MattersDb db, LiveSignals live, CancellationToken stop)
+    public static async Task<Results<Ok<PermitTally>, ProblemHttpResult>> Handle(Request request, MattersDb db, LiveSignals live, CancellationToken ct)
     {
         if ((AskedFields.Fault(request) ?? PermitTally.Fault(request.Ids)) is { } fault)
             return fault.ToProblem();
-        var notes = await PermitNotes.Read(db, PermitItem.FirmsOf(request.Ids), stop);
+        var notes = await PermitNotes.Read(db, PermitItem.FirmsOf(request.Ids), ct);
         var ids = request.Ids.Distinct().ToList();
         var last = ids.Select(id =>
                 notes.Last(id, PermitNoteKind.Done, PermitNoteKind.Missed, PermitNoteKind.Waived, PermitNoteKind.Claimed, PermitNoteKind.Settled)
@@ -26,7 +26,7 @@ internal static class TakeBackPermitNotes
                 .. last.CountBy(note => note.EnterpriseId)
                     .Select(firm => new Act("permit.take-back", "permit", firm.Key, $"撤回{firm.Value}项排污许可核对结论") { Reason = request.Reason.Trim() }),
             ],
-            stop
+            ct
         );
         live.Raise("permits");
         live.Raise("inbox");

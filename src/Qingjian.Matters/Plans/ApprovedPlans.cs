@@ -5,13 +5,13 @@ namespace Qingjian.Matters.Plans;
 /// <summary>Answers the public site.</summary>
 internal sealed class ApprovedPlans(MattersDb db) : IVisitPlans
 {
-    public async Task<IReadOnlyList<VisitsOfCounty>> Of(int year, CancellationToken stop)
+    public async Task<IReadOnlyList<VisitsOfCounty>> Of(int year, CancellationToken ct)
     {
         var plans = await db.Set<YearPlan>()
             .AsNoTracking()
             .Where(p => p.Year == year && p.State == PlanState.Approved)
             .OrderBy(p => p.Division)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. plans.SelectMany(plan => plan.Lines.Select(line => new VisitsOfCounty(plan.Division, line.Name, line.Enterprises, line.Quarters)))];
     }
 }

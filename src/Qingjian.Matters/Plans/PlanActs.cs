@@ -48,7 +48,7 @@ internal static class DraftPlan
         DrawLaw law,
         InquiryLaw inquiry,
         Desk<YearPlan> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = db.Today;
@@ -56,15 +56,15 @@ internal static class DraftPlan
             return Refusal.OfField("plan-year", "year", $"只能编制{today.Year}年和{today.Year + 1}年的计划。").ToProblem();
         if (
             await db.Set<YearPlan>()
-                .AnyAsync(plan => plan.Year == request.Year && plan.State != PlanState.Dropped && plan.Division == db.Caller.DivisionCode, stop)
+                .AnyAsync(plan => plan.Year == request.Year && plan.State != PlanState.Dropped && plan.Division == db.Caller.DivisionCode, ct)
         )
             return Refusal.OfField("plan-known", "year", $"{request.Year}年已经有计划，要重做的请先废止。").ToProblem();
-        var (keyUnits, listed) = (await sources.KeyUnits(stop), await listings.Today(stop));
-        var working = (await sources.AllEnterprises(stop))
+        var (keyUnits, listed) = (await sources.KeyUnits(ct), await listings.Today(ct));
+        var working = (await sources.AllEnterprises(ct))
             .Where(firm => firm.State == EnterpriseState.Operating)
             .ToLookup(firm => firm.Division[..Math.Min(6, firm.Division.Length)]);
         var counties = working.OrderBy(each => each.Key, StringComparer.Ordinal).ToList();
-        var inspectors = await candidates.Inspectors(counties.ConvertAll(county => county.Key), stop);
+        var inspectors = await candidates.Inspectors(counties.ConvertAll(county => county.Key), ct);
         var classes = counties.ConvertAll(county =>
             county.ToLookup(firm =>
                 listed[firm.Id].Any(entry => entry.ExemptsFromVisit) ? "listed"
@@ -113,12 +113,12 @@ internal static class DraftPlan
             MadeByName = db.Caller.Name,
             MadeAt = db.Now,
         };
-        await desk.Commit(plan, desk.Begin(plan, "draft", $"编制{request.Year}年现场检查计划", stop));
+        await desk.Commit(plan, desk.Begin(plan, "draft", $"编制{request.Year}年现场检查计划", ct));
         return TypedResults.Ok(new Drafted(plan.Id));
     }
 
-    private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Count(string id, MattersDb db, CancellationToken stop) =>
-        await PlannedVisits.Of(db, id, stop) is { } made
+    private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Count(string id, MattersDb db, CancellationToken ct) =>
+        await PlannedVisits.Of(db, id, ct) is { } made
             ? TypedResults.Ok(
                 made.Plan.Lines.Select(line => new Progress(
                         line.Division,
@@ -133,13 +133,13 @@ internal static class DraftPlan
         string id,
         MattersDb db,
         ISources sources,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await PlannedVisits.Of(db, id, stop) is not { } made)
+        if (await PlannedVisits.Of(db, id, ct) is not { } made)
             return Problems.NotFound();
         var firms = made.Visits.Concat(made.Sent).Select(visit => visit.EnterpriseId).OfType<string>().ToList();
-        var industries = (await sources.Enterprises(firms, stop)).ToDictionary(firm => firm.Key, firm => firm.Value.Industry);
+        var industries = (await sources.Enterprises(firms, ct)).ToDictionary(firm => firm.Key, firm => firm.Value.Industry);
         return TypedResults.Ok(
             made.Plan.Industries.Select(line =>
                     Line(made, line, visit => industries.GetValueOrDefault(visit.EnterpriseId ?? "", "").StartsWith(line.Code, StringComparison.Ordinal))
@@ -148,8 +148,8 @@ internal static class DraftPlan
         );
     }
 
-    private static async Task<Results<Ok<List<MatterProgress>>, ProblemHttpResult>> CountMatters(string id, MattersDb db, CancellationToken stop) =>
-        await PlannedVisits.Of(db, id, stop) is { } made
+    private static async Task<Results<Ok<List<MatterProgress>>, ProblemHttpResult>> CountMatters(string id, MattersDb db, CancellationToken ct) =>
+        await PlannedVisits.Of(db, id, ct) is { } made
             ? TypedResults.Ok(made.Plan.Matters.Select(line => Line(made, line, visit => visit.Matters.Contains(line.Code))).ToList())
             : Problems.NotFound();
 

@@ -11,20 +11,20 @@ internal sealed record PlannedVisits(YearPlan Plan, IReadOnlyList<PlannedVisits.
     internal sealed record Made(string Division, DateOnly On, IReadOnlyList<string> Matters, string? EnterpriseId);
 
     /// <summary>Null for a plan that the caller does not see.</summary>
-    public static async Task<PlannedVisits?> Of(MattersDb db, string id, CancellationToken stop)
+    public static async Task<PlannedVisits?> Of(MattersDb db, string id, CancellationToken ct)
     {
-        if (await db.Set<YearPlan>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } plan)
+        if (await db.Set<YearPlan>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } plan)
             return null;
         var tasks = db.Tasks.EvenWithheld().In(plan.Division).Where(task => task.ClueId == null && task.ProblemId == null);
         var done = await VisitBudget
             .Done(tasks, plan.Year)
             .Select(task => new Made(task.Division, BeijingTime.DayOf(task.FeedbackAt!.Value), task.Matters, task.EnterpriseId))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var sent = await VisitBudget
             .In(tasks, plan.Year)
             .Where(task => task.FeedbackAt == null)
             .Select(task => new Made(task.Division, task.VisitOn!.Value, task.Matters, task.EnterpriseId))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return new(plan, done, sent);
     }
 

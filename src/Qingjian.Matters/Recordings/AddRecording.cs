@@ -16,26 +16,26 @@ internal static class AddRecording
 
     public static void Map(RouteGroupBuilder beside) => beside.MapPost("/", Handle).Requires(Duty.Inspect).WithSummary("给笔录添加音像记录");
 
-    public static Task<Recording?> Same(MattersDb db, string record, string sha256, CancellationToken stop) =>
-        db.Set<Recording>().AsNoTracking().FirstOrDefaultAsync(file => file.InspectionId == record && file.Sha256 == sha256 && file.WithdrawnFor == null, stop);
+    public static Task<Recording?> Same(MattersDb db, string record, string sha256, CancellationToken ct) =>
+        db.Set<Recording>().AsNoTracking().FirstOrDefaultAsync(file => file.InspectionId == record && file.Sha256 == sha256 && file.WithdrawnFor == null, ct);
 
     // Joining gigabytes may outlast the patience of a proxy: it is never cancelled, and whoever asks again finds it done.
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, FileParts parts, FileStore files)
     {
-        var stop = CancellationToken.None;
-        if (await db.Record(id, stop) is not { } record)
+        var ct = CancellationToken.None;
+        if (await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
         if (record.NothingBeside(db.Caller) is { } closed)
             return closed.ToProblem();
         if (SendRecordingPart.UploadOf(id, db.Caller, request.Sha256) is not { } upload || request.Parts is < 1 or > SendRecordingPart.MostParts)
             return SendRecordingPart.Misnamed.ToProblem();
-        if (await Same(db, id, request.Sha256, stop) is { } before)
+        if (await Same(db, id, request.Sha256, ct) is { } before)
             return TypedResults.Ok(new Answer(before.Id));
         if (Enumerable.Range(0, request.Parts).Except(parts.Have(upload)).Any())
             return PartsMissing.ToProblem();
 
         var joined = await Join(parts.Open(upload, request.Parts), request, record.Division, files);
-        if (await Same(db, id, request.Sha256, stop) is { } meanwhile)
+        if (await Same(db, id, request.Sha256, ct) is { } meanwhile)
             return TypedResults.Ok(new Answer(meanwhile.Id));
         if (!joined.Try(out var file, out var why) || !files.Examine(file).Try(out var facts, out why) || !FormOf(file, facts).Try(out var form, out why))
         {
@@ -48,7 +48,7 @@ internal static class AddRecording
             new Act("inspection.recording", "inspection", id, $"笔录 {record.Number} 附入{request.Kind.InChinese()}文件 {file.Name}")
                 .Enter("evidence.add", file.Sha256, file.Size, file.Sm3)
                 .Enter("evidence.add", recording),
-            stop
+            ct
         );
         parts.Forget(upload);
         return TypedResults.Ok(new Answer(recording.Id));

@@ -13,10 +13,10 @@ internal static class DescribeRecording
     public static void Map(RouteGroupBuilder beside) =>
         beside.MapPost("/{recording}/describe", Handle).Requires(Duty.Inspect).WithSummary("填写音像记录的说明");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string recording, Request request, MattersDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
     {
-        var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, stop);
-        if (file is null || await db.Record(id, stop) is not { } record)
+        var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, ct);
+        if (file is null || await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
         var typed = request with { Device = Typed.Optional(request.Device), Place = Typed.Optional(request.Place) };
         if ((record.NothingBeside(db.Caller) ?? AskedFields.Fault(typed) ?? Wrong(file, typed)) is { } why)
@@ -29,7 +29,7 @@ internal static class DescribeRecording
         file.TypedPlace = typed.Place ?? file.TypedPlace;
         await db.Commit(
             new Act("inspection.recording-typed", "inspection", id, $"笔录 {record.Number} 补填音像文件 {file.Name}").Enter("evidence.add", file),
-            stop
+            ct
         );
         return TypedResults.NoContent();
     }

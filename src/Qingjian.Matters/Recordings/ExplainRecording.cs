@@ -7,9 +7,9 @@ internal static class ExplainRecording
 
     public static void Map(RouteGroupBuilder beside) => beside.MapPost("/notes", Handle).Requires(Duty.Inspect).WithSummary("说明未摄录或音像与笔录不符的原因");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, CancellationToken ct)
     {
-        if (await db.Record(id, stop) is not { } record)
+        if (await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
         if ((record.NothingBeside(db.Caller) ?? AskedFields.Fault(request)) is { } why)
             return why.ToProblem();
@@ -24,7 +24,7 @@ internal static class ExplainRecording
         };
         db.Add(note);
         var act = new Act("inspection.recording-note", "inspection", id, $"笔录 {record.Number} 说明音像记录情况") { Reason = note.Reason };
-        await db.Commit(act.Enter("evidence.add", note), stop);
+        await db.Commit(act.Enter("evidence.add", note), ct);
         return TypedResults.NoContent();
     }
 }

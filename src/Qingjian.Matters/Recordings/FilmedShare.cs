@@ -18,14 +18,14 @@ internal static class FilmedShare
         string? segment,
         MattersDb db,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var query = new ListQuery(Division: division, From: from, To: to, Segment: segment);
         var records = db.Sealed().In(division).Between(query, record => record.StartedAt);
         var counts = new List<Count>();
         foreach (var state in Enum.GetValues<FilmingState>())
-            counts.AddRange(await Counted(records.Where(db.Being(state)), state, stop));
+            counts.AddRange(await Counted(records.Where(db.Being(state)), state, ct));
         // What the city holds itself is in the sum alone: its code would open the rows of all counties.
         var counties = counts
             .GroupBy(count => count.Division[..6])
@@ -35,8 +35,8 @@ internal static class FilmedShare
         return TypedResults.Ok<List<Row>>([RowOf("合计", counts, query), .. counties]);
     }
 
-    private static async Task<IEnumerable<Count>> Counted(IQueryable<Inspection> records, FilmingState state, CancellationToken stop) =>
-        (await records.GroupBy(record => record.Division).Select(area => new { area.Key, Records = area.Count() }).ToListAsync(stop)).Select(area => new Count(
+    private static async Task<IEnumerable<Count>> Counted(IQueryable<Inspection> records, FilmingState state, CancellationToken ct) =>
+        (await records.GroupBy(record => record.Division).Select(area => new { area.Key, Records = area.Count() }).ToListAsync(ct)).Select(area => new Count(
             area.Key,
             state,
             area.Records

@@ -62,16 +62,16 @@ internal static class ListRecordings
 
     private static IQueryable<Inspection> Records(MattersDb db, ListQuery query) => db.Sealed().Between(query, record => record.StartedAt);
 
-    private static async Task<List<Row>> Rows(IEnumerable<Inspection> records, MattersDb db, RecordingLaw law, CancellationToken stop)
+    private static async Task<List<Row>> Rows(IEnumerable<Inspection> records, MattersDb db, RecordingLaw law, CancellationToken ct)
     {
         var rows = new List<Row>();
         foreach (var some in records.Chunk(500))
         {
             var ids = some.Select(record => record.Id).ToList();
-            var files = (await db.Set<Recording>().AsNoTracking().Where(file => ids.Contains(file.InspectionId)).ToListAsync(stop)).ToLookup(file =>
+            var files = (await db.Set<Recording>().AsNoTracking().Where(file => ids.Contains(file.InspectionId)).ToListAsync(ct)).ToLookup(file =>
                 file.InspectionId
             );
-            var notes = (await db.Set<RecordingNote>().AsNoTracking().Where(note => ids.Contains(note.InspectionId)).ToListAsync(stop)).ToLookup(note =>
+            var notes = (await db.Set<RecordingNote>().AsNoTracking().Where(note => ids.Contains(note.InspectionId)).ToListAsync(ct)).ToLookup(note =>
                 note.InspectionId
             );
             // An export comes without the records' contents. Their positions are needed only beside a file that has one.
@@ -82,7 +82,7 @@ internal static class ListRecordings
                     var read in await db
                         .Inspections.Where(record => wanted.Contains(record.Id))
                         .Select(record => new { record.Id, record.Content })
-                        .ToListAsync(stop)
+                        .ToListAsync(ct)
                 )
                     located[read.Id].Content = read.Content;
             rows.AddRange(some.Select(record => RowOf(record, [.. files[record.Id]], [.. notes[record.Id]], law.For(record).Body)));

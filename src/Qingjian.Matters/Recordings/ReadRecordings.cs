@@ -84,12 +84,12 @@ internal static class ReadRecordings
 
     public static void Map(RouteGroupBuilder beside) => beside.MapGet("/", Handle).Requires(Duty.ReadClues).WithSummary("笔录的音像记录");
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, RecordingLaw law, CancellationToken stop)
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, RecordingLaw law, CancellationToken ct)
     {
-        if (await db.Record(id, stop) is not { } record)
+        if (await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
-        var files = await db.Set<Recording>().AsNoTracking().Where(file => file.InspectionId == id).ToListAsync(stop);
-        var notes = await db.Set<RecordingNote>().AsNoTracking().Where(note => note.InspectionId == id).OrderBy(note => note.At).ToListAsync(stop);
+        var files = await db.Set<Recording>().AsNoTracking().Where(file => file.InspectionId == id).ToListAsync(ct);
+        var notes = await db.Set<RecordingNote>().AsNoTracking().Where(note => note.InspectionId == id).OrderBy(note => note.At).ToListAsync(ct);
         var rule = law.For(record);
         return TypedResults.Ok(
             new View(

@@ -5,6 +5,6 @@ namespace Qingjian.Matters.Recordings;
 /// <summary>Recorder files go into the bundle of their record, withdrawn ones too. What was said of them stands among the record's own entries.</summary>
 internal sealed class RecordingAnnex(MattersDb db) : IBesideRecord
 {
-    public async Task<RecordAnnex> Of(Inspection record, CancellationToken stop) =>
-        new([], await db.Set<Recording>().Where(file => file.InspectionId == record.Id).Select(file => file.FileId).ToListAsync(stop), []);
+    public async Task<RecordAnnex> Of(Inspection record, CancellationToken ct) =>
+        new([], await db.Set<Recording>().Where(file => file.InspectionId == record.Id).Select(file => file.FileId).ToListAsync(ct), []);
 }

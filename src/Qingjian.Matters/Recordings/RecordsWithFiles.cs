@@ -57,8 +57,8 @@ internal static class RecordsWithFiles
 
     public static IQueryable<Inspection> Sealed(this MattersDb db) => db.Inspections.AsNoTracking().Where(record => record.State == InspectionState.Sealed);
 
-    public static Task<Inspection?> Record(this MattersDb db, string id, CancellationToken stop) =>
-        db.Inspections.AsNoTracking().FirstOrDefaultAsync(record => record.Id == id, stop);
+    public static Task<Inspection?> Record(this MattersDb db, string id, CancellationToken ct) =>
+        db.Inspections.AsNoTracking().FirstOrDefaultAsync(record => record.Id == id, ct);
 
     /// <summary>Why the caller can add nothing beside this record. That it is sealed is no reason.</summary>
     public static Refusal? NothingBeside(this Inspection record, Caller caller) =>

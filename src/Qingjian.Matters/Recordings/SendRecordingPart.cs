@@ -26,14 +26,14 @@ internal static class SendRecordingPart
             ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"recording {record} {caller.PersonId} {sha256}")))
             : null;
 
-    private static async Task<Results<Ok<PartsHere>, ProblemHttpResult>> Look(string id, string sha256, MattersDb db, FileParts parts, CancellationToken stop)
+    private static async Task<Results<Ok<PartsHere>, ProblemHttpResult>> Look(string id, string sha256, MattersDb db, FileParts parts, CancellationToken ct)
     {
-        if (await db.Record(id, stop) is not { } record)
+        if (await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
         if (record.NothingBeside(db.Caller) is { } why)
             return why.ToProblem();
         return UploadOf(id, db.Caller, sha256) is { } upload
-            ? TypedResults.Ok(new PartsHere(PartSize, parts.Have(upload), await AddRecording.Same(db, id, sha256, stop) is not null))
+            ? TypedResults.Ok(new PartsHere(PartSize, parts.Have(upload), await AddRecording.Same(db, id, sha256, ct) is not null))
             : Misnamed.ToProblem();
     }
 
@@ -44,20 +44,20 @@ internal static class SendRecordingPart
         HttpRequest request,
         MattersDb db,
         FileParts parts,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Record(id, stop) is not { } record)
+        if (await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
         if (record.NothingBeside(db.Caller) is { } why)
             return why.ToProblem();
         if (UploadOf(id, db.Caller, sha256) is not { } upload || index is < 0 or >= MostParts)
             return Misnamed.ToProblem();
         var bytes = new byte[PartSize + 1];
-        var read = await request.Body.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, stop);
+        var read = await request.Body.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, ct);
         if (read is 0 or > PartSize)
             return Refusal.Of("recording-part-size", "分段是空的，或者超过 4 MB。请刷新页面，重新选择文件。").ToProblem();
-        await parts.Put(upload, index, bytes.AsMemory(0, read), stop);
+        await parts.Put(upload, index, bytes.AsMemory(0, read), ct);
         return TypedResults.NoContent();
     }
 }

@@ -7,17 +7,17 @@ internal static class WithdrawRecording
 
     public static void Map(RouteGroupBuilder beside) => beside.MapPost("/{recording}/withdraw", Handle).Requires(Duty.Inspect).WithSummary("撤回音像记录");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string recording, Request request, MattersDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
     {
-        var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, stop);
-        if (file is null || await db.Record(id, stop) is not { } record)
+        var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, ct);
+        if (file is null || await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
         if ((record.NothingBeside(db.Caller) ?? AskedFields.Fault(request)) is { } why)
             return why.ToProblem();
         db.Expect(file, request.Version);
         file.WithdrawnFor = request.Reason.Trim();
         var act = new Act("inspection.recording-out", "inspection", id, $"笔录 {record.Number} 撤下音像文件 {file.Name}") { Reason = file.WithdrawnFor };
-        await db.Commit(act.Enter("evidence.add", file), stop);
+        await db.Commit(act.Enter("evidence.add", file), ct);
         return TypedResults.NoContent();
     }
 }

@@ -11,7 +11,7 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
 
     public async Task<Refusal?> After(FieldTask task, Visit visit, Work work)
     {
-        var before = task.ProblemId is { } again ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == again, work.Stop) : null;
+        var before = task.ProblemId is { } again ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == again, work.Cancellation) : null;
         // A problem that is rechecked while it is open stands on the list already.
         if (visit.Found && task.MergedInto is null && before?.State is null or ProblemState.Closed or ProblemState.Withdrawn)
             await List(task, visit, work);
@@ -20,7 +20,7 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
 
     private async Task List(FieldTask task, Visit visit, Work work)
     {
-        var photos = (await db.Photos(task.InspectionId ?? "", work.Stop))
+        var photos = (await db.Photos(task.InspectionId ?? "", work.Cancellation))
             .Where(photo => photo.Subject != ShowingLicences && !photo.ShowsOwnPapers())
             .OrderBy(photo => photo.TakenAt)
             .Select(photo => photo.ShownFileId ?? photo.FileId)
@@ -37,7 +37,7 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
                     CampaignId = task.CampaignId,
                     RecurrenceOf = task.ProblemId,
                 },
-                work.Stop
+                work.Cancellation
             );
             work.Begins(problem, "list", $"检查查实，列入问题清单，来自任务 {task.Number}");
         }

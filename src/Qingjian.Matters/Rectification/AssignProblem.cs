@@ -14,10 +14,10 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : ActOn<Pr
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
-        var owner = Typed.Text(ask.Owner) is { Length: > 0 } named ? named : await Usual(thing, work.Stop);
+        var owner = Typed.Text(ask.Owner) is { Length: > 0 } named ? named : await Usual(thing, work.Cancellation);
         if (owner is null)
             return Refusal.OfField("problem-owner", "owner", "这个区县没有登记分局，请选择责任单位。");
-        var book = await units.Book(work.Stop);
+        var book = await units.Book(work.Cancellation);
         if (owner != thing.Target && book.Unknown("owner", owner, thing.Division, work) is { } unknown)
             return unknown;
         thing.HandTo(owner, book.Find(owner, thing.Division));
@@ -27,6 +27,6 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : ActOn<Pr
         return await work.Issue("PROBLEM", ProblemPapers.Facts(thing, ("整改要求", thing.Demand), ("整改期限", PaperWords.Of(ask.MendBy))));
     }
 
-    private async Task<string?> Usual(Problem thing, CancellationToken stop) =>
-        thing.EnterpriseId is not null ? thing.Target : (await officers.OrganisationFor(thing.Division, OrganisationKind.Branch, stop))?.Name;
+    private async Task<string?> Usual(Problem thing, CancellationToken ct) =>
+        thing.EnterpriseId is not null ? thing.Target : (await officers.OrganisationFor(thing.Division, OrganisationKind.Branch, ct))?.Name;
 }

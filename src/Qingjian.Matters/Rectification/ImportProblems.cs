@@ -44,7 +44,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
     public int Order => 80;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Matter, "什么地方存在什么问题。", Required: true, Example: "料场未封闭", Width: 50) { Also = ["存在问题", "问题描述", "问题内容", "具体问题"] },
             new(Source, "谁发现的；不填为上级督察。", Choices: SourceNames, Width: 12) { Also = ["问题来源", "发现渠道"] },
@@ -58,9 +58,9 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
             new(MendBy, "最后一天。", Example: "2026-06-30", Width: 12) { Also = ["整改时限", "完成时限", "完成期限", "整改完成时间"] },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (owners, book, today, rules) = (await sources.Owners(stop), await units.Book(stop), db.Today, new ProblemRules(db, divisions).All);
+        var (owners, book, today, rules) = (await sources.Owners(ct), await units.Book(ct), db.Today, new ProblemRules(db, divisions).All);
         var stored = await db.Set<Problem>()
             .Select(each => new
             {
@@ -72,7 +72,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
                 each.FoundOn,
                 Open = each.State != ProblemState.Closed && each.State != ProblemState.Withdrawn,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var known = stored.ToLookup(each => KeyOf(each.Target, each.Matter));
         var above = new Dictionary<string, string>();
         var doubles = new KnownMatters(
@@ -114,7 +114,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
                 cells.LiesIn(Division, divisions, division, "按企业档案。");
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), async () =>
                 {
-                    var problem = await list.Make(new(source, division, firm?.Id, firm?.Name ?? cells.Text(Target), place, matter, found), stop);
+                    var problem = await list.Make(new(source, division, firm?.Id, firm?.Name ?? cells.Text(Target), place, matter, found), ct);
                     if (owner is not null)
                     {
                         problem.HandTo(owner, unit);

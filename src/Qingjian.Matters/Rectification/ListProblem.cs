@@ -28,14 +28,14 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
     public static void Map(RouteGroupBuilder problems) => problems.MapPost("/", Handle).Requires(Duty.CheckOrders).WithSummary("把问题列入清单");
 
     /// <summary>The problem with its number; whoever asks lets it begin.</summary>
-    public async Task<Problem> Make(What what, CancellationToken stop)
+    public async Task<Problem> Make(What what, CancellationToken ct)
     {
-        var bureau = await officers.OrganisationFor(what.Division, OrganisationKind.Bureau, stop);
+        var bureau = await officers.OrganisationFor(what.Division, OrganisationKind.Bureau, ct);
         var (series, year) = (bureau?.Division ?? what.Division, db.Today.Year);
         return new Problem
         {
             Id = NewId.Make(),
-            Number = await db.NextWrittenNumber<Problem>($"{bureau?.DocumentPrefix ?? series}问题", "problem", series, year, stop),
+            Number = await db.NextWrittenNumber<Problem>($"{bureau?.DocumentPrefix ?? series}问题", "problem", series, year, ct),
             Division = what.Division,
             Source = what.Source,
             EnterpriseId = what.EnterpriseId,
@@ -60,12 +60,12 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         ListProblem list,
         ProblemRules rules,
         Desk<Problem> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
-        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, stop);
+        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
             return Refusal.OfField("problem-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
         var (division, target) = (firm?.Division ?? request.Division ?? "", firm is null ? Typed.Text(request.Target) : null);
@@ -77,9 +77,9 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
             {
                 BeforeIds = request.BeforeIds ?? [],
             },
-            stop
+            ct
         );
-        await desk.Commit(problem, desk.Begin(problem, "list", "列入问题清单", stop));
+        await desk.Commit(problem, desk.Begin(problem, "list", "列入问题清单", ct));
         return TypedResults.Ok(new Listed(problem.Id, problem.Number));
     }
 }

@@ -111,20 +111,20 @@ internal static class ListProblems
         [AsParameters] SheetRequest sheet,
         MattersDb db,
         IUnits units,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         await sheet.Answer(
             $"{db.Today:yyyy年M月}问题整改调度表",
             query,
             Dispatch,
-            (await Stand(query, db, units, stop)).Value!,
+            (await Stand(query, db, units, ct)).Value!,
             new Act("problem.export", "problem", "list", "导出问题整改调度表"),
-            stop
+            ct
         );
 
-    private static async Task<Ok<List<Standing>>> Stand([AsParameters] ListQuery query, MattersDb db, IUnits units, CancellationToken stop)
+    private static async Task<Ok<List<Standing>>> Stand([AsParameters] ListQuery query, MattersDb db, IUnits units, CancellationToken ct)
     {
-        var (today, book) = (db.Today, await units.Book(stop));
+        var (today, book) = (db.Today, await units.Book(ct));
         var rows = await db.Set<Problem>()
             .AsNoTracking()
             .In(query.Division)
@@ -138,7 +138,7 @@ internal static class ListProblems
                 each.State,
                 each.MendBy,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             rows.GroupBy(each => book.Find(each.Owner, each.Division) is { } unit ? unit.PartOf ?? unit.Name : each.Owner!)
                 .Select(of => new Standing(

@@ -9,13 +9,13 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : ActOn<Problem
 
     public override async Task<Refusal?> Do(Problem thing, Due ask, Work work)
     {
-        if (await sources.Enterprise(thing.EnterpriseId!, work.Stop) is not { State: EnterpriseState.Operating } source)
+        if (await sources.Enterprise(thing.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
         {
             thing.RecheckOn = null;
             work.Say("企业已不在生产，不再回头看");
             return null;
         }
-        var task = await maker.For(source, new("回头看", $"{thing.Number}已销号，核实是否反弹：{thing.Matter}") { ProblemId = thing.Id }, work.Stop);
+        var task = await maker.For(source, new("回头看", $"{thing.Number}已销号，核实是否反弹：{thing.Matter}") { ProblemId = thing.Id }, work.Cancellation);
         work.Begins(task, "plan", $"发起回头看，来自问题 {thing.Number}");
         work.At($"/tasks/{task.Id}");
         thing.RecheckTaskId = task.Id;

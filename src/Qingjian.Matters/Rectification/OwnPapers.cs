@@ -12,15 +12,15 @@ internal static class OwnPapers
         problems.MapGet("/{id}/papers/{paper}", Open).Requires(Duty.ReadOrders).WithSummary("下载问题的一份文书");
     }
 
-    private static async Task<Results<Ok<List<PaperLink>>, ProblemHttpResult>> List(string id, MattersDb db, CancellationToken stop) =>
-        await db.Set<Problem>().AnyAsync(each => each.Id == id, stop)
-            ? TypedResults.Ok((await db.Papers(id, stop)).Where(each => Addressed.Contains(each.Code)).ToList())
+    private static async Task<Results<Ok<List<PaperLink>>, ProblemHttpResult>> List(string id, MattersDb db, CancellationToken ct) =>
+        await db.Set<Problem>().AnyAsync(each => each.Id == id, ct)
+            ? TypedResults.Ok((await db.Papers(id, ct)).Where(each => Addressed.Contains(each.Code)).ToList())
             : Problems.NotFound();
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Open(string id, string paper, MattersDb db, CancellationToken stop) =>
-        await db.Set<Problem>().AnyAsync(each => each.Id == id, stop)
-        && await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id && Addressed.Contains(each.Code), stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Open(string id, string paper, MattersDb db, CancellationToken ct) =>
+        await db.Set<Problem>().AnyAsync(each => each.Id == id, ct)
+        && await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id && Addressed.Contains(each.Code), ct)
             is { } found
-            ? await ReadPaper.AsSent(db, found, stop)
+            ? await ReadPaper.AsSent(db, found, ct)
             : Problems.NotFound();
 }

@@ -80,12 +80,12 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
-        var book = await units.Book(work.Stop);
+        var book = await units.Book(work.Cancellation);
         if (book.Unknown("to", ask.To, thing.Division, work) is { } unknown)
             return unknown;
         var unit = book.Find(ask.To, thing.Division);
         var to = unit?.Name ?? Typed.Line(ask.To);
-        var before = await db.Papers(thing.Id, work.Stop);
+        var before = await db.Papers(thing.Id, work.Cancellation);
         string[] told = [.. ProblemPapers.Recorded(thing, before, work.Today)];
         await work.Say($"发函移交{to}")
             .Issue(

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Rectification;
 /// <summary>Tells who has a problem that is not closed, or a confirmed violation on which nothing is decided, however old it is.</summary>
 internal sealed class ProblemConduct(MattersDb db) : IConduct
 {
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         if (kind != "open-problem")
             return [];
@@ -13,11 +13,11 @@ internal sealed class ProblemConduct(MattersDb db) : IConduct
             .Where(p => p.State != ProblemState.Closed && p.State != ProblemState.Withdrawn)
             .Where(p => p.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(p.EnterpriseId)))
             .Select(p => new Deed(p.EnterpriseId!, p.FoundOn, p.Number, "/problems/" + p.Id))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var clues = await db.OnRecord<Clue>()
             .Where(c => c.State == ClueState.Confirmed && c.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(c.EnterpriseId)))
             .Select(c => new Deed(c.EnterpriseId!, BeijingTime.DayOf(c.FoundAt), c.Number, "/clues/" + c.Id))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. problems.Concat(clues).OrderByDescending(deed => deed.On).ThenBy(deed => deed.What, StringComparer.Ordinal)];
     }
 }

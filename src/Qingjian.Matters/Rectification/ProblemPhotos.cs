@@ -11,12 +11,12 @@ internal static class ProblemPhotos
         MattersDb db,
         FileStore files,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var problem = await db.Set<Problem>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop);
+        var problem = await db.Set<Problem>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
         if (problem is null || !problem.BeforeIds.Concat(problem.AfterIds).Contains(file))
             return Problems.NotFound();
-        return await files.ShowNamed(file, http, stop);
+        return await files.ShowNamed(file, http, ct);
     }
 }

@@ -29,7 +29,7 @@ internal sealed class ProblemSet(MattersDb db) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var today = db.Today;
         return db.Set<Problem>()
@@ -65,7 +65,7 @@ internal sealed class ProblemSet(MattersDb db) : IStoredDataset
                 {
                     EnterpriseId = one.EnterpriseId,
                 },
-                stop
+                ct
             );
     }
 }

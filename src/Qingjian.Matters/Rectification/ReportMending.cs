@@ -11,7 +11,7 @@ internal class ReportMending(FileStore files) : ActOn<Problem, ReportMending.Req
 
     public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
     {
-        var photos = await files.Find([.. ask.AfterIds], work.Stop);
+        var photos = await files.Find([.. ask.AfterIds], work.Cancellation);
         if (photos.Count < ask.AfterIds.Distinct().Count() || photos.Any(file => file.Type.Split('/')[0] is not ("image" or "video")))
             return Refusal.OfField("problem-photos", "afterIds", "整改后照片只能是照片或者录像，请重新选择。");
         (thing.Mending, thing.AfterIds, thing.MendedBy, thing.MendedAt) = (ask.Mending.Trim(), ask.AfterIds, work.Caller.PersonId, work.Now);

@@ -4,16 +4,16 @@ namespace Qingjian.Matters.Rectification;
 [Job("问题清单逾期督促")]
 internal sealed class WatchProblems(MattersDb db, Desk<Problem> desk, ProblemLaw law, IUnits units, Rulebook rules) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        var (today, book) = (db.Today, await units.Book(stop));
-        var open = await db.Set<Problem>().AsNoTracking().Where(each => ProblemLife.Open.Contains(each.State)).OrderBy(each => each.Id).ToListAsync(stop);
-        await desk.Each<RouteProblem, NamedUnit>(open.Where(each => Unrouted(each) is not null).Select(each => each.Id), Unrouted, stop);
+        var (today, book) = (db.Today, await units.Book(ct));
+        var open = await db.Set<Problem>().AsNoTracking().Where(each => ProblemLife.Open.Contains(each.State)).OrderBy(each => each.Id).ToListAsync(ct);
+        await desk.Each<RouteProblem, NamedUnit>(open.Where(each => Unrouted(each) is not null).Select(each => each.Id), Unrouted, ct);
         var steps = law.On(today);
         await desk.Each<ProposeStep, ProposeStep.Due>(
             open.Where(each => IsDue(each, steps, today)).Select(each => each.Id),
             each => IsDue(each, steps, today) ? new() : null,
-            stop
+            ct
         );
         // The task has hours to be dispatched: begun on a day of rest, it would be overdue before anybody saw it.
         if (rules.Calendar.WorkdaysAfter(today.AddDays(-1), 1).Day != today)
@@ -21,8 +21,8 @@ internal sealed class WatchProblems(MattersDb db, Desk<Problem> desk, ProblemLaw
         var due = await db.Set<Problem>()
             .Where(each => each.State == ProblemState.Closed && each.RecheckOn <= today && each.RecheckTaskId == null)
             .Select(each => each.Id)
-            .ToListAsync(stop);
-        await desk.Each<LookBack, LookBack.Due>(due, _ => new(), stop);
+            .ToListAsync(ct);
+        await desk.Each<LookBack, LookBack.Due>(due, _ => new(), ct);
 
         NamedUnit? Unrouted(Problem problem) =>
             book.Find(problem.Owner, problem.Division) is { } unit && problem.FollowerOf(unit) != problem.FollowedIn ? unit : null;

@@ -10,12 +10,12 @@ internal sealed class AfterVisit(MattersDb db) : IAfterVisit
         if (task.MergedInto is not null || task.InspectionId is not { } id)
             return null;
         // It may begin with this very commit.
-        var record = (await db.Inspections.FindAsync([id], work.Stop))!;
-        if (record.Content.Samples is not { Count: > 0 } taken || await db.Set<FieldSample>().AnyAsync(each => each.InspectionId == id, work.Stop))
+        var record = (await db.Inspections.FindAsync([id], work.Cancellation))!;
+        if (record.Content.Samples is not { Count: > 0 } taken || await db.Set<FieldSample>().AnyAsync(each => each.InspectionId == id, work.Cancellation))
             return null;
         var codes = taken.Select(each => BottleCode.Of(each.Bottle)).ToList();
         // Counties share laboratories, so a code counts as used wherever it was.
-        var known = await db.Set<FieldSample>().IgnoreQueryFilters().Select(each => each.Bottle).Where(code => codes.Contains(code)).ToListAsync(work.Stop);
+        var known = await db.Set<FieldSample>().IgnoreQueryFilters().Select(each => each.Bottle).Where(code => codes.Contains(code)).ToListAsync(work.Cancellation);
         var officers = string.Join("、", record.Crew.Select(member => member.Name));
         foreach (var (each, code) in taken.Zip(codes))
         {

@@ -26,9 +26,9 @@ internal sealed record ResultTold(string ReportNumber, string To, DateOnly Day, 
 internal sealed record SampleFile(string Id, string Name, string Sha256)
 {
     /// <summary>The uploaded files of these ids; refused when the caller cannot see one of them.</summary>
-    public static async Task<Outcome<SampleFile[]>> Named(IReadOnlyList<string> ids, FileStore files, CancellationToken stop)
+    public static async Task<Outcome<SampleFile[]>> Named(IReadOnlyList<string> ids, FileStore files, CancellationToken ct)
     {
-        var found = await files.Find([.. ids], stop);
+        var found = await files.Find([.. ids], ct);
         if (found.Count < ids.Distinct().Count())
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
         return found.Select(file => new SampleFile(file.Id, file.Name, file.Sha256)).ToArray();

@@ -17,12 +17,12 @@ internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
 
     public override Task<Refusal?> Do(FieldSample thing, SampleHandover ask, Work work) => Task.FromResult(HandOverSample.Enter(thing, ask, work));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<FieldSample> desk, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<FieldSample> desk, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         var code = BottleCode.Of(request.Bottle);
-        var bearers = await db.Set<FieldSample>().Where(sample => sample.Bottle == code).OrderByDescending(sample => sample.TakenAt).ToListAsync(stop);
+        var bearers = await db.Set<FieldSample>().Where(sample => sample.Bottle == code).OrderByDescending(sample => sample.TakenAt).ToListAsync(ct);
         if (bearers.Exists(sample => sample.Handovers.Any(handover => handover.Key == request.Key)))
             return TypedResults.NoContent();
         // A code may have been used before: meant is the bottle that was on its way at that time, a void one last.
@@ -40,6 +40,6 @@ internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
                     : Refusal.OfField("sample-unknown", "bottle", "管辖范围内还没有这个瓶号的样品。笔录封存后会再试；已经封存的，请核对瓶号。")
             ).ToProblem();
         var handover = new SampleHandover(request.Key, Typed.Line(request.To), request.At, Typed.Text(request.Note), db.Caller.Name, db.Now);
-        return await desk.Take<HandOverFromPhone, SampleHandover>(meant, handover, stop) is { } why ? why.ToProblem() : TypedResults.NoContent();
+        return await desk.Take<HandOverFromPhone, SampleHandover>(meant, handover, ct) is { } why ? why.ToProblem() : TypedResults.NoContent();
     }
 }

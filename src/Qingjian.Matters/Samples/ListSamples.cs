@@ -52,11 +52,11 @@ internal static class ListSamples
         string.Join("、", new[] { row.Reused ? "瓶号重复" : null, row.Receipt?.Seal == SealFound.Broken ? "封条破损或不符" : null }.OfType<string>());
 
     /// <summary>The samples that bear a code, the latest first.</summary>
-    private static async Task<Ok<List<Row>>> OfBottle(string? code, MattersDb db, CancellationToken stop)
+    private static async Task<Ok<List<Row>>> OfBottle(string? code, MattersDb db, CancellationToken ct)
     {
         var bottle = BottleCode.Of(code);
         var bearers = db.Set<FieldSample>().AsNoTracking().Where(sample => sample.Bottle == bottle).OrderByDescending(sample => sample.TakenAt);
-        return TypedResults.Ok(await bearers.Take(MostOfOneBottle).Select(Register.View).ToListAsync(stop));
+        return TypedResults.Ok(await bearers.Take(MostOfOneBottle).Select(Register.View).ToListAsync(ct));
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Show(
@@ -65,9 +65,9 @@ internal static class ListSamples
         MattersDb db,
         FileStore files,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<FieldSample>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is { } sample && sample.Files().Any(each => each.Id == file)
-            ? await files.ShowNamed(file, http, stop)
+        await db.Set<FieldSample>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } sample && sample.Files().Any(each => each.Id == file)
+            ? await files.ShowNamed(file, http, ct)
             : Problems.NotFound();
 }

@@ -12,7 +12,7 @@ internal sealed record RecordSheet(string Name, PaperContent Content, string By,
 /// <summary>The sheets of the site sketches that a sealed record lists.</summary>
 internal interface IRecordSketches
 {
-    Task<IReadOnlyList<RecordSheet>> Of(Inspection record, string agency, CancellationToken stop);
+    Task<IReadOnlyList<RecordSheet>> Of(Inspection record, string agency, CancellationToken ct);
 }
 
 /// <summary>What a sealed record brings besides itself: a record of each interview, of each sample, and a cover for each report of the laboratory.</summary>
@@ -30,17 +30,17 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
     }
 
     /// <summary>Interviews first, then each sample with its reports, then the site sketch.</summary>
-    public async Task<IReadOnlyList<RecordSheet>> Of(Inspection record, CancellationToken stop)
+    public async Task<IReadOnlyList<RecordSheet>> Of(Inspection record, CancellationToken ct)
     {
         if (record.State != InspectionState.Sealed)
             return [];
-        var agency = (await agencies.For(record.Division, stop))?.Name ?? "生态环境局";
+        var agency = (await agencies.For(record.Division, ct))?.Name ?? "生态环境局";
         var day = BeijingTime.DayOf(record.StartedAt);
         var sheets = record
             .Content.Interviews.Select(talk => new RecordSheet($"调查询问笔录（{talk.Person}）", InterviewPaper.Of(record, talk, agency), agency, day, []))
             .ToList();
         var samples = db.Set<FieldSample>().AsNoTracking().Where(each => each.InspectionId == record.Id && each.State != FieldSampleState.Void);
-        foreach (var sample in await samples.OrderBy(each => each.TakenAt).ThenBy(each => each.Id).ToListAsync(stop))
+        foreach (var sample in await samples.OrderBy(each => each.TakenAt).ThenBy(each => each.Id).ToListAsync(ct))
         {
             sheets.Add(new($"采样记录（{sample.Bottle}）", SamplePapers.Sampling(record, sample, agency), agency, day, []));
             sheets.AddRange(
@@ -53,7 +53,7 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
                 ))
             );
         }
-        sheets.AddRange(await sketches.Of(record, agency, stop));
+        sheets.AddRange(await sketches.Of(record, agency, ct));
         return sheets;
     }
 
@@ -66,15 +66,15 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
             sheet.Files.Count == 0 ? site.CheckAddress(record.Number, record.Sha256!) : null
         );
 
-    private static async Task<Inspection?> Find(string id, MattersDb db, CancellationToken stop)
+    private static async Task<Inspection?> Find(string id, MattersDb db, CancellationToken ct)
     {
-        var record = await db.Inspections.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop);
+        var record = await db.Inspections.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
         record?.Content = record.Content.For(db.Caller);
         return record;
     }
 
-    private static async Task<Results<Ok<List<string>>, ProblemHttpResult>> Names(string id, MattersDb db, RecordSheets sheets, CancellationToken stop) =>
-        await Find(id, db, stop) is { } record ? TypedResults.Ok((await sheets.Of(record, stop)).Select(sheet => sheet.Name).ToList()) : Problems.NotFound();
+    private static async Task<Results<Ok<List<string>>, ProblemHttpResult>> Names(string id, MattersDb db, RecordSheets sheets, CancellationToken ct) =>
+        await Find(id, db, ct) is { } record ? TypedResults.Ok((await sheets.Of(record, ct)).Select(sheet => sheet.Name).ToList()) : Problems.NotFound();
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(
         string id,
@@ -82,12 +82,12 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
         MattersDb db,
         RecordSheets sheets,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, stop) is not { } record || (await sheets.Of(record, stop)).ElementAtOrDefault(at) is not { } sheet)
+        if (await Find(id, db, ct) is not { } record || (await sheets.Of(record, ct)).ElementAtOrDefault(at) is not { } sheet)
             return Problems.NotFound();
-        await trail.Note(new Act("inspection.print", "inspection", id, $"下载{sheet.Content.Title} {record.Number}"), stop);
+        await trail.Note(new Act("inspection.print", "inspection", id, $"下载{sheet.Content.Title} {record.Number}"), ct);
         return TypedResults.File(sheets.Docx(record, sheet), ReadPaper.DocxType, $"{record.Number} {sheet.Name}.docx");
     }
 }

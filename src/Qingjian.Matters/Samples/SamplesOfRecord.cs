@@ -6,9 +6,9 @@ namespace Qingjian.Matters.Samples;
 /// <summary>What samples add to the bundle of their record: each step of custody, the reports and the proofs of their notice.</summary>
 internal sealed class SamplesOfRecord(MattersDb db) : IBesideRecord
 {
-    public async Task<RecordAnnex> Of(Inspection record, CancellationToken stop)
+    public async Task<RecordAnnex> Of(Inspection record, CancellationToken ct)
     {
-        var samples = await db.Set<FieldSample>().AsNoTracking().Where(sample => sample.InspectionId == record.Id).ToListAsync(stop);
+        var samples = await db.Set<FieldSample>().AsNoTracking().Where(sample => sample.InspectionId == record.Id).ToListAsync(ct);
         return new(
             [.. samples.Select(sample => new EvidenceObject(FieldSampleLife.Table.Type, sample.Id))],
             [.. samples.SelectMany(sample => sample.Files()).Select(file => file.Id).Distinct()],

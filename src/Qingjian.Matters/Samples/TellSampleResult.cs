@@ -16,7 +16,7 @@ internal sealed class TellSampleResult(FileStore files) : ActOn<FieldSample, Tel
         var report = thing.Reports[^1];
         if (ask.Day < report.Day)
             return Refusal.OfField("sample-time", "day", $"告知日期应在报告日期（{BeijingTime.InChinese(report.Day)}）和今天之间。");
-        if (!(await SampleFile.Named(ask.FileIds, files, work.Stop)).Try(out var found, out var why))
+        if (!(await SampleFile.Named(ask.FileIds, files, work.Cancellation)).Try(out var found, out var why))
             return why;
         var notice = new ResultTold(report.Number, Typed.Line(ask.To), ask.Day, Typed.Line(ask.How), found);
         thing.Notices = [.. thing.Notices, notice];

@@ -5,20 +5,20 @@ namespace Qingjian.Matters.Targeting;
 /// <summary>Tells the morning list which of its matters were closed or opened again by way of their clues.</summary>
 internal sealed class AnomalyClues(MattersDb db) : IAnomalyClues
 {
-    public async Task<IReadOnlyList<string>> MadeOfHits(DateTimeOffset since, CancellationToken stop) =>
-        await db.Clues.Where(clue => clue.RegisteredAt > since && clue.HitId != null).Select(clue => clue.HitId!).ToListAsync(stop);
+    public async Task<IReadOnlyList<string>> MadeOfHits(DateTimeOffset since, CancellationToken ct) =>
+        await db.Clues.Where(clue => clue.RegisteredAt > since && clue.HitId != null).Select(clue => clue.HitId!).ToListAsync(ct);
 
-    public async Task<IReadOnlyList<VisitedClue>> Visited(DateTimeOffset since, CancellationToken stop) =>
+    public async Task<IReadOnlyList<VisitedClue>> Visited(DateTimeOffset since, CancellationToken ct) =>
         await db
             .Clues.Where(clue => clue.RegisteredAt > since && (clue.HitId != null || clue.SourceSubcode == ModelClues.Subcode))
             .Where(clue => clue.FindingsAt != null && clue.State != ClueState.Inspecting)
             .Select(clue => new VisitedClue(clue.HitId, clue.OutletId, clue.FactFrom, clue.FactTo, clue.FindingsAt))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
-    public async Task<IReadOnlyList<WithdrawnClue>> Withdrawn(DateTimeOffset since, CancellationToken stop) =>
+    public async Task<IReadOnlyList<WithdrawnClue>> Withdrawn(DateTimeOffset since, CancellationToken ct) =>
         await db
             .Clues.IgnoreQueryFilters()
             .Where(clue => clue.RegisteredAt > since && clue.SourceSubcode == ModelClues.Subcode && db.Withdrawals.Any(mark => mark.Id == clue.Id))
             .Select(clue => new WithdrawnClue(clue.OutletId, clue.FactFrom, clue.FactTo, clue.RegisteredAt))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 }

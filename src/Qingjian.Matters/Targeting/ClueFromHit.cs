@@ -12,11 +12,11 @@ internal static class ClueFromHit
     /// <param name="Blocked">Why no clue can be made of it now; null when one can.</param>
     internal sealed record OfHit(IReadOnlyList<ModelClue> Clues, string? Blocked);
 
-    public static async Task<Results<Ok<OfHit>, ProblemHttpResult>> Read(string id, MattersDb db, IModelHits hits, ModelClues clues, CancellationToken stop)
+    public static async Task<Results<Ok<OfHit>, ProblemHttpResult>> Read(string id, MattersDb db, IModelHits hits, ModelClues clues, CancellationToken ct)
     {
-        if (await hits.Find(id, stop) is not { } hit)
+        if (await hits.Find(id, ct) is not { } hit)
             return Problems.NotFound();
-        var known = await CluesOf(hit, db, clues, stop);
+        var known = await CluesOf(hit, db, clues, ct);
         return TypedResults.Ok(new OfHit(known, Not(hit, known)?.Message));
     }
 
@@ -28,14 +28,14 @@ internal static class ClueFromHit
         ModelClues clues,
         ISources sources,
         EnterClue entry,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await hits.Find(id, stop) is not { } hit)
+        if (await hits.Find(id, ct) is not { } hit)
             return Problems.NotFound();
-        if ((Not(hit, await CluesOf(hit, db, clues, stop)) ?? AskedFields.Fault(request)) is { } why)
+        if ((Not(hit, await CluesOf(hit, db, clues, ct)) ?? AskedFields.Fault(request)) is { } why)
             return why.ToProblem();
-        var what = await Raised.From(sources, hit.Hit.EnterpriseId, hit.OutletId, hit.Division, stop);
+        var what = await Raised.From(sources, hit.Hit.EnterpriseId, hit.OutletId, hit.Division, ct);
         var clue = await entry.Make(
             what with
             {
@@ -48,20 +48,20 @@ internal static class ClueFromHit
                     $"{what.OutletName}{FindingTitle.Of(hit.FactorName, hit.Hit.Name)}（{BeijingTime.ClockOf(hit.From):M月d日H时}起，{hit.Say}）。"
                     + $"{request.Reason.Trim().TrimEnd('。')}。这是线索，不是违法结论，请现场核实。",
             },
-            stop
+            ct
         );
         // Taking its number has waited for whoever made a clue at the same moment.
-        if (Not(hit, await CluesOf(hit, db, clues, stop)) is { } meanwhile)
+        if (Not(hit, await CluesOf(hit, db, clues, ct)) is { } meanwhile)
         {
             await db.Forget();
             return meanwhile.ToProblem();
         }
-        await entry.Keep(clue, stop);
+        await entry.Keep(clue, ct);
         return TypedResults.Ok(new RegisterClue.Answer(clue.Id, clue.Number));
     }
 
-    private static async Task<List<ModelClue>> CluesOf(ToldHit hit, MattersDb db, ModelClues clues, CancellationToken stop) =>
-        (await clues.Among(db.Clues.Where(clue => clue.OutletId == hit.OutletId), stop)).FindAll(clue => clue.Hits.Any(each => each.HitId == hit.Hit.Id));
+    private static async Task<List<ModelClue>> CluesOf(ToldHit hit, MattersDb db, ModelClues clues, CancellationToken ct) =>
+        (await clues.Among(db.Clues.Where(clue => clue.OutletId == hit.OutletId), ct)).FindAll(clue => clue.Hits.Any(each => each.HitId == hit.Hit.Id));
 
     private static Refusal? Not(ToldHit hit, List<ModelClue> known) =>
         known.Find(clue => clue.Verdict is ModelVerdict.Pending) is { } open ? Refusal.Of("hit-in-clue", $"这项发现已在{open.Number}中，请在该线索中办理。")

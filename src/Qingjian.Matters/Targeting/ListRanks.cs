@@ -34,8 +34,8 @@ internal static class ListRanks
 
     public static void Map(RouteGroupBuilder ranks) => Register.Map(ranks);
 
-    private static async Task<List<RankedTarget>> Found(ListQuery query, RankTargets rank, IDivisions divisions, CancellationToken stop) =>
-        (await rank.In(query.Division, stop)).FindAll(target => query.Says(target.Firm.Name, divisions.IndustryName(target.Firm.Industry)));
+    private static async Task<List<RankedTarget>> Found(ListQuery query, RankTargets rank, IDivisions divisions, CancellationToken ct) =>
+        (await rank.In(query.Division, ct)).FindAll(target => query.Says(target.Firm.Name, divisions.IndustryName(target.Firm.Industry)));
 
     private static Row View(RankedTarget target, IDivisions divisions) =>
         new(

@@ -21,7 +21,7 @@ internal static class MakeTargetList
         IOfficers officers,
         IDivisions divisions,
         Desk<TargetList> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (division, today) = (string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division, db.Today);
@@ -30,18 +30,18 @@ internal static class MakeTargetList
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.Of("target-area", "请在页面上方选择本岗位管辖范围内的地区。").ToProblem();
         // Nobody draws again and again until he likes the lot: the list before has to be voided, with a reason that stays.
-        if (await db.Set<TargetList>().FirstOrDefaultAsync(each => each.Division == division && each.State == TargetListState.Made, stop) is { } open)
+        if (await db.Set<TargetList>().FirstOrDefaultAsync(each => each.Division == division && each.State == TargetListState.Made, ct) is { } open)
             return Refusal.Of("target-list-open", $"{open.Number}还没有下达。请先下达或者作废，再生成下一份。").ToProblem();
-        if ((await rank.In(division, stop)).FindAll(target => target.Hold is null) is not { Count: > 0 } free)
+        if ((await rank.In(division, ct)).FindAll(target => target.Hold is null) is not { Count: > 0 } free)
             return Refusal.Of("target-none", "现在没有可以列入名单的企业：都已有任务或者线索、近期已检查、免于现场检查，或者达到了频次上限。").ToProblem();
 
-        var (size, bureau) = (Math.Min(request.Size, free.Count), await officers.OrganisationFor(division, OrganisationKind.Bureau, stop));
+        var (size, bureau) = (Math.Min(request.Size, free.Count), await officers.OrganisationFor(division, OrganisationKind.Bureau, ct));
         var series = bureau?.Division ?? division;
         var list = new TargetList
         {
             Id = NewId.Make(),
             Division = division,
-            Number = await db.NextWrittenNumber<TargetList>($"{bureau?.DocumentPrefix ?? series}检查名单", "target-list", series, today.Year, stop),
+            Number = await db.NextWrittenNumber<TargetList>($"{bureau?.DocumentPrefix ?? series}检查名单", "target-list", series, today.Year, ct),
             Size = size,
             ByLot = (int)Math.Ceiling(size * law.On(today).RandomPercent / 100m),
             Seed = RandomNumberGenerator.GetHexString(32, lowercase: true),
@@ -49,7 +49,7 @@ internal static class MakeTargetList
             MadeAt = db.Now,
         };
         // Taking the number waits for whoever makes a list at the same moment.
-        if (await db.Set<TargetList>().AnyAsync(each => each.Division == division && each.State == TargetListState.Made, stop))
+        if (await db.Set<TargetList>().AnyAsync(each => each.Division == division && each.State == TargetListState.Made, ct))
         {
             await db.Forget();
             return Problems.ChangedByOther();
@@ -74,7 +74,7 @@ internal static class MakeTargetList
                 })
         );
         var title = $"从{free.Count}家中随机抽取{list.ByLot}家，按排序选取{size - list.ByLot}家";
-        await desk.Commit(list, desk.Begin(list, "make", title, stop).Keep(new { list.Seed, drawn }));
+        await desk.Commit(list, desk.Begin(list, "make", title, ct).Keep(new { list.Seed, drawn }));
         return TypedResults.Ok(new Made(list.Id));
     }
 }

@@ -34,9 +34,9 @@ internal sealed class ModelClueSet(IModelClues clues) : IDataset
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         [
-            .. from clue in await clues.Of(slice, stop)
+            .. from clue in await clues.Of(slice, ct)
             let carrying = clue.Hits.Where(hit => hit.Part * 100 >= clue.Hits[0].Part * clues.Rule.CarryPercent)
             select new Row(clue, [.. carrying.Select(hit => new Member(hit.Code, hit.Name)).DefaultIfEmpty(Unrecorded)]) { EnterpriseId = clue.EnterpriseId },
         ];

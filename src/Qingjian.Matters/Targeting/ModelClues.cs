@@ -16,11 +16,11 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
 
     public TargetingRule Rule => law.On(db.Today);
 
-    public async Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken stop) =>
-        await Among(db.Clues.In(slice.Division).Between(slice, clue => clue.RegisteredAt), stop);
+    public async Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken ct) =>
+        await Among(db.Clues.In(slice.Division).Between(slice, clue => clue.RegisteredAt), ct);
 
     /// <summary>Those of some clues that models gave, the latest first.</summary>
-    public async Task<List<ModelClue>> Among(IQueryable<Clue> clues, CancellationToken stop)
+    public async Task<List<ModelClue>> Among(IQueryable<Clue> clues, CancellationToken ct)
     {
         var rows = await clues
             .Where(clue => clue.SourceSubcode == Subcode)
@@ -41,13 +41,13 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
                 clue.State,
                 Found = clue.FindingsAt == null ? null : db.Tasks.Where(task => task.Id == clue.TaskId).Select(task => task.Found).FirstOrDefault(),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var scored = rows.FindAll(row => row is { OutletId: not null, FactTo: not null, HitId: null });
         var ends = scored.ConvertAll(row => row.FactTo!.Value);
-        var told = (ends.Count == 0 ? [] : await hits.Suspicions([.. scored.Select(row => row.OutletId!).Distinct()], ends.Min(), ends.Max(), stop))
+        var told = (ends.Count == 0 ? [] : await hits.Suspicions([.. scored.Select(row => row.OutletId!).Distinct()], ends.Min(), ends.Max(), ct))
             .OrderBy(each => each.At)
             .ToLookup(each => ((string?)each.OutletId, (DateTimeOffset?)each.From, (DateTimeOffset?)each.To));
-        var known = await hits.Hits(told.SelectMany(same => same).SelectMany(each => each.HitIds).Concat(rows.Select(row => row.HitId).OfType<string>()), stop);
+        var known = await hits.Hits(told.SelectMany(same => same).SelectMany(each => each.HitIds).Concat(rows.Select(row => row.HitId).OfType<string>()), ct);
         return rows.ConvertAll(row =>
         {
             var suspicion = row.HitId is null ? told[(row.OutletId, row.FactFrom, row.FactTo)].MinBy(each => (row.RegisteredAt - each.At).Duration()) : null;

@@ -6,20 +6,20 @@ namespace Qingjian.Matters.Targeting;
 /// <summary>The clues that models raised on a source and nobody has looked into, and its hits since the last visit that are behind none of them.</summary>
 internal sealed class ModelDoubts(MattersDb db, IModelHits hits, ModelClues models) : ISourceDoubts
 {
-    public async Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken stop)
+    public async Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken ct)
     {
         var clues = db.Clues.Where(clue => clue.EnterpriseId == enterpriseId && clue.SourceSubcode == ModelClues.Subcode);
         var waiting = await clues
             .Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified || clue.State == ClueState.Inspecting)
             .OrderByDescending(clue => clue.RegisteredAt)
             .Select(clue => new SourceDoubt("预警模型的线索还没有核查", clue.Content, "/clues/" + clue.Id))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var since = db.Now.AddDays(-models.Rule.OpenHitDays);
-        var visited = await db.Tasks.Where(task => task.EnterpriseId == enterpriseId && task.InspectionId != null).MaxAsync(task => task.FeedbackAt, stop);
-        var open = (await hits.Unvisited(since, _ => visited, stop, enterpriseId)).Where(matter => matter.Score >= DailyList.LeastPriority).ToList();
-        var inClues = open.Count == 0 ? [] : (await models.Among(clues.Where(clue => clue.RegisteredAt > since), stop)).SelectMany(clue => clue.Hits).ToList();
+        var visited = await db.Tasks.Where(task => task.EnterpriseId == enterpriseId && task.InspectionId != null).MaxAsync(task => task.FeedbackAt, ct);
+        var open = (await hits.Unvisited(since, _ => visited, ct, enterpriseId)).Where(matter => matter.Score >= DailyList.LeastPriority).ToList();
+        var inClues = open.Count == 0 ? [] : (await models.Among(clues.Where(clue => clue.RegisteredAt > since), ct)).SelectMany(clue => clue.Hits).ToList();
         foreach (var matter in open.Where(matter => !inClues.Exists(hit => hit.HitId == matter.HitId)).OrderByDescending(matter => matter.Score))
-            if (await hits.Find(matter.HitId, stop) is { } hit)
+            if (await hits.Find(matter.HitId, ct) is { } hit)
                 waiting.Add(
                     new(FindingTitle.Of(hit.FactorName, matter.Name), $"{BeijingTime.ClockOf(hit.From):M月d日H时}起，{hit.Say}", $"/findings/{matter.HitId}")
                 );

@@ -20,14 +20,14 @@ internal sealed record RankedTarget(
 internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hits, ModelClues clues, TargetHolds holds, IServiceScopeFactory scopes)
 {
     /// <summary>The enterprises of an area that work, the likeliest first.</summary>
-    public async Task<List<RankedTarget>> In(string? division, CancellationToken stop)
+    public async Task<List<RankedTarget>> In(string? division, CancellationToken ct)
     {
-        var (holdOf, weighed) = (await holds.Today(stop), new List<RankedTarget>());
-        var asked = (await sources.Working(division, stop)).Where(firm => firm.Industry.Length > 1);
+        var (holdOf, weighed) = (await holds.Today(ct), new List<RankedTarget>());
+        var asked = (await sources.Working(division, ct)).Where(firm => firm.Industry.Length > 1);
         foreach (var city in asked.GroupBy(firm => DivisionScope.CityOf(firm.Division)))
         {
             await using var reader = scopes.AsReaderOf(city.Key);
-            weighed.AddRange(await reader.ServiceProvider.GetRequiredService<RankTargets>().Weigh(city, stop));
+            weighed.AddRange(await reader.ServiceProvider.GetRequiredService<RankTargets>().Weigh(city, ct));
         }
         return
         [
@@ -40,18 +40,18 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
     }
 
     // Learns from all that this scope sees.
-    private async Task<List<RankedTarget>> Weigh(IEnumerable<WorkingSource> asked, CancellationToken stop)
+    private async Task<List<RankedTarget>> Weigh(IEnumerable<WorkingSource> asked, CancellationToken ct)
     {
         var (rule, today) = (clues.Rule, db.Today);
         var since = today.AddDays(-rule.LearnDays);
-        var industries = await sources.Industries(stop);
-        var known = await clues.Of(new(From: since), stop);
+        var industries = await sources.Industries(ct);
+        var known = await clues.Of(new(From: since), ct);
         var experience = new Experience(
             rule,
-            await Visits(industries, BeijingTime.StartOf(since), stop),
-            [.. known.Where(clue => clue.Found is not null).Select(clue => (clue.Hits, clue.Found!.Value)), .. await Answers(BeijingTime.StartOf(since), stop)]
+            await Visits(industries, BeijingTime.StartOf(since), ct),
+            [.. known.Where(clue => clue.Found is not null).Select(clue => (clue.Hits, clue.Found!.Value)), .. await Answers(BeijingTime.StartOf(since), ct)]
         );
-        var standing = (await hits.Unvisited(db.Now.AddDays(-rule.OpenHitDays), experience.LastVisit, stop)).ToLookup(matter => matter.EnterpriseId);
+        var standing = (await hits.Unvisited(db.Now.AddDays(-rule.OpenHitDays), experience.LastVisit, ct)).ToLookup(matter => matter.EnterpriseId);
         var waiting = known.Where(clue => clue.Verdict is ModelVerdict.Pending).ToLookup(clue => clue.EnterpriseId);
         // Most enterprises have neither a visit nor a hit, and differ only by their industry.
         var usual = new Dictionary<string, RankedTarget>();
@@ -76,7 +76,7 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
     }
 
     // Reasons are kept in lists that others read, so a sealed case teaches nobody.
-    private async Task<List<PastVisit>> Visits(IReadOnlyDictionary<string, string> industries, DateTimeOffset since, CancellationToken stop) =>
+    private async Task<List<PastVisit>> Visits(IReadOnlyDictionary<string, string> industries, DateTimeOffset since, CancellationToken ct) =>
         [
             .. from task in await db.OnRecord<FieldTask>()
                 .Where(task => task.FeedbackAt >= since && task.InspectionId != null && task.MergedInto == null && task.Found != null)
@@ -89,7 +89,7 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
                     task.Picked,
                     Cause = task.ClueId ?? task.ProblemId ?? task.CampaignId ?? task.CaseId,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
             let industry = industries.GetValueOrDefault(task.EnterpriseId!, "")
             where industry.Length > 1
             select new PastVisit(
@@ -102,13 +102,13 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
         ];
 
     // A visit of a list answers the hits that stood when it was made, as a clue's visit does.
-    private async Task<List<(IReadOnlyList<HitBehind>, bool)>> Answers(DateTimeOffset since, CancellationToken stop) =>
+    private async Task<List<(IReadOnlyList<HitBehind>, bool)>> Answers(DateTimeOffset since, CancellationToken ct) =>
         (
             await (
                 from pick in db.Set<TargetPick>()
                 join task in db.Tasks on pick.TaskId equals task.Id
                 where task.FeedbackAt >= since && task.InspectionId != null && task.Found != null
                 select new { pick.Hits, task.Found }
-            ).ToListAsync(stop)
+            ).ToListAsync(ct)
         ).ConvertAll(each => (each.Hits, each.Found!.Value));
 }

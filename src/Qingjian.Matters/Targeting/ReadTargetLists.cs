@@ -54,9 +54,9 @@ internal static class ReadTargetLists
         lists.MapGet("/{id}/pool", Pool).Requires(Duty.ReadReports).WithSummary("下载检查名单抽取的核验文件");
     }
 
-    private static async Task<Results<Ok<Picked>, ProblemHttpResult>> Picks(string id, MattersDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Picked>, ProblemHttpResult>> Picks(string id, MattersDb db, CancellationToken ct)
     {
-        if (await Find(id, db, stop) is not var (list, pool))
+        if (await Find(id, db, ct) is not var (list, pool))
             return Problems.NotFound();
         var picks = await db.Set<TargetPick>()
             .Where(pick => pick.ListId == id)
@@ -71,21 +71,21 @@ internal static class ReadTargetLists
                 db.Tasks.Where(task => task.Id == pick.TaskId).Select(task => new Visit(task.Id, task.Number, task.State, task.Found)).FirstOrDefault(),
                 pick.LeftFor
             ))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (Undecided(list, db))
             picks.Clear();
         db.LooksAt(picks.Select(pick => pick.Task?.Id).OfType<string>());
-        var drawn = await AllOf(id, db).Where(pick => pick.Way == PickWay.Lot).Select(pick => pick.EnterpriseId).ToHashSetAsync(stop);
+        var drawn = await AllOf(id, db).Where(pick => pick.Way == PickWay.Lot).Select(pick => pick.EnterpriseId).ToHashSetAsync(ct);
         return TypedResults.Ok(new Picked(picks, pool.Members.Count, drawn.SetEquals(list.Lot(pool.Members)), list.Size - picks.Count));
     }
 
     // One line for each enterprise, as it is hashed. Whoever has it can draw the lot again.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pool(string id, MattersDb db, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pool(string id, MattersDb db, CancellationToken ct)
     {
-        if (await Find(id, db, stop) is not var (list, pool))
+        if (await Find(id, db, ct) is not var (list, pool))
             return Problems.NotFound();
         var withheld = db.WithheldVisits().Select(visit => visit.ObjectId);
-        if (Undecided(list, db) || await AllOf(id, db).AnyAsync(pick => withheld.Contains(pick.TaskId!), stop))
+        if (Undecided(list, db) || await AllOf(id, db).AnyAsync(pick => withheld.Contains(pick.TaskId!), ct))
             return Refusal.Of("pool-withheld", "名单上的企业还没有查完。在此之前，抽取范围只对负责派发的人员和局领导开放。").ToProblem();
         var lines = string.Concat(pool.Members.Select(firm => $"{list.Seed}:{firm}\n"));
         return TypedResults.File(Encoding.UTF8.GetBytes(lines), "text/plain", $"{list.Number}抽取范围.txt");
@@ -96,9 +96,9 @@ internal static class ReadTargetLists
     // Before it is started it has no tasks, and is a plan as a whole.
     private static bool Undecided(TargetList list, MattersDb db) => list.State == TargetListState.Made && !db.Caller.HeadsVisits;
 
-    private static async Task<(TargetList List, TargetPool Pool)?> Find(string id, MattersDb db, CancellationToken stop) =>
-        await db.Set<TargetList>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is { } list
-        && await db.Set<TargetPool>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is { } pool
+    private static async Task<(TargetList List, TargetPool Pool)?> Find(string id, MattersDb db, CancellationToken ct) =>
+        await db.Set<TargetList>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } list
+        && await db.Set<TargetPool>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } pool
             ? (list, pool)
             : null;
 }

@@ -7,8 +7,8 @@ internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHold
 {
     public override async Task<Refusal?> Do(TargetList thing, Plain ask, Work work)
     {
-        var picks = await db.Set<TargetPick>().Where(pick => pick.ListId == thing.Id).OrderBy(pick => pick.Place).ToListAsync(work.Stop);
-        var (firms, holdOf) = (await sources.Enterprises([.. picks.Select(pick => pick.EnterpriseId)], work.Stop), await holds.Today(work.Stop));
+        var picks = await db.Set<TargetPick>().Where(pick => pick.ListId == thing.Id).OrderBy(pick => pick.Place).ToListAsync(work.Cancellation);
+        var (firms, holdOf) = (await sources.Enterprises([.. picks.Select(pick => pick.EnterpriseId)], work.Cancellation), await holds.Today(work.Cancellation));
         foreach (var pick in picks)
         {
             var firm = firms.GetValueOrDefault(pick.EnterpriseId);
@@ -17,7 +17,7 @@ internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHold
                 continue;
             // The record takes these words over and the enterprise signs it, so they tell of no suspicion.
             var matter = $"按{thing.Number}全面检查{(pick.Hits.Count > 0 ? "，包括自动监测设施" : "")}。";
-            var task = await maker.For(firm!, new("名单检查", matter), work.Stop);
+            var task = await maker.For(firm!, new("名单检查", matter), work.Cancellation);
             (task.Picked, pick.TaskId) = (pick.Way, task.Id);
             work.Begins(task, "initiate", $"列入{thing.Number}");
         }

@@ -26,7 +26,7 @@ internal enum TargetHold
 internal sealed class TargetHolds(MattersDb db, ISources sources, IListings listings, VisitBudget budget, TargetingLaw law)
 {
     /// <summary>By the id of an enterprise; null where nothing holds a visit back.</summary>
-    public async Task<Func<string, TargetHold?>> Today(CancellationToken stop)
+    public async Task<Func<string, TargetHold?>> Today(CancellationToken ct)
     {
         var today = db.Today;
         // Only who makes the lists learns that a planned visit holds an enterprise back, or has filled its cap.
@@ -35,17 +35,17 @@ internal sealed class TargetHolds(MattersDb db, ISources sources, IListings list
             .Where(task => task.FeedbackAt == null && task.State != TaskState.Dismissed && task.ClosedAt == null)
             .Where(task => heads || !withheld.Contains(task.Id))
             .Select(task => task.EnterpriseId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         var clued = await db.OnRecord<Clue>()
             .Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified)
             .Select(clue => clue.EnterpriseId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         // A find raises an enterprise in the ranking at once, which would send the next list to the door that officers have just left.
         var lately = db.Now.AddDays(-law.On(today).RestDays);
         var visited = await db.OnRecord<FieldTask>()
             .Where(task => task.FeedbackAt > lately && task.InspectionId != null)
             .Select(task => task.EnterpriseId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         // Whoever made them: the cap is the enterprise's.
         var made = await VisitBudget
             .In(db.Tasks.IgnoreQueryFilters(), today.Year)
@@ -53,8 +53,8 @@ internal sealed class TargetHolds(MattersDb db, ISources sources, IListings list
             .Where(task => heads || !withheld.Contains(task.Id))
             .GroupBy(task => task.EnterpriseId!)
             .Select(same => new { same.Key, Count = same.Count() })
-            .ToDictionaryAsync(same => same.Key, same => same.Count, stop);
-        var (listed, keyUnits) = (await listings.Today(stop), await sources.KeyUnits(stop));
+            .ToDictionaryAsync(same => same.Key, same => same.Count, ct);
+        var (listed, keyUnits) = (await listings.Today(ct), await sources.KeyUnits(ct));
         return firm =>
             sent.Contains(firm) ? TargetHold.Sent
             : clued.Contains(firm) ? TargetHold.Clued

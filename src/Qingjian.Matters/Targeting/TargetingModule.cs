@@ -52,6 +52,6 @@ internal static class TargetingModule
     }
 
     // No hits for a clue that no model gave.
-    private static async Task<Ok<IReadOnlyList<HitBehind>>> HitsOf(string id, MattersDb db, ModelClues clues, CancellationToken stop) =>
-        TypedResults.Ok((await clues.Among(db.Clues.Where(clue => clue.Id == id), stop)) is [var found] ? found.Hits : []);
+    private static async Task<Ok<IReadOnlyList<HitBehind>>> HitsOf(string id, MattersDb db, ModelClues clues, CancellationToken ct) =>
+        TypedResults.Ok((await clues.Among(db.Clues.Where(clue => clue.Id == id), ct)) is [var found] ? found.Hits : []);
 }

@@ -7,7 +7,7 @@ internal sealed class AlongInbox(MattersDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["顺路申请"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks))
             return InboxSlice.Empty;
@@ -29,7 +29,7 @@ internal sealed class AlongInbox(MattersDb db) : IInboxSource
                 other.Target,
                 other.State,
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return new(
             [
                 .. open.Take(most)

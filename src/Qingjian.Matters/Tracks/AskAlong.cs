@@ -19,18 +19,18 @@ internal static class AskAlong
         MattersDb db,
         Outing outing,
         CrewLine line,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "ask-along", OutingSide.Crew, stop);
+        var (task, problem) = await outing.Enter(id, "ask-along", OutingSide.Crew, ct);
         if (problem is not null)
             return problem;
-        if (await db.Set<CrewMessage>().AnyAsync(message => message.TaskId == id && message.OtherTaskId == request.OtherTaskId, stop))
+        if (await db.Set<CrewMessage>().AnyAsync(message => message.TaskId == id && message.OtherTaskId == request.OtherTaskId, ct))
             return TypedResults.NoContent();
-        if (await db.Tasks.EvenWithheld().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.OtherTaskId, stop) is not { } other)
+        if (await db.Tasks.EvenWithheld().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.OtherTaskId, ct) is not { } other)
             return Problems.NotFound();
         var why = Unsent.Contains(other.State)
-            ? await line.Keep(task, request, CrewMessageKind.Along, $"申请顺路办理 {other.Number} {other.Target}", other.Id, stop)
+            ? await line.Keep(task, request, CrewMessageKind.Along, $"申请顺路办理 {other.Number} {other.Target}", other.Id, ct)
             : Refusal.Of("along-taken", $"{other.Number}现在是“{other.State.InChinese()}”，不用再申请。");
         return why is null ? TypedResults.NoContent() : why.ToProblem();
     }

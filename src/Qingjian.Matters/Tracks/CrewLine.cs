@@ -10,18 +10,18 @@ internal sealed class CrewLine(MattersDb db, Desk<FieldTask> desk, TrackLaw law,
     /// <param name="kind">What it is.</param>
     /// <param name="text">What it says.</param>
     /// <param name="otherTaskId">The further task it is about.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>Why it is not kept; null when it is, now or before.</returns>
-    public async Task<Refusal?> Keep(FieldTask task, IWritten written, CrewMessageKind kind, string text, string? otherTaskId, CancellationToken stop)
+    public async Task<Refusal?> Keep(FieldTask task, IWritten written, CrewMessageKind kind, string text, string? otherTaskId, CancellationToken ct)
     {
         if (Outing.Unfit(written.Id) is { } unfit)
             return unfit;
         var (me, now) = (db.Caller.PersonId, db.Now);
         var known = db.Set<CrewMessage>().Where(message => message.PersonId == me && message.Id == written.Id);
-        if (await known.AnyAsync(stop))
+        if (await known.AnyAsync(ct))
             return null;
         var at = written.WrittenAt is { } onPhone ? new PhoneClock(written.SentAt, now).Read(onPhone) ?? now : now;
-        var time = await TaskTime.Of(db, task, law.Rules, stop);
+        var time = await TaskTime.Of(db, task, law.Rules, ct);
         if (!time.Holds(at) && !time.Holds(now))
             return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，执法人员不在外出期间，这条内容没有记入。有事请直接联系。");
         var side = task.NotOfCrew(db.Caller) is null ? OutingSide.Crew : OutingSide.Headquarters;
@@ -53,13 +53,13 @@ internal sealed class CrewLine(MattersDb db, Desk<FieldTask> desk, TrackLaw law,
         {
             await desk.Commit(
                 task,
-                desk.BeginChange(task, name, line + late, stop).Because(kind == CrewMessageKind.Text ? text : null).Keep(new { writtenAt = at })
+                desk.BeginChange(task, name, line + late, ct).Because(kind == CrewMessageKind.Text ? text : null).Keep(new { writtenAt = at })
             );
         }
         catch (DbUpdateException)
         {
             // The same message came twice at once.
-            if (!await known.AnyAsync(stop))
+            if (!await known.AnyAsync(ct))
                 throw;
         }
         live.Raise(TracksModule.Topic);

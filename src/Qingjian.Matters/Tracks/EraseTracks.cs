@@ -6,17 +6,17 @@ internal sealed class EraseTracks(MattersDb db, TrackLaw law) : IRecurring
 {
     private const int AtOnce = 500;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var rules = law.Rules;
         var from = rules.KeptFrom(db.Now);
         var due = db.Set<TrackStretch>().Where(stretch => stretch.FirstAt < from).OrderBy(stretch => stretch.FirstAt).Take(AtOnce);
-        while (await due.ToListAsync(stop) is { Count: > 0 } old)
+        while (await due.ToListAsync(ct) is { Count: > 0 } old)
         {
             db.RemoveRange(old);
             try
             {
-                await db.Commit(new Act("track.erase", "list", "tracks", $"删除超过{rules.TrackDays}天的轨迹{old.Count}段"), stop);
+                await db.Commit(new Act("track.erase", "list", "tracks", $"删除超过{rules.TrackDays}天的轨迹{old.Count}段"), ct);
             }
             catch (DbUpdateConcurrencyException)
             {

@@ -13,11 +13,11 @@ internal sealed record Fence(double Longitude, double Latitude, int Metres, bool
 internal sealed class Fences(MattersDb db, ISources sources, IEntries entries, TrackLaw law)
 {
     /// <summary>By id of the task; one whose place nobody knows is left out.</summary>
-    public async Task<Dictionary<string, Fence>> Of(IReadOnlyList<FieldTask> tasks, CancellationToken stop)
+    public async Task<Dictionary<string, Fence>> Of(IReadOnlyList<FieldTask> tasks, CancellationToken ct)
     {
         var rules = law.Rules;
-        var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], stop);
-        var sites = firms.Count == 0 ? [] : await entries.Of("site", null, new([.. firms.Keys]), db.Today, stop);
+        var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], ct);
+        var sites = firms.Count == 0 ? [] : await entries.Of("site", null, new([.. firms.Keys]), db.Today, ct);
         var areas = sites.ToLookup(site => site.EnterpriseId, SquareMetres);
         var clueIds = tasks.Select(task => task.ClueId).OfType<string>().ToList();
         var clues = await db
@@ -28,7 +28,7 @@ internal sealed class Fences(MattersDb db, ISources sources, IEntries entries, T
                 clue.Longitude,
                 clue.Latitude,
             })
-            .ToDictionaryAsync(clue => clue.Id, stop);
+            .ToDictionaryAsync(clue => clue.Id, ct);
         var fences = new Dictionary<string, Fence>();
         foreach (var task in tasks)
             if (firms.GetValueOrDefault(task.EnterpriseId ?? "") is { Longitude: { } lon, Latitude: { } lat } firm)

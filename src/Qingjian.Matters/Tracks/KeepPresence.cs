@@ -9,7 +9,7 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
 {
     private const int Batch = 100;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var rules = law.Rules;
         var from = rules.KeptFrom(db.Now);
@@ -21,13 +21,13 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
                 > (db.Set<Presence>().Where(seen => seen.InspectionId == record.Id).Max(seen => (int?)seen.Stretches) ?? 0)
             )
             .Select(record => record.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var ids in behind.Chunk(Batch))
         {
-            await Compare([.. ids], rules, stop);
+            await Compare([.. ids], rules, ct);
             try
             {
-                await db.Commit(new Act("track.compare", "list", "tracks", $"核对轨迹与笔录{ids.Length}份"), stop);
+                await db.Commit(new Act("track.compare", "list", "tracks", $"核对轨迹与笔录{ids.Length}份"), ct);
             }
             catch (DbUpdateException)
             {
@@ -38,15 +38,15 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
         }
     }
 
-    private async Task Compare(List<string> ids, TrackRules rules, CancellationToken stop)
+    private async Task Compare(List<string> ids, TrackRules rules, CancellationToken ct)
     {
-        var records = await db.Inspections.AsNoTracking().Where(record => ids.Contains(record.Id)).ToListAsync(stop);
+        var records = await db.Inspections.AsNoTracking().Where(record => ids.Contains(record.Id)).ToListAsync(ct);
         var taskIds = records.ConvertAll(record => record.TaskId);
-        var sites = await fences.Of(await db.Tasks.AsNoTracking().Where(task => taskIds.Contains(task.Id)).ToListAsync(stop), stop);
-        var stretches = (await db.Set<TrackStretch>().AsNoTracking().Where(each => taskIds.Contains(each.TaskId)).ToListAsync(stop)).ToLookup(each =>
+        var sites = await fences.Of(await db.Tasks.AsNoTracking().Where(task => taskIds.Contains(task.Id)).ToListAsync(ct), ct);
+        var stretches = (await db.Set<TrackStretch>().AsNoTracking().Where(each => taskIds.Contains(each.TaskId)).ToListAsync(ct)).ToLookup(each =>
             each.TaskId
         );
-        var kept = await db.Set<Presence>().Where(seen => ids.Contains(seen.InspectionId)).ToDictionaryAsync(seen => (seen.InspectionId, seen.PersonId), stop);
+        var kept = await db.Set<Presence>().Where(seen => ids.Contains(seen.InspectionId)).ToDictionaryAsync(seen => (seen.InspectionId, seen.PersonId), ct);
         foreach (var record in records)
         foreach (var member in record.Crew)
         {

@@ -54,7 +54,7 @@ internal static class ListOutings
         TrackLaw law,
         SecretBox box,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (rules, area, today) = (law.Rules, db.Caller.Division, db.Today);
@@ -65,19 +65,19 @@ internal static class ListOutings
             .Tasks.AsNoTracking()
             .Where(t => t.Division.StartsWith(area))
             .Where(t => t.State == TaskState.OnSite || (t.VisitOn == today && TaskTime.Out.Contains(t.State)) || moving.Contains(t.Id));
-        var tasks = await all.OrderByDescending(t => t.State == TaskState.OnSite).ThenByDescending(t => t.StepSince).Take(Most).ToListAsync(stop);
-        var coming = await outing.OnTheWay(db.Tasks.AsNoTracking().Where(t => t.State == TaskState.Accepted && t.VisitOn == today), stop);
-        var count = coming.Count + (tasks.Count < Most ? tasks.Count : await all.CountAsync(stop));
+        var tasks = await all.OrderByDescending(t => t.State == TaskState.OnSite).ThenByDescending(t => t.StepSince).Take(Most).ToListAsync(ct);
+        var coming = await outing.OnTheWay(db.Tasks.AsNoTracking().Where(t => t.State == TaskState.Accepted && t.VisitOn == today), ct);
+        var count = coming.Count + (tasks.Count < Most ? tasks.Count : await all.CountAsync(ct));
         tasks.AddRange(coming.Take(Most - tasks.Count));
         var ids = tasks.ConvertAll(task => task.Id);
-        var fenced = await fences.Of(tasks, stop);
-        var streams = await db.Set<TaskStream>().AsNoTracking().Where(stream => ids.Contains(stream.TaskId)).ToDictionaryAsync(stream => stream.TaskId, stop);
-        var messages = await db.Set<CrewMessage>().AsNoTracking().Where(message => ids.Contains(message.TaskId)).ToListAsync(stop);
+        var fenced = await fences.Of(tasks, ct);
+        var streams = await db.Set<TaskStream>().AsNoTracking().Where(stream => ids.Contains(stream.TaskId)).ToDictionaryAsync(stream => stream.TaskId, ct);
+        var messages = await db.Set<CrewMessage>().AsNoTracking().Where(message => ids.Contains(message.TaskId)).ToListAsync(ct);
         var said = messages
             .OrderBy(message => message.ReceivedAt)
             .ThenBy(message => message.WrittenAt)
             .ToLookup(message => message.TaskId, ReadOuting.Message.Of);
-        var points = await LastPoints(db, watches ? ids : [], rules, box, stop);
+        var points = await LastPoints(db, watches ? ids : [], rules, box, ct);
         var rows = tasks.ConvertAll(t => new Row(
             t.Id,
             t.Number,
@@ -96,7 +96,7 @@ internal static class ListOutings
             coming.Contains(t)
         ));
         if (rows.Sum(row => row.Crew.Count(member => member.Last is not null)) is > 0 and var placed)
-            await trail.Note(new Act("track.look-at-places", "list", "outings", $"查看执法动态：{placed}人的最后位置"), stop);
+            await trail.Note(new Act("track.look-at-places", "list", "outings", $"查看执法动态：{placed}人的最后位置"), ct);
         return TypedResults.Ok(new Answer(rows, count, db.Now, rules.GapSeconds, db.Caller.DivisionCode));
     }
 
@@ -105,7 +105,7 @@ internal static class ListOutings
         List<string> tasks,
         TrackRules rules,
         SecretBox box,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var from = rules.KeptFrom(db.Now);
@@ -117,9 +117,9 @@ internal static class ListOutings
                 stretch.PersonId,
                 stretch.Id,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var wanted = heads.GroupBy(head => (head.TaskId, head.PersonId), head => head.Id).SelectMany(his => his.Take(LastStretches)).ToList();
-        var stretches = await kept.Where(stretch => wanted.Contains(stretch.Id)).ToListAsync(stop);
+        var stretches = await kept.Where(stretch => wanted.Contains(stretch.Id)).ToListAsync(ct);
         return stretches
             .SelectMany(stretch => stretch.Open(box), (stretch, point) => (Whose: (stretch.TaskId, stretch.PersonId), Point: point))
             .ToLookup(each => each.Whose, each => each.Point);

@@ -15,16 +15,16 @@ internal static class OpenStream
         MattersDb db,
         Outing outing,
         Desk<FieldTask> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "open-stream", null, stop);
+        var (task, problem) = await outing.Enter(id, "open-stream", null, ct);
         if (problem is not null)
             return problem;
         // Afterwards the same recorder shows another task.
-        if (!TaskTime.Out.Contains(task.State) || await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, stop) is not { } stream)
+        if (!TaskTime.Out.Contains(task.State) || await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct) is not { } stream)
             return Refusal.Of("stream-none", "这项任务现在没有现场视频：检查期间由负责派发的人员登记地址。").ToProblem();
-        await desk.Commit(task, desk.BeginChange(task, "open-stream", "打开现场视频", stop));
+        await desk.Commit(task, desk.BeginChange(task, "open-stream", "打开现场视频", ct));
         return TypedResults.Ok(new Answer(stream.Address));
     }
 }

@@ -18,21 +18,21 @@ internal enum OutingSide
 internal sealed class Outing(MattersDb db, AuditTrail trail, IShifts shifts)
 {
     /// <summary>Null for everybody else, guests of the task among them.</summary>
-    public async Task<OutingSide?> SideOf(FieldTask task, CancellationToken stop) =>
+    public async Task<OutingSide?> SideOf(FieldTask task, CancellationToken ct) =>
         task.NotOfCrew(db.Caller) is null ? OutingSide.Crew
-        : Watches(task, db.Caller) || await shifts.OnShiftFor(task.Division, stop) ? OutingSide.Headquarters
+        : Watches(task, db.Caller) || await shifts.OnShiftFor(task.Division, ct) ? OutingSide.Headquarters
         : null;
 
     public static bool Watches(FieldTask task, Caller caller) =>
         caller.May(Duty.WatchCrews) && task.Division.StartsWith(caller.Division, StringComparison.Ordinal);
 
     /// <summary>A task that the caller may know of, or whose crew is out while he is on shift; null for any other.</summary>
-    public async Task<FieldTask?> Find(string id, CancellationToken stop) =>
-        await db.Tasks.FirstOrDefaultAsync(task => task.Id == id, stop) ?? (await OnTheWay(db.Tasks.Where(task => task.Id == id), stop)).FirstOrDefault();
+    public async Task<FieldTask?> Find(string id, CancellationToken ct) =>
+        await db.Tasks.FirstOrDefaultAsync(task => task.Id == id, ct) ?? (await OnTheWay(db.Tasks.Where(task => task.Id == id), ct)).FirstOrDefault();
 
     /// <summary>Those of some tasks that are withheld from the caller as planned visits, but whose crew is out in the area of his shift: it is sent
     /// for today or an earlier day, or has sent points. The look is recorded.</summary>
-    public async Task<List<FieldTask>> OnTheWay(IQueryable<FieldTask> tasks, CancellationToken stop)
+    public async Task<List<FieldTask>> OnTheWay(IQueryable<FieldTask> tasks, CancellationToken ct)
     {
         if (!db.Caller.May(Duty.StandDuty))
             return [];
@@ -41,10 +41,10 @@ internal sealed class Outing(MattersDb db, AuditTrail trail, IShifts shifts)
         var sent = await tasks
             .EvenWithheld()
             .Where(task => TaskTime.Out.Contains(task.State) && withheld.Contains(task.Id) && (task.VisitOn <= today || moving.Contains(task.Id)))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var his = new List<FieldTask>();
         foreach (var area in sent.GroupBy(task => task.Division))
-            if (await shifts.OnShiftFor(area.Key, stop))
+            if (await shifts.OnShiftFor(area.Key, ct))
                 his.AddRange(area);
         if (his.Count > 0)
             await trail.ShownVisits(his.ConvertAll(task => task.Id));
@@ -61,23 +61,23 @@ internal sealed class Outing(MattersDb db, AuditTrail trail, IShifts shifts)
     /// <param name="id">Id of the task.</param>
     /// <param name="act">Name of what is tried, for the trail.</param>
     /// <param name="only">The side that may; null for both.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<(FieldTask Task, ProblemHttpResult? Problem)> Enter(string id, string act, OutingSide? only, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<(FieldTask Task, ProblemHttpResult? Problem)> Enter(string id, string act, OutingSide? only, CancellationToken ct)
     {
-        if (await Find(id, stop) is not { } task)
+        if (await Find(id, ct) is not { } task)
             return (null!, Problems.NotFound());
         var why = only switch
         {
             OutingSide.Crew => task.NotOfCrew(db.Caller),
             OutingSide.Headquarters when !Watches(task, db.Caller) => Refusal.Of("not-of-outing", "这由任务所在地负责派发的人员或者局领导办理。"),
-            null when await SideOf(task, stop) is null => Refusal.Of(
+            null when await SideOf(task, ct) is null => Refusal.Of(
                 "not-of-outing",
                 "现场动态只对这项任务的承办人、当地当班的值班人员、负责派发的人员和局领导开放。"
             ),
             _ => null,
         };
         if (why is not null)
-            await trail.Refused(new Act($"task.{act}", "task", id, $"{task.Number} 现场动态"), why.Message, stop);
+            await trail.Refused(new Act($"task.{act}", "task", id, $"{task.Number} 现场动态"), why.Message, ct);
         return (task, why?.ToProblem());
     }
 }

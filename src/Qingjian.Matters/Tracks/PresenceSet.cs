@@ -20,7 +20,7 @@ internal sealed class PresenceSet(MattersDb db) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) =>
         db.Set<Presence>()
             .AsNoTracking()
             .Where(seen => seen.There != null)
@@ -33,6 +33,6 @@ internal sealed class PresenceSet(MattersDb db) : IStoredDataset
                     EnterpriseId = seen.EnterpriseId,
                     Officers = new Member[] { new(seen.PersonId, seen.Name) },
                 },
-                stop
+                ct
             );
 }

@@ -55,36 +55,36 @@ internal static class ReadOuting
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/outing", Handle).Requires(Duty.ReadClues).WithSummary("任务的外出情况和消息");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, Outing outing, TrackLaw law, CancellationToken stop)
+    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, Outing outing, TrackLaw law, CancellationToken ct)
     {
-        if (await outing.Find(id, stop) is not { } task)
+        if (await outing.Find(id, ct) is not { } task)
             return Problems.NotFound();
-        if (await outing.SideOf(task, stop) is not { } side)
+        if (await outing.SideOf(task, ct) is not { } side)
             return TypedResults.Ok(new Answer(null));
         var (rules, watches, isOut) = (law.Rules, Outing.Watches(task, db.Caller), TaskTime.Out.Contains(task.State));
         var all = db.Set<CrewMessage>().AsNoTracking().Where(message => message.TaskId == id);
         var messages = await all.OrderByDescending(message => message.ReceivedAt)
             .ThenByDescending(message => message.WrittenAt)
             .Take(MostMessages)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var record = await db
             .Inspections.Where(each => each.TaskId == id && each.State != InspectionState.Discarded)
             .OrderByDescending(each => each.StartedAt)
             .Select(each => new { each.StartedAt, each.EndedAt })
-            .FirstOrDefaultAsync(stop);
-        var left = await all.Where(message => message.Kind == CrewMessageKind.Leaving).MaxAsync(message => (DateTimeOffset?)message.WrittenAt, stop);
-        var stream = await db.Set<TaskStream>().AsNoTracking().FirstOrDefaultAsync(each => isOut && each.TaskId == id, stop);
+            .FirstOrDefaultAsync(ct);
+        var left = await all.Where(message => message.Kind == CrewMessageKind.Leaving).MaxAsync(message => (DateTimeOffset?)message.WrittenAt, ct);
+        var stream = await db.Set<TaskStream>().AsNoTracking().FirstOrDefaultAsync(each => isOut && each.TaskId == id, ct);
         return TypedResults.Ok(
             new Answer(
                 new(
                     side,
-                    (await TaskTime.Of(db, task, rules, stop)).Holds(db.Now),
+                    (await TaskTime.Of(db, task, rules, ct)).Holds(db.Now),
                     task.Crew,
                     [.. messages.Select(Message.Of).Reverse()],
                     stream?.View(),
                     watches && isOut,
                     new(task.ArrivedAt, record?.StartedAt, record?.EndedAt, left),
-                    await ReadTrack.Seen(db, id, watches, rules).SumAsync(stretch => stretch.Taken, stop),
+                    await ReadTrack.Seen(db, id, watches, rules).SumAsync(stretch => stretch.Taken, ct),
                     rules.TrackDays
                 )
             )

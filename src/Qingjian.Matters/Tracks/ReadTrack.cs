@@ -32,15 +32,15 @@ internal static class ReadTrack
         TrackLaw law,
         SecretBox box,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "look-at-track", null, stop);
+        var (task, problem) = await outing.Enter(id, "look-at-track", null, ct);
         if (problem is not null)
             return problem;
         var rules = law.Rules;
-        var fence = (await fences.Of([task], stop)).GetValueOrDefault(id);
-        var stretches = await Seen(db, id, Outing.Watches(task, db.Caller), rules).OrderBy(each => each.FirstAt).ToListAsync(stop);
+        var fence = (await fences.Of([task], ct)).GetValueOrDefault(id);
+        var stretches = await Seen(db, id, Outing.Watches(task, db.Caller), rules).OrderBy(each => each.FirstAt).ToListAsync(ct);
         List<OfPerson> tracks =
         [
             .. from stretch in stretches
@@ -49,7 +49,7 @@ internal static class ReadTrack
             select new OfPerson(his.Key, his.First().PersonName, track, (int)track.Metres(), fence is null ? null : Stay.Of(track, fence, rules)),
         ];
         if (tracks.Count > 0)
-            await trail.Note(new Act("task.look-at-track", "task", id, $"{task.Number} 查看轨迹：{string.Join('、', tracks.Select(each => each.Name))}"), stop);
+            await trail.Note(new Act("task.look-at-track", "task", id, $"{task.Number} 查看轨迹：{string.Join('、', tracks.Select(each => each.Name))}"), ct);
         return TypedResults.Ok(new Answer(fence, tracks));
     }
 }

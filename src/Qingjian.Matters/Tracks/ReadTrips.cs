@@ -42,7 +42,7 @@ internal static class ReadTrips
     public static void Map(RouteGroupBuilder outings) =>
         outings.MapGet("/mine", Handle).Requires(Duty.HandleTasks).WithSummary("本人正在执行的任务及其电子围栏");
 
-    private static async Task<Ok<Answer>> Handle(MattersDb db, Fences fences, ISources sources, IOfficers officers, TrackLaw law, CancellationToken stop)
+    private static async Task<Ok<Answer>> Handle(MattersDb db, Fences fences, ISources sources, IOfficers officers, TrackLaw law, CancellationToken ct)
     {
         var (rules, me) = (law.Rules, db.Caller.PersonId);
         var lately = db.Now.AddHours(-rules.ReturnHours);
@@ -52,13 +52,13 @@ internal static class ReadTrips
             .OrderBy(t => t.VisitOn)
             .ThenBy(t => t.InitiatedAt)
             .Take(MostTrips)
-            .ToListAsync(stop);
-        var fenced = await fences.Of(mine, stop);
+            .ToListAsync(ct);
+        var fenced = await fences.Of(mine, ct);
         var trips = new List<Trip>();
         foreach (var task in mine)
         {
             var fence = fenced.GetValueOrDefault(task.Id);
-            var near = fence is null ? [] : Near(await sources.EnterprisesAround(new(fence.Longitude, fence.Latitude), rules.NearbyMetres, stop), fence, rules);
+            var near = fence is null ? [] : Near(await sources.EnterprisesAround(new(fence.Longitude, fence.Latitude), rules.NearbyMetres, ct), fence, rules);
             var isOut = TaskTime.Out.Contains(task.State);
             trips.Add(
                 new(
@@ -70,9 +70,9 @@ internal static class ReadTrips
                     isOut ? task.StepDue : null,
                     isOut ? null : task.FeedbackAt?.AddHours(rules.ReturnHours),
                     fence,
-                    (await RecordCall.OfficeOf(task, officers, stop))?.Phone ?? "",
+                    (await RecordCall.OfficeOf(task, officers, ct))?.Phone ?? "",
                     [.. near.Where(source => source.Id != task.EnterpriseId).Take(MostNear)],
-                    isOut ? await Unsent(db, near, stop) : []
+                    isOut ? await Unsent(db, near, ct) : []
                 )
             );
         }
@@ -90,7 +90,7 @@ internal static class ReadTrips
             select new NearSource(firm.Id, firm.Name, firm.IndustryName, firm.Address, at.Longitude, at.Latitude, metres),
         ];
 
-    private static async Task<List<NearTask>> Unsent(MattersDb db, List<NearSource> near, CancellationToken stop)
+    private static async Task<List<NearTask>> Unsent(MattersDb db, List<NearSource> near, CancellationToken ct)
     {
         var (ids, metres) = (near.ConvertAll(source => source.Id), near.ToDictionary(source => source.Id, source => source.Metres));
         // Every officer reads that a clue is being looked into. Visits without a clue are known to their heads alone.
@@ -99,7 +99,7 @@ internal static class ReadTrips
             .AsNoTracking()
             .Where(t => t.ClueId != null && t.CaseId == null && t.VisitOn == null)
             .Where(t => AskAlong.Unsent.Contains(t.State) && ids.Contains(t.EnterpriseId!))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. tasks.Select(t => new NearTask(t.Id, t.Number, t.Title, t.Target, t.State, metres[t.EnterpriseId!])).OrderBy(t => t.Metres).Take(MostNear)];
     }
 }

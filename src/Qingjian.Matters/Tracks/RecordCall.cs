@@ -17,10 +17,10 @@ internal static class RecordCall
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/calls", Handle).Requires(Duty.ReadCases).WithSummary("记录一次拨打电话");
 
     /// <summary>The unit that sent the crew, or else the bureau of the area.</summary>
-    public static async Task<OrganisationCard?> OfficeOf(FieldTask task, IOfficers officers, CancellationToken stop) =>
-        task.OrganisationId is { } unit && await officers.Organisation(unit, stop) is { Phone.Length: > 0 } own
+    public static async Task<OrganisationCard?> OfficeOf(FieldTask task, IOfficers officers, CancellationToken ct) =>
+        task.OrganisationId is { } unit && await officers.Organisation(unit, ct) is { Phone.Length: > 0 } own
             ? own
-            : await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, stop);
+            : await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, ct);
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string id,
@@ -28,20 +28,20 @@ internal static class RecordCall
         Outing outing,
         CrewLine line,
         IOfficers officers,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "call", null, stop);
+        var (task, problem) = await outing.Enter(id, "call", null, ct);
         if (problem is not null)
             return problem;
         var member = task.Crew.Find(each => each.PersonId == request.PersonId);
         if (request.PersonId is not null && member is null)
             return Refusal.OfField("call-stranger", "personId", "这里只能呼叫这项任务的承办人。").ToProblem();
-        var office = member is null ? await OfficeOf(task, officers, stop) : null;
-        var (name, phone) = member is null ? (office?.ShortName ?? "单位", office?.Phone) : (member.Name, await officers.PhoneOf(member.PersonId, stop));
+        var office = member is null ? await OfficeOf(task, officers, ct) : null;
+        var (name, phone) = member is null ? (office?.ShortName ?? "单位", office?.Phone) : (member.Name, await officers.PhoneOf(member.PersonId, ct));
         if (string.IsNullOrEmpty(phone))
             return Refusal.Of("call-no-phone", $"没有登记{name}的电话，请管理员在档案里补上。").ToProblem();
-        return await line.Keep(task, request, CrewMessageKind.Call, $"呼叫{name}", null, stop) is { } why
+        return await line.Keep(task, request, CrewMessageKind.Call, $"呼叫{name}", null, ct) is { } why
             ? why.ToProblem()
             : TypedResults.Ok(new Answer(phone));
     }

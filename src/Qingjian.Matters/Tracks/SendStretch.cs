@@ -30,19 +30,19 @@ internal static class SendStretch
         TrackLaw law,
         SecretBox box,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if ((Outing.Unfit(request.Id) ?? Unfit(request.Points)) is { } unfit)
             return unfit.ToProblem();
-        var (task, problem) = await outing.Enter(id, "track", OutingSide.Crew, stop);
+        var (task, problem) = await outing.Enter(id, "track", OutingSide.Crew, ct);
         if (problem is not null)
             return problem;
         var (rules, me, clock) = (law.Rules, db.Caller.PersonId, new PhoneClock(request.SentAt, db.Now));
-        var time = await TaskTime.Of(db, task, rules, stop);
+        var time = await TaskTime.Of(db, task, rules, ct);
         var mine = db.Set<TrackStretch>().Where(stretch => stretch.PersonId == me);
         var known = mine.Where(stretch => stretch.Id == request.Id).Select(stretch => (int?)stretch.Taken);
-        if (await known.FirstOrDefaultAsync(stop) is { } before)
+        if (await known.FirstOrDefaultAsync(ct) is { } before)
             return Took(before);
 
         var points = new List<TrackPoint>();
@@ -51,7 +51,7 @@ internal static class SendStretch
                 points.Add(point with { At = at });
         if (points.Count == 0)
             return Took(0);
-        if (await mine.Where(stretch => stretch.TaskId == id).SumAsync(stretch => stretch.Taken, stop) + points.Count > MostOnTask)
+        if (await mine.Where(stretch => stretch.TaskId == id).SumAsync(stretch => stretch.Taken, ct) + points.Count > MostOnTask)
             return Refusal.Of("track-full", $"一项任务每人最多记录{MostOnTask}个位置，已经记满，请关闭轨迹。").ToProblem();
         db.Add(
             new TrackStretch
@@ -68,12 +68,12 @@ internal static class SendStretch
         );
         try
         {
-            await db.Commit(new Act("task.track", "task", id, $"{task.Number} 上传轨迹{points.Count}个点"), stop);
+            await db.Commit(new Act("task.track", "task", id, $"{task.Number} 上传轨迹{points.Count}个点"), ct);
         }
         catch (DbUpdateException)
         {
             // The same stretch came twice at once.
-            if (!await known.AnyAsync(stop))
+            if (!await known.AnyAsync(ct))
                 throw;
         }
         live.Raise(TracksModule.Topic);

@@ -22,13 +22,13 @@ internal static class SetStream
         Desk<FieldTask> desk,
         IStreams streams,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (task, problem) = await outing.Enter(id, "stream", OutingSide.Headquarters, stop);
+        var (task, problem) = await outing.Enter(id, "stream", OutingSide.Headquarters, ct);
         if (problem is not null)
             return problem;
-        var stream = await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, stop);
+        var stream = await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct);
         if ((stream?.Version ?? 0) != request.Version)
             return Problems.ChangedByOther();
         var typed = Typed.Text(request.Address);
@@ -45,12 +45,12 @@ internal static class SetStream
             return Refusal.OfField("stream-address", "address", "视频地址应以rtsp://、http://或者https://开头，不带账号和密码。").ToProblem();
         stream ??= db.Add(new TaskStream { TaskId = id, Address = address.AbsoluteUri }).Entity;
         (stream.Address, stream.State, stream.Fault, stream.Since) = (address.AbsoluteUri, StreamState.Unprobed, "", db.Now);
-        stream.Found(await streams.Fault(stream.Address, stop), db.Now);
+        stream.Found(await streams.Fault(stream.Address, ct), db.Now);
         return await Keep($"登记现场视频：{stream.Says()}");
 
         async Task<NoContent> Keep(string line)
         {
-            await desk.Commit(task, desk.BeginChange(task, "stream", line, stop));
+            await desk.Commit(task, desk.BeginChange(task, "stream", line, ct));
             live.Raise(TracksModule.Topic);
             return TypedResults.NoContent();
         }

@@ -8,7 +8,7 @@ internal sealed class TaskTime(IReadOnlyList<(DateTimeOffset From, DateTimeOffse
     /// <summary>States in which the crew has to go, or is there.</summary>
     public static readonly TaskState[] Out = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite, TaskState.Rework];
 
-    public static async Task<TaskTime> Of(MattersDb db, FieldTask task, TrackRules rules, CancellationToken stop)
+    public static async Task<TaskTime> Of(MattersDb db, FieldTask task, TrackRules rules, CancellationToken ct)
     {
         var steps = await db
             .Steps.EvenWithheld()
@@ -20,7 +20,7 @@ internal sealed class TaskTime(IReadOnlyList<(DateTimeOffset From, DateTimeOffse
                 step.Kind,
                 step.ToState,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var spans = new List<(DateTimeOffset, DateTimeOffset)>();
         DateTimeOffset? since = null;
         foreach (var step in steps.Skip(steps.FindLastIndex(step => step.Kind is "task.dispatch" or "task.reassign")))

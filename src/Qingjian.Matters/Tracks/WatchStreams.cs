@@ -9,14 +9,14 @@ internal sealed class WatchStreams(MattersDb db, Desk<FieldTask> desk, IStreams 
 {
     private const int AtOnce = 16;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var watched = await db.Set<TaskStream>()
             .AsNoTracking()
             .Where(stream => db.Tasks.Any(task => task.Id == stream.TaskId && TaskTime.Out.Contains(task.State)))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var changed = new ConcurrentBag<TaskStream>();
-        await Parallel.ForEachAsync(watched, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = stop }, async (stream, limit) =>
+        await Parallel.ForEachAsync(watched, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = ct }, async (stream, limit) =>
         {
             var fault = await streams.Fault(stream.Address, limit);
             // A single lost call is no lost stream.
@@ -26,16 +26,16 @@ internal sealed class WatchStreams(MattersDb db, Desk<FieldTask> desk, IStreams 
                 changed.Add(stream);
         });
         foreach (var stream in changed)
-            await Note(stream, stop);
+            await Note(stream, ct);
     }
 
-    private async Task Note(TaskStream stream, CancellationToken stop)
+    private async Task Note(TaskStream stream, CancellationToken ct)
     {
-        var task = await db.Tasks.FirstAsync(each => each.Id == stream.TaskId, stop);
+        var task = await db.Tasks.FirstAsync(each => each.Id == stream.TaskId, ct);
         db.Update(stream);
         try
         {
-            await desk.Commit(task, desk.BeginChange(task, "stream-state", $"现场视频{stream.Says()}", stop));
+            await desk.Commit(task, desk.BeginChange(task, "stream-state", $"现场视频{stream.Says()}", ct));
             live.Raise(TracksModule.Topic);
         }
         catch (DbUpdateConcurrencyException)

@@ -32,8 +32,8 @@ public static class AlarmConditionsModule
     /// <summary>Gives the demo city's bureau a few conditions; does nothing in a house that has any.</summary>
     /// <param name="services">Of the house.</param>
     /// <param name="division">Division code of the city.</param>
-    /// <param name="stop">Cancels.</param>
-    public static async Task SeedAlarmConditions(this IServiceProvider services, string division, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public static async Task SeedAlarmConditions(this IServiceProvider services, string division, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System with
@@ -41,7 +41,7 @@ public static class AlarmConditionsModule
             Name = "市监控中心",
             Division = DivisionScope.Prefix(division),
         };
-        await scope.ServiceProvider.GetRequiredService<SeedConditions>().Run(stop);
+        await scope.ServiceProvider.GetRequiredService<SeedConditions>().Run(ct);
     }
 
     /// <summary>Maps the module's endpoints.</summary>

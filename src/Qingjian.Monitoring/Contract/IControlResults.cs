@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Contract;
 public interface IControlResults
 {
     /// <summary>One line for each enterprise under each order of these <see cref="WarningStage"/>s, by enterprise and time.</summary>
-    Task<IReadOnlyList<ControlKept>> Of(IReadOnlyCollection<string> stageIds, CancellationToken stop);
+    Task<IReadOnlyList<ControlKept>> Of(IReadOnlyCollection<string> stageIds, CancellationToken ct);
 }
 
 /// <param name="Measure">停产, 限产至70%.</param>

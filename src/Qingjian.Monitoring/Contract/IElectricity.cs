@@ -5,13 +5,13 @@ public interface IElectricity
 {
     /// <summary>What enterprises did, each in hours of its own; those without meters are left out.</summary>
     /// <param name="hours">By id of the enterprise.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyDictionary<string, PowerUse>> During(IReadOnlyDictionary<string, (DateTimeOffset From, DateTimeOffset Until)> hours, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyDictionary<string, PowerUse>> During(IReadOnlyDictionary<string, (DateTimeOffset From, DateTimeOffset Until)> hours, CancellationToken ct);
 
     /// <summary>Treatment out of step with production, and days on which an ordered stop or limit was not carried out; in no order.</summary>
     /// <param name="query">Area, days and a part of the enterprise's name.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<PowerBreach>> Breaches(ListQuery query, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<PowerBreach>> Breaches(ListQuery query, CancellationToken ct);
 }
 
 /// <summary>An enterprise in some hours, by its meters.</summary>

@@ -9,14 +9,14 @@ public interface IEmissionChanges
     /// <param name="baseline">First day of the baseline, which ends where the stretch begins.</param>
     /// <param name="from">Beginning of the stretch.</param>
     /// <param name="until">Exclusive. Only whole hours count.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     Task<IReadOnlyList<EmissionChange>> Of(
         IReadOnlyCollection<string> enterpriseIds,
         IReadOnlyCollection<string> factors,
         DateOnly baseline,
         DateTimeOffset from,
         DateTimeOffset until,
-        CancellationToken stop
+        CancellationToken ct
     );
 }
 

@@ -4,16 +4,16 @@ namespace Qingjian.Monitoring.Contract;
 public interface IEmittedAmounts
 {
     /// <summary>The sum of each enterprise that has amounts.</summary>
-    Task<IReadOnlyList<EmittedSum>> ByEnterprise(EmittedSlice slice, CancellationToken stop);
+    Task<IReadOnlyList<EmittedSum>> ByEnterprise(EmittedSlice slice, CancellationToken ct);
 
     /// <summary>The sum of each day that has amounts, in their order.</summary>
     /// <param name="slice">Of what.</param>
     /// <param name="enterpriseIds">Of these alone; null for all.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<EmittedDay>> ByDay(EmittedSlice slice, IReadOnlyCollection<string>? enterpriseIds, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<EmittedDay>> ByDay(EmittedSlice slice, IReadOnlyCollection<string>? enterpriseIds, CancellationToken ct);
 
     /// <summary>The sum of each outlet and factor of some enterprises, from one Beijing day to another, both included.</summary>
-    Task<IReadOnlyList<OutletSum>> ByOutlet(IReadOnlyCollection<string> enterpriseIds, DateOnly first, DateOnly last, CancellationToken stop);
+    Task<IReadOnlyList<OutletSum>> ByOutlet(IReadOnlyCollection<string> enterpriseIds, DateOnly first, DateOnly last, CancellationToken ct);
 }
 
 /// <summary>What one outlet emitted of one factor.</summary>

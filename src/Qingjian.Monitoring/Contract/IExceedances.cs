@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Contract;
 public interface IExceedances
 {
     /// <summary>Those of them that the caller sees, the earliest first.</summary>
-    Task<IReadOnlyList<ExceedanceCard>> Of(IReadOnlyCollection<string> verdictIds, CancellationToken stop);
+    Task<IReadOnlyList<ExceedanceCard>> Of(IReadOnlyCollection<string> verdictIds, CancellationToken ct);
 }
 
 /// <summary>One kept verdict.</summary>

@@ -11,17 +11,17 @@ public interface IImportedReadings
         DateTimeOffset until,
         int most,
         bool newestFirst,
-        CancellationToken stop
+        CancellationToken ct
     );
 
     /// <summary>Position of the newest change of the house; no lower one comes after it.</summary>
-    Task<long> LastChange(CancellationToken stop);
+    Task<long> LastChange(CancellationToken ct);
 
     /// <summary>The periods that were imported or changed behind one position and up to another, each with what it holds now.</summary>
-    Task<IReadOnlyList<ImportedReading>> Changed(long after, long last, CancellationToken stop);
+    Task<IReadOnlyList<ImportedReading>> Changed(long after, long last, CancellationToken ct);
 
     /// <summary>The files whose values are judged for an outlet on some days.</summary>
-    Task<IReadOnlyList<string>> FilesOf(string outletId, DateOnly first, DateOnly last, CancellationToken stop);
+    Task<IReadOnlyList<string>> FilesOf(string outletId, DateOnly first, DateOnly last, CancellationToken ct);
 }
 
 /// <summary>Where an imported value stands.</summary>

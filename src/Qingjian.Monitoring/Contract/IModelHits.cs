@@ -7,25 +7,25 @@ namespace Qingjian.Monitoring.Contract;
 public interface IModelHits
 {
     /// <summary>One hit, or null.</summary>
-    Task<ToldHit?> Find(string id, CancellationToken stop);
+    Task<ToldHit?> Find(string id, CancellationToken ct);
 
     /// <summary>The scored matters of hits that ended after an instant and after the last visit to their enterprise, without what is usual there. Of one
     /// enterprise only, where it is named.</summary>
     Task<IReadOnlyList<UnvisitedMatter>> Unvisited(
         DateTimeOffset since,
         Func<string, DateTimeOffset?> lastVisit,
-        CancellationToken stop,
+        CancellationToken ct,
         string? enterpriseId = null
     );
 
     /// <summary>Several by id; unknown and foreign ones are left out.</summary>
-    Task<IReadOnlyDictionary<string, ModelHit>> Hits(IEnumerable<string> ids, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, ModelHit>> Hits(IEnumerable<string> ids, CancellationToken ct);
 
     /// <summary>What was told to enforcement of some outlets, as far as its last window ended between two instants, both included.</summary>
-    Task<IReadOnlyList<ToldSuspicion>> Suspicions(IReadOnlyCollection<string> outletIds, DateTimeOffset first, DateTimeOffset last, CancellationToken stop);
+    Task<IReadOnlyList<ToldSuspicion>> Suspicions(IReadOnlyCollection<string> outletIds, DateTimeOffset first, DateTimeOffset last, CancellationToken ct);
 
     /// <summary>The hits of an area and some days by outlet, ready to be weighed again; refused where they are too many.</summary>
-    Task<Outcome<IReadOnlyList<OutletPast>>> Past(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken stop);
+    Task<Outcome<IReadOnlyList<OutletPast>>> Past(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct);
 }
 
 /// <summary>One hit, as far as it is counted.</summary>

@@ -16,7 +16,7 @@ public interface IModelThresholds
     /// <param name="from">First day.</param>
     /// <param name="to">Last day.</param>
     /// <param name="answered">Findings of which officers know the truth: they are reckoned first.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     Task<Outcome<ThresholdTrial>> Try(
         string code,
         IReadOnlyDictionary<string, decimal> thresholds,
@@ -24,7 +24,7 @@ public interface IModelThresholds
         DateOnly from,
         DateOnly to,
         IReadOnlySet<string> answered,
-        CancellationToken stop
+        CancellationToken ct
     );
 }
 

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Contract;
 public interface IOpenAlarms
 {
     /// <summary>Those of the last 24 hours.</summary>
-    Task<IReadOnlyList<OpenAlarm>> Lately(CancellationToken stop);
+    Task<IReadOnlyList<OpenAlarm>> Lately(CancellationToken ct);
 }
 
 /// <summary>警情 as other rooms see it.</summary>

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Contract;
 public interface IOrders
 {
     /// <summary>One order, scoped to the caller; null when missing or foreign.</summary>
-    Task<OrderCard?> Find(string orderId, CancellationToken stop);
+    Task<OrderCard?> Find(string orderId, CancellationToken ct);
 
     /// <summary>Closes an upheld order with what came of it (反馈督办结果): its clue was dismissed, or its case ended. Refused when the order
     /// is not upheld; closing it twice with the same words does nothing.</summary>
@@ -12,8 +12,8 @@ public interface IOrders
     /// <param name="result">Chinese sentence for the time line, e.g. 已立案并作出行政处罚决定（演环罚〔2026〕1号）.</param>
     /// <param name="path">Page of the case or clue, for the officers' time line, e.g. /cases/…</param>
     /// <param name="established">The exceedance stands: it was penalised, pardoned as minor, or passed to another authority.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<Outcome<OrderCard>> CloseOrder(string orderId, string result, string path, bool established, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<Outcome<OrderCard>> CloseOrder(string orderId, string result, string path, bool established, CancellationToken ct);
 }
 
 /// <summary>A supervision order as other rooms see it.</summary>

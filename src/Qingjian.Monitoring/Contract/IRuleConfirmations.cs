@@ -5,11 +5,11 @@ namespace Qingjian.Monitoring.Contract;
 public interface IRuleConfirmations
 {
     /// <summary>Whether the law file with this digest (64 hex digits) was confirmed.</summary>
-    Task<bool> IsConfirmed(string digest, CancellationToken stop);
+    Task<bool> IsConfirmed(string digest, CancellationToken ct);
 
     /// <summary>Of these digests, the law files that need a confirmation and lack it, by path. Digests of permits and
     /// of files that are not loaded are left out.</summary>
-    Task<IReadOnlyList<UnconfirmedRule>> Missing(IReadOnlyCollection<string> digests, CancellationToken stop);
+    Task<IReadOnlyList<UnconfirmedRule>> Missing(IReadOnlyCollection<string> digests, CancellationToken ct);
 }
 
 /// <summary>A rule that still has to be confirmed.</summary>

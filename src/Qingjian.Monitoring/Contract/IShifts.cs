@@ -4,5 +4,5 @@ namespace Qingjian.Monitoring.Contract;
 public interface IShifts
 {
     /// <summary>Whether the caller is on shift now, at a desk that answers for a division.</summary>
-    Task<bool> OnShiftFor(string division, CancellationToken stop);
+    Task<bool> OnShiftFor(string division, CancellationToken ct);
 }

@@ -8,11 +8,11 @@ public interface IStationCommands
     /// <param name="command">CN of the command table, downwards, e.g. 2061 or 3012.</param>
     /// <param name="fields">Field names on the wire to values, e.g. <c>BeginTime</c>.</param>
     /// <param name="askedBy">Who wants it: the audit record is his.</param>
-    /// <param name="stop">Cancels the sending, not the conversation.</param>
+    /// <param name="ct">Cancels the sending, not the conversation.</param>
     /// <returns>Refused with <c>logger-not-connected</c>, <c>command-under-way</c>, <c>command-unknown</c> or <c>command-fields</c>.</returns>
-    Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, Caller askedBy, CancellationToken stop);
+    Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, Caller askedBy, CancellationToken ct);
 
     /// <summary>The same for what the house sends by itself, in somebody's name.</summary>
-    Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, string askedBy, CancellationToken stop) =>
-        Send(mn, command, fields, Caller.System with { Name = askedBy }, stop);
+    Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, string askedBy, CancellationToken ct) =>
+        Send(mn, command, fields, Caller.System with { Name = askedBy }, ct);
 }

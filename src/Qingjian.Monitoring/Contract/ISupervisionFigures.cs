@@ -9,8 +9,8 @@ public interface ISupervisionFigures
     /// <param name="division">Area: a division code; everything below it counts.</param>
     /// <param name="from">First day of the data, and of issue for orders.</param>
     /// <param name="to">Last day.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<SupervisionFigures> Of(string division, DateOnly from, DateOnly to, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<SupervisionFigures> Of(string division, DateOnly from, DateOnly to, CancellationToken ct);
 
     /// <summary>Such counts, each with its definition and the way to the rows that it counted.</summary>
     /// <param name="figures">As <see cref="Of"/> gave them for this area and these days.</param>

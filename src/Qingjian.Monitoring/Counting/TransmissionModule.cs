@@ -38,12 +38,12 @@ public static class TransmissionModule
     }
 
     /// <summary>Records the basis of each gas flow of the demo city, unless one is recorded already.</summary>
-    public static async Task SeedDemoFlowBases(this IServiceProvider services, CancellationToken cancellationToken)
+    public static async Task SeedDemoFlowBases(this IServiceProvider services, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();
         var all = scope.ServiceProvider;
         all.GetRequiredService<CallerContext>().Current = Caller.System with { Name = "市监控中心" };
-        await SeedFlowBases.Run(all.GetRequiredService<MonitoringDb>(), all.GetRequiredService<FlowBases>(), cancellationToken);
+        await SeedFlowBases.Run(all.GetRequiredService<MonitoringDb>(), all.GetRequiredService<FlowBases>(), ct);
     }
 
     /// <summary>Maps the module's endpoints.</summary>

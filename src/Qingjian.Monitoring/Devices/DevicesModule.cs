@@ -49,12 +49,12 @@ public static class DevicesModule
 
     /// <summary>Furnishes the demo city with meters, linkages, control orders, samplers, quality checks and ledgers; does nothing in a house that has
     /// any.</summary>
-    public static async Task SeedDemoMeters(this IServiceProvider services, string file, CancellationToken stop)
+    public static async Task SeedDemoMeters(this IServiceProvider services, string file, CancellationToken ct)
     {
-        await SeedMeters.Run(services, file, stop);
-        await SeedSamplers.Run(services, stop);
-        await SeedQuality.Run(services, stop);
-        await SeedLedgers.Run(services, file, stop);
+        await SeedMeters.Run(services, file, ct);
+        await SeedSamplers.Run(services, ct);
+        await SeedQuality.Run(services, ct);
+        await SeedLedgers.Run(services, file, ct);
     }
 
     /// <summary>Maps the module's endpoints.</summary>

@@ -20,18 +20,18 @@ internal sealed class FittedSet(MonitoringDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         List<Fitted> all =
         [
             .. await db.Set<MeterPoint>()
                 .In(slice.Division)
                 .Select(one => new Fitted(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "用电监控"))
-                .ToListAsync(stop),
+                .ToListAsync(ct),
             .. await db.Set<Sampler>()
                 .In(slice.Division)
                 .Select(one => new Fitted(one.EnterpriseId, one.EnterpriseName, one.Division, one.CreatedAt, "自动留样"))
-                .ToListAsync(stop),
+                .ToListAsync(ct),
         ];
         return
         [

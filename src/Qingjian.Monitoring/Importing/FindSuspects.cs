@@ -11,9 +11,9 @@ internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules 
     private const int MostShown = 500;
 
     /// <inheritdoc cref="IExportKind.Suspects"/>
-    public async Task<IReadOnlyList<SuspectRows>> Of(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken stop)
+    public async Task<IReadOnlyList<SuspectRows>> Of(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct)
     {
-        var columns = SeriesColumns.Of(await sources.FactorCodes(stop), rules);
+        var columns = SeriesColumns.Of(await sources.FactorCodes(ct), rules);
         var (headings, codes) = (new SeriesHeadings(columns, words), SeriesColumns.Factors(columns).ToDictionary(each => each.Value, each => each.Key));
         // A heading that was read as the measured value of a factor, and is known today to be something else.
         var wrong = chosen
@@ -31,7 +31,7 @@ internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules 
         var uncovered = db
             .PastReadings.AsNoTracking()
             .Where(row => !db.ImportedRows.Any(later => later.OutletId == row.OutletId && later.Kind == row.Kind && later.Time == row.Time));
-        await foreach (var row in (wrong.Count > 0 ? uncovered : uncovered.Where(row => row.Flag != 'N')).AsAsyncEnumerable().WithCancellation(stop))
+        await foreach (var row in (wrong.Count > 0 ? uncovered : uncovered.Where(row => row.Flag != 'N')).AsAsyncEnumerable().WithCancellation(ct))
         {
             var reasons = wrong.Where(each => row.Figures.ContainsKey(each.Code)).Select(each => each.Why);
             foreach (var why in row is { Flag: not 'N', Figures.Count: > 1 } ? reasons.Append(OneFlag) : reasons)
@@ -40,7 +40,7 @@ internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules 
                 found[(row.OutletId, why)] = (row.Time < first ? row.Time : first, row.Time > last ? row.Time : last, rows + 1);
             }
         }
-        var outlets = await sources.DutiesOf([.. found.Keys.Select(key => key.OutletId).Distinct()], db.Today, stop);
+        var outlets = await sources.DutiesOf([.. found.Keys.Select(key => key.OutletId).Distinct()], db.Today, ct);
         return
         [
             .. (

@@ -40,16 +40,16 @@ internal sealed class ImportReadings(
     public SourceFile File { get; set; } = new(null, "");
 
     // Those of outlets with a logger stand first, as they did when batches began to wait in these columns.
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         SeriesColumns.Of(
             [
-                .. (await sources.MonitoredDuties(db.Today, stop))
+                .. (await sources.MonitoredDuties(db.Today, ct))
                     .Values.SelectMany(duty => duty.Factors)
                     .CountBy(factor => factor.Code)
                     .OrderByDescending(count => count.Value)
                     .ThenBy(count => count.Key, StringComparer.Ordinal)
                     .Select(count => count.Key)
-                    .Union(await sources.FactorCodes(stop)),
+                    .Union(await sources.FactorCodes(ct)),
             ],
             rules
         );
@@ -68,9 +68,9 @@ internal sealed class ImportReadings(
         SeriesTimes.AddFacts(facts, hints);
     }
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (known, read) = (owners ??= await sources.Owners(stop), new ReadValues(columns, rules));
+        var (known, read) = (owners ??= await sources.Owners(ct), new ReadValues(columns, rules));
         var seen = new Dictionary<(string, PeriodKind, DateTime, string), ImportRow>();
         var days = new Dictionary<(string, PeriodKind, DateTime), StoredDay>();
         var places = columns.Index().ToDictionary(each => each.Item.Title, each => each.Index);
@@ -91,10 +91,10 @@ internal sealed class ImportReadings(
                 cells.Fault(At, "监测时间早于2000年，请核对。");
             var named = cells.Optional(Factor) is { } word ? Named(cells, word, outlet) : "";
             if (!duties.TryGetValue(outlet.Id, out var duty))
-                duties[outlet.Id] = duty = (await sources.DutiesOf(outlet.Id, db.Today, stop))!;
+                duties[outlet.Id] = duty = (await sources.DutiesOf(outlet.Id, db.Today, ct))!;
             var day = time.Year < 2000 ? time.Date : time.Date.AddDays(-(DateOnly.FromDateTime(time).DayNumber % DaysAtOnce(kind)));
             if (!days.TryGetValue((outlet.Id, kind, day), out var stored))
-                days[(outlet.Id, kind, day)] = stored = await Stored(outlet.Id, kind, day, stop);
+                days[(outlet.Id, kind, day)] = stored = await Stored(outlet.Id, kind, day, ct);
             var before = stored.Imported.GetValueOrDefault(time);
             var values = read.Of(cells, row, inCells, named, duty, kind);
             // A stroke in place of a value takes back what an earlier file said, and else says nothing.
@@ -126,38 +126,38 @@ internal sealed class ImportReadings(
                 cells.Fault(At, "这个时段已经导入过，数值不同；要按文件更改，请勾选“更改已登记的内容”。");
             // Within one batch no file is the later one.
             foreach (var from in differences.Exists(change => change.From.Length > 0) ? values.Select(value => before!.Find(value.Code)?.From).Distinct() : [])
-                if (from is not null && from.FileId != File.Id && await keep.IsOwn(from.FileId, stop))
+                if (from is not null && from.FileId != File.Id && await keep.IsOwn(from.FileId, ct))
                     cells.Fault(At, $"本批的“{from.FileName}”也有这个时段，数值不同，已按它导入。这个文件才对的，请单独导入它。");
             foreach (var value in values.Where(value => value.Value.Flag is null && value.OpenFlag is null))
                 if (before?.Find(value.Code) is { } earlier && value.Value.Over(ImportedReadings.ValueOf(earlier)).Flag is { } kept)
                     cells.Note(value.Title, $"此前导入的“{ImportFlags.NameOf(kept)}”标记保留；要改为正常，请在标记列写明。");
             // What an earlier version imported has no file and cannot be judged, so it is taken again.
             var isNew = before is null || (differences.Count == 0 && values.Exists(value => before.Find(value.Code)?.From is null));
-            var one = cells.Close(Titles, () => keep.Add(outlet, kind, time, sent.Place(), values, stop)) with { Changes = isNew ? null : differences };
+            var one = cells.Close(Titles, () => keep.Add(outlet, kind, time, sent.Place(), values, ct)) with { Changes = isNew ? null : differences };
             if (one.IsGood || (values.Exists(value => value.OpenFlag is not null) && one.Faults.All(fault => fault.Column == places[Flag])))
                 preview.Add(outlet, kind, time, sent, values);
             return one;
         }
     }
 
-    public async Task Taken(CancellationToken stop)
+    public async Task Taken(CancellationToken ct)
     {
-        await keep.Correct(ImportId, stop);
+        await keep.Correct(ImportId, ct);
         live.Raise("readings");
     }
 
-    public Task<ImportVerdicts> Verdicts(CancellationToken stop) => preview.Verdicts(File.Name, stop);
+    public Task<ImportVerdicts> Verdicts(CancellationToken ct) => preview.Verdicts(File.Name, ct);
 
-    public Task Judge(string importId, CancellationToken stop) => keep.Judge(importId, stop);
+    public Task Judge(string importId, CancellationToken ct) => keep.Judge(importId, ct);
 
-    public Task<ImportJudging> Judging(string importId, CancellationToken stop) => keep.Judging(importId, stop);
+    public Task<ImportJudging> Judging(string importId, CancellationToken ct) => keep.Judging(importId, ct);
 
-    public Task<bool> Holds(string importId, CancellationToken stop) => keep.Standing(importId).AnyAsync(stop);
+    public Task<bool> Holds(string importId, CancellationToken ct) => keep.Standing(importId).AnyAsync(ct);
 
-    public Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken stop) => keep.Undo(importId, record, report, stop);
+    public Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct) => keep.Undo(importId, record, report, ct);
 
-    public Task<IReadOnlyList<SuspectRows>> Suspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken stop) =>
-        suspects.Of(chosen, stop);
+    public Task<IReadOnlyList<SuspectRows>> Suspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct) =>
+        suspects.Of(chosen, ct);
 
     // A platform has names of its own for outlets. Even where a firm has one registered outlet, the table may be of another.
     private SourceOutlet? Outlet(Cells cells, Owners known, SourceEnterprise owner)
@@ -217,7 +217,7 @@ internal sealed class ImportReadings(
     /// <param name="Sent">The values of the outlet's loggers.</param>
     private sealed record StoredDay(HashSet<(DateTime, string, decimal?)> Sent, Dictionary<DateTime, Reading> Imported);
 
-    private async Task<StoredDay> Stored(string outletId, PeriodKind kind, DateTime first, CancellationToken stop)
+    private async Task<StoredDay> Stored(string outletId, PeriodKind kind, DateTime first, CancellationToken ct)
     {
         var (from, until) = (BeijingTime.InstantOf(first), BeijingTime.InstantOf(first.AddDays(DaysAtOnce(kind))));
         var sent =
@@ -225,7 +225,7 @@ internal sealed class ImportReadings(
             from reading in readings.Of(station.Mn, kind, @from, until)
             from factor in reading.Factors
             select (BeijingTime.ClockOf(reading.Time), factor.Code, factor.Value);
-        return new([.. sent], (await imported.Of(outletId, kind, from, until, stop)).ToDictionary(reading => BeijingTime.ClockOf(reading.Time)));
+        return new([.. sent], (await imported.Of(outletId, kind, from, until, ct)).ToDictionary(reading => BeijingTime.ClockOf(reading.Time)));
     }
 
     private static List<CellChange> Differences(Reading? before, List<ReadValue> values, Dictionary<string, int> places) =>

@@ -32,19 +32,19 @@ internal sealed class JudgeImports(
     // By then the daily counts have closed the day before.
     private static readonly TimeSpan AfterMidnight = TimeSpan.FromHours(3);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        while (await Round(stop))
+        while (await Round(ct))
             live.Raise("imports");
     }
 
-    private async Task<bool> Round(CancellationToken stop)
+    private async Task<bool> Round(CancellationToken ct)
     {
         var now = gateway.Now;
         var due = gateway.ImportedSpans.Where(span => span.DueAt <= now);
-        if (await due.MinAsync(span => span.NextDay, stop) is not { } first)
+        if (await due.MinAsync(span => span.NextDay, ct) is not { } first)
             return false;
-        var spans = await due.Where(span => span.NextDay == first).OrderBy(span => span.OutletId).ThenBy(span => span.Rank).Take(DaysAtOnce).ToListAsync(stop);
+        var spans = await due.Where(span => span.NextDay == first).OrderBy(span => span.OutletId).ThenBy(span => span.Rank).Take(DaysAtOnce).ToListAsync(ct);
         if (spans.Count == 0)
             return true;
         var until = first.AddDays(DaysAtOnce / spans.Count);
@@ -61,12 +61,12 @@ internal sealed class JudgeImports(
                 row.Kind,
                 row.Time,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // What was never judged has nothing to withdraw.
         var judged = await gateway
             .ImportedSpans.Where(span => outlets.Contains(span.OutletId) && span.Judged && span.LastDay >= first && span.FirstDay < until)
             .Select(span => span.OutletId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         var days = periods
             .Where(row => spanOf.ContainsKey((row.OutletId, row.Rank)) && judged.Contains(row.OutletId))
             .GroupBy(row => (row.OutletId, Day: BeijingTime.DayOf(row.Time)))
@@ -77,10 +77,10 @@ internal sealed class JudgeImports(
                 IsOver(day.Key.OutletId, day.Key.Day, now)
             ))
             .ToList();
-        await Judge(days, spans.Exists(span => span.Undone) ? await imported.Judged(outlets, from, to, stop) : null, stop);
+        await Judge(days, spans.Exists(span => span.Undone) ? await imported.Judged(outlets, from, to, ct) : null, ct);
         foreach (var span in spans)
-            await MoveOn(span, until, now, judged.Contains(span.OutletId), stop);
-        await gateway.Commit(new Act("import.judge", "import", spans[0].ImportId, $"判定导入的监测数据：{first:yyyy-MM-dd}起，{outlets.Count}个排放口"), stop);
+            await MoveOn(span, until, now, judged.Contains(span.OutletId), ct);
+        await gateway.Commit(new Act("import.judge", "import", spans[0].ImportId, $"判定导入的监测数据：{first:yyyy-MM-dd}起，{outlets.Count}个排放口"), ct);
         gateway.ChangeTracker.Clear();
         return true;
     }
@@ -90,26 +90,26 @@ internal sealed class JudgeImports(
         day < BeijingTime.DayOf(now - (gather.StationsOf(outletId, day).Count > 0 ? options.Value.CloseDayAfter : TimeSpan.Zero));
 
     /// <param name="left">Where an import was taken back, the imported values that still stand; else null.</param>
-    private async Task Judge(List<JudgeDays.Wanted> days, ILookup<string, Contract.Reading>? left, CancellationToken stop)
+    private async Task Judge(List<JudgeDays.Wanted> days, ILookup<string, Contract.Reading>? left, CancellationToken ct)
     {
         if (days.Count == 0)
             return;
-        await using var mine = await turn.Take(db, stop);
+        await using var mine = await turn.Take(db, ct);
         var unjudged = new List<UnjudgedDay>();
-        var fresh = await judge.Judge(days, unjudged, stop);
-        var gone = left is null ? [] : await WithoutValues(days, left, stop);
+        var fresh = await judge.Judge(days, unjudged, ct);
+        var gone = left is null ? [] : await WithoutValues(days, left, ct);
         var places = gone.Select(row => (row.OutletId, row.Period, row.Slot)).ToHashSet();
         var empty = left is null ? [] : days.Where(day => IsEmpty(day, left)).Select(day => (day.OutletId, day.Day)).ToHashSet();
         fresh.RemoveAll(each =>
             places.Contains((each.Row.OutletId, each.Row.Period, each.Row.Slot)) || empty.Contains((each.Row.OutletId, DateOnly.FromDateTime(each.Row.Start)))
         );
-        await write.Write(fresh, left is null ? "导入数据后判定" : "撤销导入后重新判定", [], stop);
-        await write.Withdraw(gone, "导入已撤销", stop);
-        await note.Write(unjudged, stop);
+        await write.Write(fresh, left is null ? "导入数据后判定" : "撤销导入后重新判定", [], ct);
+        await write.Withdraw(gone, "导入已撤销", ct);
+        await note.Write(unjudged, ct);
     }
 
     // Stored verdicts of which no factor has a value any more, from a file or from a logger.
-    private async Task<List<JudgedRow>> WithoutValues(List<JudgeDays.Wanted> days, ILookup<string, Contract.Reading> left, CancellationToken stop)
+    private async Task<List<JudgedRow>> WithoutValues(List<JudgeDays.Wanted> days, ILookup<string, Contract.Reading> left, CancellationToken ct)
     {
         var (rows, gone) = (new JudgedRows(db), new List<JudgedRow>());
         foreach (var day in days)
@@ -120,7 +120,7 @@ internal sealed class JudgeImports(
                 .Where(each => each.Kind == PeriodKind.Hour && BeijingTime.DayOf(each.Time) == day.Day)
                 .ToDictionary(each => BeijingTime.ClockOf(each.Time));
             foreach (
-                var row in (await rows.Read(LimitPeriod.Hour, [day.OutletId], first, first + 23, stop)).Values.Where(row => day.Hours.Contains(row.Start.Hour))
+                var row in (await rows.Read(LimitPeriod.Hour, [day.OutletId], first, first + 23, ct)).Values.Where(row => day.Hours.Contains(row.Start.Hour))
             )
                 if (
                     damaged.OrNull(() => gather.Sent(day.OutletId, day.Day, row.Start.Hour, row.Start.Hour + 1)) is { } sent
@@ -128,7 +128,7 @@ internal sealed class JudgeImports(
                 )
                     gone.Add(row);
             if (IsEmpty(day, left))
-                gone.AddRange((await rows.Read(LimitPeriod.Day, [day.OutletId], whole, whole, stop)).Values);
+                gone.AddRange((await rows.Read(LimitPeriod.Day, [day.OutletId], whole, whole, ct)).Values);
         }
         return gone;
     }
@@ -137,7 +137,7 @@ internal sealed class JudgeImports(
         left[day.OutletId].All(each => BeijingTime.DayOf(each.Time) != day.Day)
         && damaged.OrNull(() => gather.Sent(day.OutletId, day.Day, 0, 24)) is { Count: 0 };
 
-    private async Task MoveOn(ImportedSpan span, DateOnly until, DateTimeOffset now, bool judged, CancellationToken stop)
+    private async Task MoveOn(ImportedSpan span, DateOnly until, DateTimeOffset now, bool judged, CancellationToken ct)
     {
         if (until <= span.LastDay)
         {
@@ -154,6 +154,6 @@ internal sealed class JudgeImports(
         foreach (var kind in new[] { PeriodKind.Minute, PeriodKind.Hour, PeriodKind.Day })
             await gateway
                 .ImportedRows.Where(row => row.OutletId == span.OutletId && row.Kind == kind && row.Time >= from && row.Time < to && row.Rank == span.Rank)
-                .ExecuteDeleteAsync(stop);
+                .ExecuteDeleteAsync(ct);
     }
 }

@@ -22,18 +22,18 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
     }
 
     /// <summary>Adds a row to the pending changes.</summary>
-    public async Task<Act?> Add(SourceOutlet outlet, PeriodKind kind, DateTime time, string place, IReadOnlyList<ReadValue> values, CancellationToken stop)
+    public async Task<Act?> Add(SourceOutlet outlet, PeriodKind kind, DateTime time, string place, IReadOnlyList<ReadValue> values, CancellationToken ct)
     {
         var day = DateOnly.FromDateTime(time);
         // The commit that began the span may have failed, and another import may have taken its rank.
         if (
             !ranks.TryGetValue(outlet.Id, out var rank)
-            || await db.ImportedSpans.FindAsync([outlet.Id, rank], stop) is not { } span
+            || await db.ImportedSpans.FindAsync([outlet.Id, rank], ct) is not { } span
             || span.ImportId != import.Id
         )
         {
             ranks[outlet.Id] = rank =
-                1 + (await db.ImportedSpans.IgnoreQueryFilters().Where(each => each.OutletId == outlet.Id).MaxAsync(each => (int?)each.Rank, stop) ?? 0);
+                1 + (await db.ImportedSpans.IgnoreQueryFilters().Where(each => each.OutletId == outlet.Id).MaxAsync(each => (int?)each.Rank, ct) ?? 0);
             span = new()
             {
                 OutletId = outlet.Id,
@@ -68,21 +68,21 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
     public IQueryable<ImportedSpan> Standing(string importId) => db.ImportedSpans.Where(span => span.ImportId == importId && !span.Undone);
 
     /// <summary>Whether a file belongs to the import that is being checked or taken.</summary>
-    public async Task<bool> IsOwn(string fileId, CancellationToken stop) =>
-        own.TryGetValue(fileId, out var known) ? known : own[fileId] = await Standing(import.Id).AnyAsync(span => span.FileId == fileId, stop);
+    public async Task<bool> IsOwn(string fileId, CancellationToken ct) =>
+        own.TryGetValue(fileId, out var known) ? known : own[fileId] = await Standing(import.Id).AnyAsync(span => span.FileId == fileId, ct);
 
-    public async Task Judge(string importId, CancellationToken stop)
+    public async Task Judge(string importId, CancellationToken ct)
     {
         db.ChangeTracker.Clear();
-        await using var transaction = await db.Database.BeginTransactionAsync(stop);
-        var outlets = await Again(Standing(importId), set => set.SetProperty(span => span.Judged, true), stop);
-        await db.Commit(new Act("import.judge", "import", importId, $"判定导入的监测数据，{outlets}个排放口时段"), stop);
-        await transaction.CommitAsync(stop);
+        await using var transaction = await db.Database.BeginTransactionAsync(ct);
+        var outlets = await Again(Standing(importId), set => set.SetProperty(span => span.Judged, true), ct);
+        await db.Commit(new Act("import.judge", "import", importId, $"判定导入的监测数据，{outlets}个排放口时段"), ct);
+        await transaction.CommitAsync(ct);
         live.Raise("imports");
     }
 
     /// <summary>An import that is not judged itself may correct one that is.</summary>
-    public Task Correct(string importId, CancellationToken stop) =>
+    public Task Correct(string importId, CancellationToken ct) =>
         Again(
             Standing(importId)
                 .Where(span =>
@@ -92,19 +92,19 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
                     )
                 ),
             _ => { },
-            stop
+            ct
         );
 
-    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken stop)
+    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
     {
-        var spans = await Standing(importId).AsNoTracking().OrderBy(span => span.FileName).ThenBy(span => span.OutletId).ToListAsync(stop);
-        var outlets = await sources.DutiesOf([.. spans.Select(span => span.OutletId).Distinct()], db.Today, stop);
+        var spans = await Standing(importId).AsNoTracking().OrderBy(span => span.FileName).ThenBy(span => span.OutletId).ToListAsync(ct);
+        var outlets = await sources.DutiesOf([.. spans.Select(span => span.OutletId).Distinct()], db.Today, ct);
         var followed = await Standing(importId)
             .Where(span =>
                 db.ImportedSpans.Any(later => later.OutletId == span.OutletId && later.Rank > span.Rank && later.ImportId != importId && !later.Undone)
             )
             .Select(span => span.OutletId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         foreach (var span in spans)
         {
             var outlet = outlets.GetValueOrDefault(span.OutletId)?.Outlet;
@@ -116,14 +116,14 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
         }
         if (record is null)
             return;
-        await using var transaction = await db.Database.BeginTransactionAsync(stop);
-        await Again(Standing(importId), set => set.SetProperty(span => span.Undone, true), stop);
-        await db.Commit(record(), stop);
-        await transaction.CommitAsync(stop);
+        await using var transaction = await db.Database.BeginTransactionAsync(ct);
+        await Again(Standing(importId), set => set.SetProperty(span => span.Undone, true), ct);
+        await db.Commit(record(), ct);
+        await transaction.CommitAsync(ct);
         live.Raise("readings");
     }
 
-    public async Task<ImportJudging> Judging(string importId, CancellationToken stop)
+    public async Task<ImportJudging> Judging(string importId, CancellationToken ct)
     {
         var spans = await Standing(importId)
             .Select(span => new
@@ -135,7 +135,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
                 span.NextDay,
                 span.DueAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (spans.Count == 0)
             return new(false, 0, 0, null);
         var outlet = spans.Select(span => span.OutletId).Distinct().ToList() is [var one] ? $"&outletId={one}" : "";
@@ -151,7 +151,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
     private Task<int> Again(
         IQueryable<ImportedSpan> spans,
         Action<Microsoft.EntityFrameworkCore.Query.UpdateSettersBuilder<ImportedSpan>> change,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var now = db.Now;
@@ -162,7 +162,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
                         .SetProperty(span => span.DueAt, now)
                         .SetProperty(span => span.Version, span => span.Version + 1)
                 ),
-            stop
+            ct
         );
     }
 }

@@ -38,7 +38,7 @@ internal sealed class PreviewVerdicts(
     public void Add(SourceOutlet outlet, PeriodKind kind, DateTime time, ImportRow row, List<ReadValue> values) =>
         rows.Add(new(outlet, kind, time, row.Number, row.Sheet, values));
 
-    public async Task<ImportVerdicts> Verdicts(string file, CancellationToken stop)
+    public async Task<ImportVerdicts> Verdicts(string file, CancellationToken ct)
     {
         var tally = new VerdictTally();
         foreach (var same in rows.GroupBy(row => (row.Outlet.Id, row.Kind)))
@@ -59,7 +59,7 @@ internal sealed class PreviewVerdicts(
         foreach (var day in rows.Where(row => row.Kind != PeriodKind.Minute).GroupBy(row => DateOnly.FromDateTime(row.Time)).OrderBy(day => day.Key))
         {
             var outlets = day.Select(row => row.Outlet.Id).Distinct().ToList();
-            var (duties, decided) = (await sources.DutiesOf(outlets, day.Key, stop), await judge.DecisionsOf(outlets, day.Key, stop));
+            var (duties, decided) = (await sources.DutiesOf(outlets, day.Key, ct), await judge.DecisionsOf(outlets, day.Key, ct));
             foreach (var same in day.GroupBy(row => row.Outlet))
                 if (!same.Key.Closed && OutletLaw.Of(book, duties[same.Key.Id]) is { } law)
                     damaged.OrNull(() => Day(law, decided(same.Key.Id), [.. same], tally));

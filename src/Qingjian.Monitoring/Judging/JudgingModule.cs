@@ -107,15 +107,15 @@ public static class JudgingModule
         services.AddScoped<TSheet>().AddScoped<IImportKind>(all => ActivatorUtilities.CreateInstance<RuleImport>(all, all.GetRequiredService<TSheet>()));
 
     /// <summary>Gives the rules that were put in force while the house ran to the law; once at start, after the migrations.</summary>
-    public static Task RecallRules(this IServiceProvider services, CancellationToken stop) => services.GetRequiredService<EnactedDrafts>().Renew(stop);
+    public static Task RecallRules(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<EnactedDrafts>().Renew(ct);
 
     /// <summary>Confirms the shipped standards of the demo city's outlets.</summary>
-    public static async Task SeedDemoStandards(this IServiceProvider services, CancellationToken stop)
+    public static async Task SeedDemoStandards(this IServiceProvider services, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();
         var all = scope.ServiceProvider;
         all.GetRequiredService<CallerContext>().Current = Caller.System with { Name = "市局法规科", PostTitle = "法制审核" };
-        await SeedStandards.Run(all.GetRequiredService<MonitoringDb>(), all.GetRequiredService<ILawInForce>().Book, all.GetRequiredService<ISources>(), stop);
+        await SeedStandards.Run(all.GetRequiredService<MonitoringDb>(), all.GetRequiredService<ILawInForce>().Book, all.GetRequiredService<ISources>(), ct);
     }
 
     /// <summary>Maps the module's endpoints.</summary>

@@ -126,13 +126,13 @@ public static class GatewayModule
     /// power lives on for a minute. Programs of a cluster wait only for one that serves alone.</summary>
     /// <param name="services">Of the program.</param>
     /// <param name="say">Told once, in Chinese, when there is something to wait for.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <exception cref="UnfitStoreException">It is written still: another program runs.</exception>
-    public static async Task WaitForStores(this IServiceProvider services, Action<string> say, CancellationToken stop)
+    public static async Task WaitForStores(this IServiceProvider services, Action<string> say, CancellationToken ct)
     {
         var house = services.GetRequiredService<HouseStore>();
         if (house.Kind == StorageKind.Postgres)
-            await PostgresWriter.WaitForTurn(house.Postgres, services.GetRequiredService<Node>().Clustered, say, stop);
+            await PostgresWriter.WaitForTurn(house.Postgres, services.GetRequiredService<Node>().Clustered, say, ct);
     }
 
     /// <summary>Endpoints of gateway and readings.</summary>

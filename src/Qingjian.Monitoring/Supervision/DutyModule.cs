@@ -21,11 +21,11 @@ public static class DutyModule
     /// <summary>Puts people on the demo city's desk; does nothing where a roster is there.</summary>
     /// <param name="services">Of the house.</param>
     /// <param name="division">Division code of the city.</param>
-    /// <param name="stop">Cancels.</param>
-    public static async Task SeedDutyRoster(this IServiceProvider services, string division, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public static async Task SeedDutyRoster(this IServiceProvider services, string division, CancellationToken ct)
     {
         await using var scope = services.AsHouse();
-        await scope.ServiceProvider.GetRequiredService<DemoRoster>().Run(division, stop);
+        await scope.ServiceProvider.GetRequiredService<DemoRoster>().Run(division, ct);
     }
 
     /// <summary>Maps the desk's endpoints.</summary>

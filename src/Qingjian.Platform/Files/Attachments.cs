@@ -48,7 +48,7 @@ public static class Attachments
         bool searches
     )
         where TDb : ModuleDb =>
-        services.AddSingleton(new AttachedTo(reader, searches, (scope, fileId, stop) => holding(scope.GetRequiredService<TDb>(), fileId).AnyAsync(stop)));
+        services.AddSingleton(new AttachedTo(reader, searches, (scope, fileId, ct) => holding(scope.GetRequiredService<TDb>(), fileId).AnyAsync(ct)));
 }
 
 /// <summary>One kind of things with attachments.</summary>

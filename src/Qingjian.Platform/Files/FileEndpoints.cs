@@ -21,14 +21,14 @@ internal static class FileEndpoints
         files.MapGet("/{id}/about", About).Requires(Duty.SignedIn).WithSummary("文件的名称、大小和摘要");
     }
 
-    private static async Task<Results<Ok<FileView>, ProblemHttpResult>> Save(IFormFile file, FileStore store, CallerContext caller, CancellationToken stop)
+    private static async Task<Results<Ok<FileView>, ProblemHttpResult>> Save(IFormFile file, FileStore store, CallerContext caller, CancellationToken ct)
     {
         var who = caller.Current;
         if (who.Together.Count > 0)
             return Problems.ChooseEnterprise();
         await using var content = file.OpenReadStream();
         var division = who.DivisionCode;
-        var saved = await store.Save(content, file.FileName, division, who.EnterpriseId, FileKinds.Most, stop);
+        var saved = await store.Save(content, file.FileName, division, who.EnterpriseId, FileKinds.Most, ct);
         return saved.Try(out var kept, out var why) ? TypedResults.Ok(FileView.Of(kept)) : why.ToProblem();
     }
 
@@ -37,9 +37,9 @@ internal static class FileEndpoints
         FileStore store,
         FileReaders readers,
         HttpContext http,
-        CancellationToken stop
-    ) => await readers.Find(id, stop) is { } file ? store.Show(file, http) : Problems.NotFound();
+        CancellationToken ct
+    ) => await readers.Find(id, ct) is { } file ? store.Show(file, http) : Problems.NotFound();
 
-    private static async Task<Results<Ok<FileView>, ProblemHttpResult>> About(string id, FileReaders readers, CancellationToken stop) =>
-        await readers.Find(id, stop) is { } file ? TypedResults.Ok(FileView.Of(file)) : Problems.NotFound();
+    private static async Task<Results<Ok<FileView>, ProblemHttpResult>> About(string id, FileReaders readers, CancellationToken ct) =>
+        await readers.Find(id, ct) is { } file ? TypedResults.Ok(FileView.Of(file)) : Problems.NotFound();
 }

@@ -26,15 +26,15 @@ public sealed class FileParts
     /// <param name="upload">Name of the upload.</param>
     /// <param name="index">From 0.</param>
     /// <param name="bytes">The whole part.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <exception cref="IOException">The disk is full, which a request answers as 507 <c>disk-full</c>.</exception>
-    public async Task Put(string upload, int index, ReadOnlyMemory<byte> bytes, CancellationToken stop)
+    public async Task Put(string upload, int index, ReadOnlyMemory<byte> bytes, CancellationToken ct)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(index);
         var folder = FolderOf(upload);
         if (shared is not null)
         {
-            await shared.Put(upload, index, bytes, clock.GetUtcNow(), stop);
+            await shared.Put(upload, index, bytes, clock.GetUtcNow(), ct);
             return;
         }
         DiskReserve.Demand(Path.GetDirectoryName(root)!, bytes.Length);
@@ -45,7 +45,7 @@ public sealed class FileParts
         {
             using (var file = File.OpenHandle(torn, FileMode.CreateNew, FileAccess.Write))
             {
-                await RandomAccess.WriteAsync(file, bytes, 0, stop);
+                await RandomAccess.WriteAsync(file, bytes, 0, ct);
                 RandomAccess.FlushToDisk(file);
             }
             File.Move(torn, PathOf(folder, index), overwrite: true);
@@ -137,7 +137,7 @@ internal sealed class ForgetAbandonedParts(FileParts parts) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromHours(6);
 
-    public Task Run(CancellationToken stop)
+    public Task Run(CancellationToken ct)
     {
         parts.ForgetAbandoned();
         return Task.CompletedTask;

@@ -7,25 +7,25 @@ namespace Qingjian.Platform.Files;
 internal sealed class FileReaders(PlatformDb db, IEnumerable<AttachedTo> attached, IEnumerable<EnteredBy> entering, IServiceProvider scope)
 {
     /// <summary>The file of an id, if the caller may open it.</summary>
-    public async Task<StoredFile?> Find(string id, CancellationToken stop) =>
-        await db.Files.IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(file => file.Id == id, stop) is { } found && await Opens(found, stop)
+    public async Task<StoredFile?> Find(string id, CancellationToken ct) =>
+        await db.Files.IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(file => file.Id == id, ct) is { } found && await Opens(found, ct)
             ? found
             : null;
 
-    public async Task<bool> Opens(StoredFile file, CancellationToken stop)
+    public async Task<bool> Opens(StoredFile file, CancellationToken ct)
     {
         var (who, official) = (db.Caller, db.ScopeReader is not null);
-        if (official && await db.IsSealedFrom(file.Id, who.PersonId, stop))
+        if (official && await db.IsSealedFrom(file.Id, who.PersonId, ct))
             return false;
         if (IsOwn(file))
             return true;
         // Another authority opens the bureau's files through the transfer that names them.
         if (who.IsOutside)
             return false;
-        if (official && await IsEntered(file, stop))
+        if (official && await IsEntered(file, ct))
             return true;
         foreach (var kind in attached.Where(kind => who.May(kind.Reader)).OrderBy(kind => kind.Searches))
-            if (await kind.Names(scope, file.Id, stop))
+            if (await kind.Names(scope, file.Id, ct))
                 return true;
         return false;
     }
@@ -35,7 +35,7 @@ internal sealed class FileReaders(PlatformDb db, IEnumerable<AttachedTo> attache
         db.Caller.EnterpriseId is not null ? file.EnterpriseId is not null && db.ScopeEnterprises.Contains(file.EnterpriseId) : db.Caller.Is(file.By);
 
     // An entry of an earlier version has the digest alone; it cannot mean a file that came after it.
-    private async Task<bool> IsEntered(StoredFile file, CancellationToken stop)
+    private async Task<bool> IsEntered(StoredFile file, CancellationToken ct)
     {
         var area = db.Caller.Division;
         var types = await db
@@ -43,7 +43,7 @@ internal sealed class FileReaders(PlatformDb db, IEnumerable<AttachedTo> attache
             .Where(entry => entry.FileId == file.Id || (entry.FileId == null && file.At <= entry.At))
             .Select(entry => entry.ObjectType)
             .Distinct()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return types.Exists(type => db.Caller.May(entering.FirstOrDefault(kind => kind.ObjectType == type)?.Reader ?? Duty.ReadCases));
     }
 }

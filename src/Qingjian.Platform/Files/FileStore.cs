@@ -66,9 +66,9 @@ public sealed class FileStore
     /// <param name="division">Division of the object it belongs to.</param>
     /// <param name="enterpriseId">Enterprise whose users may see it; null for the office only.</param>
     /// <param name="most">Size limit in bytes.</param>
-    /// <param name="stop">Cancels.</param>
-    public Task<Outcome<StoredFile>> Save(Stream content, string name, string division, string? enterpriseId, long most, CancellationToken stop) =>
-        Save(content, name, division, enterpriseId, most, static _ => null, stop);
+    /// <param name="ct">Cancels.</param>
+    public Task<Outcome<StoredFile>> Save(Stream content, string name, string division, string? enterpriseId, long most, CancellationToken ct) =>
+        Save(content, name, division, enterpriseId, most, static _ => null, ct);
 
     /// <summary>The same for a place that takes only some kinds: <paramref name="unwanted"/> is asked with the media type that the content has, and of what it
     /// refuses nothing is kept.</summary>
@@ -79,7 +79,7 @@ public sealed class FileStore
         string? enterpriseId,
         long most,
         Func<string, Refusal?> unwanted,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         Take(
             content,
@@ -91,7 +91,7 @@ public sealed class FileStore
                 file.Size == 0 ? Refusal.Of("file-empty", "文件是空的，请重新选择。")
                 : file.Type == FileKinds.Unknown ? Refusal.Of("file-kind", Unknown(name))
                 : unwanted(file.Type),
-            stop
+            ct
         );
 
     /// <summary>Stores what an officer brings, for the office only, up to <see cref="FileKinds.MostInParts"/> bytes. No kind is refused: an unknown one is kept
@@ -100,8 +100,8 @@ public sealed class FileStore
     /// <param name="name">Name as sent.</param>
     /// <param name="division">Division of the object it belongs to.</param>
     /// <param name="sha256">Hexadecimal SHA-256 that the sender took; null where he could take none.</param>
-    /// <param name="stop">Cancels.</param>
-    public Task<Outcome<StoredFile>> Keep(Stream content, string name, string division, string? sha256, CancellationToken stop) =>
+    /// <param name="ct">Cancels.</param>
+    public Task<Outcome<StoredFile>> Keep(Stream content, string name, string division, string? sha256, CancellationToken ct) =>
         Take(
             content,
             name,
@@ -112,7 +112,7 @@ public sealed class FileStore
                 sha256 is null || file.Sha256.Equals(sha256, StringComparison.OrdinalIgnoreCase)
                     ? null
                     : Refusal.Of("file-digest", "收到的文件与发出时的摘要不一致，没有保存。请重新上传。"),
-            stop
+            ct
         );
 
     /// <summary>Opens a file as a viewer would: a picture is decoded, the container of a film or sound is walked to its end. A document has
@@ -126,35 +126,35 @@ public sealed class FileStore
 
     /// <summary>Files by id that the caller may attach to something, or that a thing names which he has read: those that he may open
     /// (<see cref="Attachments"/>) and, for the house and those who work on cases, what a colleague uploaded in their area.</summary>
-    public async Task<IReadOnlyList<StoredFile>> Find(IReadOnlyCollection<string> ids, CancellationToken stop)
+    public async Task<IReadOnlyList<StoredFile>> Find(IReadOnlyCollection<string> ids, CancellationToken ct)
     {
         var byArea = db.Caller.Role is null || db.Caller.EnterpriseId is not null || db.Caller.May(Duty.ReadCases);
-        var found = byArea ? await db.Files.AsNoTracking().Where(f => ids.Contains(f.Id)).ToListAsync(stop) : [];
+        var found = byArea ? await db.Files.AsNoTracking().Where(f => ids.Contains(f.Id)).ToListAsync(ct) : [];
         List<string> others = [.. ids.Except(found.Select(file => file.Id))];
         if (others.Count == 0)
             return found;
         var readers = scope.GetRequiredService<FileReaders>();
-        foreach (var file in await FindNamed(others, stop))
-            if (await readers.Opens(file, stop))
+        foreach (var file in await FindNamed(others, ct))
+            if (await readers.Opens(file, ct))
                 found.Add(file);
         return found;
     }
 
     /// <summary>Refuses the field <c>fileIds</c> unless the caller may see every file that it names.</summary>
-    public async Task<Refusal?> Lacking(IReadOnlyList<string>? ids, CancellationToken stop) =>
-        ids is null || (await Find(ids, stop)).Count == ids.Distinct().Count()
+    public async Task<Refusal?> Lacking(IReadOnlyList<string>? ids, CancellationToken ct) =>
+        ids is null || (await Find(ids, ct)).Count == ids.Distinct().Count()
             ? null
             : Refusal.OfField("no-file", "fileIds", "没有找到上传的文件，请重新上传。");
 
     /// <summary>Files that the caller may see through a thing that names them, wherever they were uploaded; oldest first.</summary>
-    public async Task<IReadOnlyList<StoredFile>> FindNamed(IReadOnlyCollection<string> ids, CancellationToken stop) =>
-        await db.Files.IgnoreQueryFilters().AsNoTracking().Where(f => ids.Contains(f.Id)).OrderBy(f => f.At).ToListAsync(stop);
+    public async Task<IReadOnlyList<StoredFile>> FindNamed(IReadOnlyCollection<string> ids, CancellationToken ct) =>
+        await db.Files.IgnoreQueryFilters().AsNoTracking().Where(f => ids.Contains(f.Id)).OrderBy(f => f.At).ToListAsync(ct);
 
     /// <summary>Files that acts on some objects entered into the evidence log, each with the id of its object, wherever they were uploaded. The caller
     /// has checked the objects.</summary>
     public async Task<IReadOnlyList<(string ObjectId, StoredFile File)>> EnteredBy(
         IReadOnlyCollection<(string Type, string Id)> objects,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (types, ids) = (objects.Select(each => each.Type).Distinct().ToList(), objects.Select(each => each.Id).ToList());
@@ -168,13 +168,13 @@ public sealed class FileStore
         )
             .IgnoreQueryFilters()
             .AsNoTracking()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. found.DistinctBy(each => each.file.Sha256).Select(each => (each.ObjectId, each.file))];
     }
 
     /// <summary>Ids of all uploads that were <see cref="Act.TakeIn">handed in</see> to some objects. An entry of an earlier version has the digest alone:
     /// of equal files it means the last that the same person had uploaded by then, else the last of anybody.</summary>
-    public async Task<IReadOnlyList<string>> HandedTo(IReadOnlyCollection<(string Type, string Id)> objects, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> HandedTo(IReadOnlyCollection<(string Type, string Id)> objects, CancellationToken ct)
     {
         var (types, ids) = (objects.Select(each => each.Type).Distinct().ToList(), objects.Select(each => each.Id).ToList());
         var found = await (
@@ -186,7 +186,7 @@ public sealed class FileStore
             select new { Entry = entry.Id, File = file.Id }
         )
             .IgnoreQueryFilters()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. found.DistinctBy(each => each.Entry).Select(each => each.File)];
     }
 
@@ -197,15 +197,15 @@ public sealed class FileStore
     public Stream OpenShown(StoredFile file) => BlankedStream.Over(Open(file), InformantFile.BlanksOf(db, file.Id));
 
     /// <summary>Whether the content of a digest lies in the store and still has that digest.</summary>
-    public async Task<bool> IsWhole(string sha256, CancellationToken stop)
+    public async Task<bool> IsWhole(string sha256, CancellationToken ct)
     {
         await using var content = Open(sha256);
-        return content is not null && Convert.ToHexStringLower(await SHA256.HashDataAsync(content, stop)) == sha256;
+        return content is not null && Convert.ToHexStringLower(await SHA256.HashDataAsync(content, ct)) == sha256;
     }
 
     /// <summary>Answers a file that the caller may see through a thing that names it, wherever it was uploaded; the route has checked the thing.</summary>
-    public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ShowNamed(string id, HttpContext http, CancellationToken stop) =>
-        await FindNamed([id], stop) is [var found] ? Show(found, http) : Edge.Problems.NotFound();
+    public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ShowNamed(string id, HttpContext http, CancellationToken ct) =>
+        await FindNamed([id], ct) is [var found] ? Show(found, http) : Edge.Problems.NotFound();
 
     // Whatever a file holds, it runs nothing under the address of the house.
     internal FileStreamHttpResult Show(StoredFile file, HttpContext http)
@@ -227,13 +227,13 @@ public sealed class FileStore
         string? enterpriseId,
         long most,
         Func<StoredFile, Refusal?> objection,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var part = Path.Combine(folder, $".{NewId.Make()}.part");
         try
         {
-            if (await WrittenFile.Of(content, part, most, stop) is not { } written)
+            if (await WrittenFile.Of(content, part, most, ct) is not { } written)
                 return Refusal.Of("file-too-large", $"文件超过 {most / 1024 / 1024} MB 上限，请压缩或分开上传。");
             var stored = new StoredFile
             {
@@ -250,9 +250,9 @@ public sealed class FileStore
             };
             if (objection(stored) is { } why)
                 return why;
-            await Put(part, stored.Sha256, stop);
+            await Put(part, stored.Sha256, ct);
             db.Files.Add(stored);
-            await db.Commit(new Act(Stored, "file", stored.Id, StoredLine + stored.Name).Enter("evidence.add", stored.Sha256, stored.Size, stored.Sm3), stop);
+            await db.Commit(new Act(Stored, "file", stored.Id, StoredLine + stored.Name).Enter("evidence.add", stored.Sha256, stored.Size, stored.Sm3), ct);
             // The same content may just have been removed with the last file that had it.
             if (File.Exists(part))
                 await Put(part, stored.Sha256, CancellationToken.None);
@@ -264,10 +264,10 @@ public sealed class FileStore
         }
     }
 
-    private async Task Put(string part, string sha256, CancellationToken stop)
+    private async Task Put(string part, string sha256, CancellationToken ct)
     {
         if (Shared is { } shared)
-            await shared.Put(sha256, part, stop);
+            await shared.Put(sha256, part, ct);
         else
             Shelve(part, PathOf(house, sha256));
     }

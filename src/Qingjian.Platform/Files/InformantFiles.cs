@@ -35,19 +35,19 @@ public sealed class InformantFiles
         $"举报材料{index + 1}{(Path.GetExtension(sent).ToLowerInvariant() is var ending && FileKinds.Endings.Contains(ending) ? ending : "")}";
 
     /// <summary>Those among some files that are not sealed yet.</summary>
-    public async Task<List<StoredFile>> Unsealed(IReadOnlyList<string> ids, CancellationToken stop) =>
+    public async Task<List<StoredFile>> Unsealed(IReadOnlyList<string> ids, CancellationToken ct) =>
         ids.Count == 0
             ? []
             : await db
                 .Files.IgnoreQueryFilters()
                 .AsNoTracking()
                 .Where(file => ids.Contains(file.Id) && !db.Set<InformantFile>().Any(mark => mark.Id == file.Id))
-                .ToListAsync(stop);
+                .ToListAsync(ct);
 
     /// <summary>One audited act. Whoever wants to keep the name under which it was sent does so before.</summary>
-    public async Task Seal(StoredFile file, int index, CancellationToken stop)
+    public async Task Seal(StoredFile file, int index, CancellationToken ct)
     {
-        var row = await db.Files.IgnoreQueryFilters().SingleAsync(each => each.Id == file.Id, stop);
+        var row = await db.Files.IgnoreQueryFilters().SingleAsync(each => each.Id == file.Id, ct);
         var name = PlainName(row.Name, index);
         db.Entry(row).Property(each => each.Name).CurrentValue = name;
         db.Add(
@@ -58,7 +58,7 @@ public sealed class InformantFiles
                 Blanks = Blanks(row),
             }
         );
-        await db.Commit(new Act("file.seal", "file", row.Id, $"隐去{name}的原名和拍摄位置"), stop);
+        await db.Commit(new Act("file.seal", "file", row.Id, $"隐去{name}的原名和拍摄位置"), ct);
     }
 
     private List<Blank> Blanks(StoredFile file)

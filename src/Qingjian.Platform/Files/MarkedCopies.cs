@@ -22,8 +22,8 @@ public sealed class MarkedCopies(FileStore files)
     /// <param name="original">A JPEG, PNG, WebP, HEIC or TIFF.</param>
     /// <param name="lines">The first six are written; a long one is broken into at most three rows.</param>
     /// <param name="division">Division of the object that shows it.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<Outcome<StoredFile>> Of(StoredFile original, IReadOnlyList<string> lines, string division, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<Outcome<StoredFile>> Of(StoredFile original, IReadOnlyList<string> lines, string division, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(original);
         byte[] marked;
@@ -38,7 +38,7 @@ public sealed class MarkedCopies(FileStore files)
         }
         using var copy = new MemoryStream(marked);
         var name = $"{Path.GetFileNameWithoutExtension(original.Name)}-标注.jpg";
-        return await files.Save(copy, name, division, original.EnterpriseId, FileKinds.Most, stop);
+        return await files.Save(copy, name, division, original.EnterpriseId, FileKinds.Most, ct);
     }
 
     internal static byte[] Draw(Stream content, string type, IReadOnlyList<string> lines) => Photo.Decode(content, type, LongestSide, (picture, _) =>

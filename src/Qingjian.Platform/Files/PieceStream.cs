@@ -34,15 +34,15 @@ internal sealed class PieceStream(PostgresServers database, string sha256, long 
         return filled;
     }
 
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
-        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken ct) =>
+        ReadAsync(buffer.AsMemory(offset, count), ct).AsTask();
 
-    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken ct = default)
     {
         if (Lacks)
         {
             await using var ask = Ask();
-            Hold(await ask.ExecuteScalarAsync(cancellationToken));
+            Hold(await ask.ExecuteScalarAsync(ct));
         }
         return Position < length ? Give(buffer.Span) : 0;
     }

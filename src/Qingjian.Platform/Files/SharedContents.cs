@@ -11,39 +11,39 @@ internal sealed class SharedContents(HouseStore house)
     public const int Piece = 1 << 18;
 
     /// <summary>Keeps the bytes of a file, all or none.</summary>
-    public async Task Put(string sha256, string path, CancellationToken stop)
+    public async Task Put(string sha256, string path, CancellationToken ct)
     {
-        await using var session = await house.Postgres.OpenConnectionAsync(stop);
+        await using var session = await house.Postgres.OpenConnectionAsync(ct);
         await using var file = File.OpenRead(path);
-        await using var transaction = await session.BeginTransactionAsync(stop);
-        await Lock(session, sha256, stop);
+        await using var transaction = await session.BeginTransactionAsync(ct);
+        await Lock(session, sha256, ct);
         if (session.Sql("SELECT true FROM platform_content WHERE sha256 = $1 AND place = 0", sha256).Value() is true)
             return;
         var buffer = new byte[Piece];
         for (var place = 0; place == 0 || file.Position < file.Length; place++)
         {
-            var bytes = new ArraySegment<byte>(buffer, 0, await file.ReadAtLeastAsync(buffer, Piece, throwOnEndOfStream: false, stop));
-            await session.Sql("INSERT INTO platform_content (sha256, place, bytes) VALUES ($1, $2, $3)", sha256, place, bytes).Run(stop);
+            var bytes = new ArraySegment<byte>(buffer, 0, await file.ReadAtLeastAsync(buffer, Piece, throwOnEndOfStream: false, ct));
+            await session.Sql("INSERT INTO platform_content (sha256, place, bytes) VALUES ($1, $2, $3)", sha256, place, bytes).Run(ct);
         }
-        await transaction.CommitAsync(stop);
+        await transaction.CommitAsync(ct);
     }
 
     /// <summary>Removes bytes that no file has any more.</summary>
-    public async Task Drop(string sha256, CancellationToken stop)
+    public async Task Drop(string sha256, CancellationToken ct)
     {
-        await using var session = await house.Postgres.OpenConnectionAsync(stop);
-        await using var transaction = await session.BeginTransactionAsync(stop);
-        await Lock(session, sha256, stop);
-        await session.Sql("DELETE FROM platform_content WHERE sha256 = $1 AND NOT EXISTS (SELECT 1 FROM platform_file WHERE sha256 = $1)", sha256).Run(stop);
-        await transaction.CommitAsync(stop);
+        await using var session = await house.Postgres.OpenConnectionAsync(ct);
+        await using var transaction = await session.BeginTransactionAsync(ct);
+        await Lock(session, sha256, ct);
+        await session.Sql("DELETE FROM platform_content WHERE sha256 = $1 AND NOT EXISTS (SELECT 1 FROM platform_file WHERE sha256 = $1)", sha256).Run(ct);
+        await transaction.CommitAsync(ct);
     }
 
     // Who brings the same bytes in the same moment waits here, and then finds them. He asks again and again: one question without a
     // limit would never end on a primary that has fallen silent.
-    private static async Task Lock(NpgsqlConnection session, string sha256, CancellationToken stop)
+    private static async Task Lock(NpgsqlConnection session, string sha256, CancellationToken ct)
     {
         while (session.Sql("SELECT pg_try_advisory_xact_lock(hashtextextended($1, 1))", sha256).Value() is not true)
-            await Task.Delay(100, stop);
+            await Task.Delay(100, ct);
     }
 
     /// <summary>Null when there are none under this digest.</summary>

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Files;
 /// <summary>The <see cref="FileParts"/> of a cluster: in the database, since each may come to another program.</summary>
 internal sealed class SharedParts(PostgresServers database)
 {
-    public Task Put(string upload, int index, ReadOnlyMemory<byte> bytes, DateTimeOffset now, CancellationToken stop) =>
+    public Task Put(string upload, int index, ReadOnlyMemory<byte> bytes, DateTimeOffset now, CancellationToken ct) =>
         database
             .Sql(
                 """
@@ -18,7 +18,7 @@ internal sealed class SharedParts(PostgresServers database)
                 bytes,
                 now.ToUnixTimeMilliseconds()
             )
-            .Run(stop);
+            .Run(ct);
 
     public List<int> Have(string upload) =>
         database.Sql("SELECT place FROM platform_part WHERE upload = $1 ORDER BY place", upload).Rows(row => row.GetInt32(0));

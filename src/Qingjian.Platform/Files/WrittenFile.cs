@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Files;
 internal sealed record WrittenFile(long Size, string Sha256, string Sm3, byte[] Head)
 {
     /// <summary>Writes and syncs a new file; null as soon as it grows over <paramref name="most"/> bytes.</summary>
-    public static async Task<WrittenFile?> Of(Stream content, string path, long most, CancellationToken stop)
+    public static async Task<WrittenFile?> Of(Stream content, string path, long most, CancellationToken ct)
     {
         var room = new DiskReserve.Watch(Path.GetDirectoryName(path)!);
         using var sha256 = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
@@ -15,7 +15,7 @@ internal sealed record WrittenFile(long Size, string Sha256, string Sm3, byte[] 
         var (sm3, buffer, size) = (new SM3Digest(), new byte[1 << 16], 0L);
         byte[] head = [];
         int read;
-        while ((read = await content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, stop)) > 0)
+        while ((read = await content.ReadAtLeastAsync(buffer, buffer.Length, throwOnEndOfStream: false, ct)) > 0)
         {
             if (size == 0)
                 head = buffer[..Math.Min(read, FileKinds.Head)];
@@ -24,7 +24,7 @@ internal sealed record WrittenFile(long Size, string Sha256, string Sm3, byte[] 
             room.Before(read);
             sha256.AppendData(buffer, 0, read);
             sm3.BlockUpdate(buffer, 0, read);
-            await file.WriteAsync(buffer.AsMemory(0, read), stop);
+            await file.WriteAsync(buffer.AsMemory(0, read), ct);
         }
         file.Flush(flushToDisk: true);
         var digest = new byte[sm3.GetDigestSize()];

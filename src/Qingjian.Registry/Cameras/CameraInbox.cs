@@ -10,11 +10,11 @@ internal sealed class CameraInbox(RegistryDb db) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.EditSources))
             return InboxSlice.Empty;
-        var told = await db.CameraHealths.Where(health => health.ToldAt != null && health.Note == null).Select(health => health.ToldAt).ToListAsync(stop);
+        var told = await db.CameraHealths.Where(health => health.ToldAt != null && health.Note == null).Select(health => health.ToldAt).ToListAsync(ct);
         return told.Min() is { } first
             ? new([new(Kind, "cameras", $"{told.Count} 台摄像机看不到正常画面", "查明原因", "摄像机检查", first, null, "待处理", Page)], 1)
             : InboxSlice.Empty;

@@ -31,14 +31,14 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
 
     public static bool WantsTrust(string fault) => fault.EndsWith(NotTrusted, StringComparison.Ordinal);
 
-    Task<string?> IStreams.Fault(string address, CancellationToken stop) => Fault(address, stop);
+    Task<string?> IStreams.Fault(string address, CancellationToken ct) => Fault(address, ct);
 
     /// <summary>Why a camera does not answer; empty when it does, also by a refusal: somebody is there. Null when the house may not call it.</summary>
-    public async Task<string?> Fault(string address, CancellationToken stop, string? trusted = null)
+    public async Task<string?> Fault(string address, CancellationToken ct, string? trusted = null)
     {
         try
         {
-            return await Within(options.Value.AnswerSeconds, limit => Look(new(address), trusted, limit), stop);
+            return await Within(options.Value.AnswerSeconds, limit => Look(new(address), trusted, limit), ct);
         }
         catch (ForeignAddressException)
         {
@@ -47,7 +47,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     }
 
     /// <summary>The picture at an address: JPEG or PNG, or why there is none.</summary>
-    public async Task<Still> Picture(string address, CameraLogin? login, CancellationToken stop, string? trusted = null)
+    public async Task<Still> Picture(string address, CameraLogin? login, CancellationToken ct, string? trusted = null)
     {
         byte[] picture = [];
         try
@@ -55,7 +55,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
             var fault = await Within(
                 options.Value.AnswerSeconds,
                 async limit => (picture = await Fetch(new(address), login, trusted, limit)).Length == 0 ? "对方给出的不是图片，或者超过5 MB" : "",
-                stop
+                ct
             );
             return new(picture, fault);
         }
@@ -66,12 +66,12 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     }
 
     /// <summary>Asks for the stream itself, which an RTSP server does not grant without the right path and login.</summary>
-    public async Task<CameraProbe> Probe(string address, CameraLogin? login, CancellationToken stop, string? trusted = null)
+    public async Task<CameraProbe> Probe(string address, CameraLogin? login, CancellationToken ct, string? trusted = null)
     {
         RtspAnswer? answer = null;
         try
         {
-            var fault = await Within(options.Value.StreamSeconds, Ask, stop);
+            var fault = await Within(options.Value.StreamSeconds, Ask, ct);
             return new(fault, fault.Length == 0 ? answer?.Codec : null, WantsAccount(fault) || answer?.Status is (>= 300 and < 400) or 403);
         }
         catch (ForeignAddressException)
@@ -100,12 +100,12 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
 
     /// <summary>An RTSP address for another program to pull: with the login, and with the allowed IP address in place of a name. Null when there is
     /// none.</summary>
-    public async Task<string?> Source(string address, CameraLogin? login, CancellationToken stop)
+    public async Task<string?> Source(string address, CameraLogin? login, CancellationToken ct)
     {
         var uri = new Uri(address);
         try
         {
-            return $"rtsp://{login?.UserInfo}{await Allowed(RtspEnd(uri), stop)}{uri.PathAndQuery}";
+            return $"rtsp://{login?.UserInfo}{await Allowed(RtspEnd(uri), ct)}{uri.PathAndQuery}";
         }
         catch (Exception fault) when (fault is ForeignAddressException or SocketException)
         {
@@ -114,16 +114,16 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     }
 
     /// <summary>The certificate for which an address is refused; null when it is trusted or none can be had. No login is sent.</summary>
-    public async Task<UntrustedCertificate?> Untrusted(Uri address, string? trusted, CancellationToken stop)
+    public async Task<UntrustedCertificate?> Untrusted(Uri address, string? trusted, CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(options.Value.AnswerSeconds));
         try
         {
             await Look(address, trusted, limit.Token);
             return null;
         }
-        catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !stop.IsCancellationRequested)
+        catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !ct.IsCancellationRequested)
         {
             return fault.GetBaseException() is CertificateException shown ? new(address.Authority, shown.Fingerprint) : null;
         }
@@ -140,7 +140,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
             // Each call looks at the address and the certificate anew.
             PooledConnectionLifetime = TimeSpan.Zero,
             SslOptions = { AllowTlsResume = false },
-            ConnectCallback = async (context, stop) => new NetworkStream(await Connect(context.DnsEndPoint, stop), ownsSocket: true),
+            ConnectCallback = async (context, ct) => new NetworkStream(await Connect(context.DnsEndPoint, ct), ownsSocket: true),
         };
         line.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
         {
@@ -151,13 +151,13 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         return new(line) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    private async Task<string> Look(Uri address, string? trusted, CancellationToken stop)
+    private async Task<string> Look(Uri address, string? trusted, CancellationToken ct)
     {
         if (address.Scheme == "rtsp")
-            return await AnswersRtsp(address, stop) ? "" : "对方不是视频服务";
+            return await AnswersRtsp(address, ct) ? "" : "对方不是视频服务";
         using var http = Client(trusted);
         using var request = new HttpRequestMessage(HttpMethod.Head, address);
-        using var answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
+        using var answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, ct);
         // Some cameras do not know HEAD. A platform says by 500 and more that it does not reach the camera.
         return (int)answer.StatusCode >= 500 && answer.StatusCode != HttpStatusCode.NotImplemented ? $"对方出错（{(int)answer.StatusCode}）" : "";
     }
@@ -184,14 +184,14 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         return new(WrongLogin);
     }
 
-    private async Task<HttpResponseMessage> Send(HttpClient http, HttpMethod method, Uri address, CameraLogin? login, CancellationToken stop)
+    private async Task<HttpResponseMessage> Send(HttpClient http, HttpMethod method, Uri address, CameraLogin? login, CancellationToken ct)
     {
         for (string? authorization = null; ; )
         {
             using var request = new HttpRequestMessage(method, address);
             if (authorization is not null)
                 request.Headers.TryAddWithoutValidation("Authorization", authorization);
-            var answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
+            var answer = await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, ct);
             if (answer.StatusCode != HttpStatusCode.Unauthorized)
                 return answer;
             List<string> challenges = answer.Headers.NonValidated.TryGetValues("WWW-Authenticate", out var sent) ? [.. sent] : [];
@@ -202,10 +202,10 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         }
     }
 
-    private async Task<RtspAnswer?> Describe(Uri address, CameraLogin? login, CancellationToken stop)
+    private async Task<RtspAnswer?> Describe(Uri address, CameraLogin? login, CancellationToken ct)
     {
         var target = $"rtsp://{address.Authority}{address.PathAndQuery}";
-        await using var first = new NetworkStream(await Connect(RtspEnd(address), stop), ownsSocket: true);
+        await using var first = new NetworkStream(await Connect(RtspEnd(address), ct), ownsSocket: true);
         var answer = await Ask(first, "CSeq: 1");
         if (answer?.Status != 401)
             return answer;
@@ -217,7 +217,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         }
         catch (IOException)
         {
-            await using var second = new NetworkStream(await Connect(RtspEnd(address), stop), ownsSocket: true);
+            await using var second = new NetworkStream(await Connect(RtspEnd(address), ct), ownsSocket: true);
             answer = await Ask(second, headers);
         }
         return answer?.Status == 401 ? throw Rejected(address, login!) : answer;
@@ -226,21 +226,21 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         {
             await line.WriteAsync(
                 Encoding.UTF8.GetBytes($"DESCRIBE {target} RTSP/1.0\r\n{further}\r\nAccept: application/sdp\r\nUser-Agent: Qingjian\r\n\r\n"),
-                stop
+                ct
             );
-            return await RtspAnswer.Read(line, stop);
+            return await RtspAnswer.Read(line, ct);
         }
     }
 
-    private async Task<byte[]> Fetch(Uri address, CameraLogin? login, string? trusted, CancellationToken stop)
+    private async Task<byte[]> Fetch(Uri address, CameraLogin? login, string? trusted, CancellationToken ct)
     {
         using var http = Client(trusted);
-        using var answer = await Send(http, HttpMethod.Get, address, login, stop);
+        using var answer = await Send(http, HttpMethod.Get, address, login, ct);
         answer.EnsureSuccessStatusCode();
-        await using var content = await answer.Content.ReadAsStreamAsync(stop);
+        await using var content = await answer.Content.ReadAsStreamAsync(ct);
         using var kept = new MemoryStream();
         var buffer = new byte[1 << 16];
-        for (int read; (read = await content.ReadAsync(buffer, stop)) > 0; )
+        for (int read; (read = await content.ReadAsync(buffer, ct)) > 0; )
         {
             kept.Write(buffer, 0, read);
             if (kept.Length > LargestPicture)
@@ -249,15 +249,15 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         return kept.ToArray() is [0xFF, 0xD8, 0xFF, ..] or [0x89, 0x50, 0x4E, 0x47, ..] ? kept.ToArray() : [];
     }
 
-    private static async Task<string> Within(int seconds, Func<CancellationToken, Task<string>> ask, CancellationToken stop)
+    private static async Task<string> Within(int seconds, Func<CancellationToken, Task<string>> ask, CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(seconds));
         try
         {
             return await ask(limit.Token);
         }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
             return $"{seconds}秒内没有应答";
         }
@@ -284,15 +284,15 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     }
 
     // OPTIONS asks what the server can do: no login, no stream (RFC 2326, 10.1).
-    private async Task<bool> AnswersRtsp(Uri address, CancellationToken stop)
+    private async Task<bool> AnswersRtsp(Uri address, CancellationToken ct)
     {
-        using var socket = await Connect(RtspEnd(address), stop);
+        using var socket = await Connect(RtspEnd(address), ct);
         var bare = new UriBuilder(address) { UserName = "", Password = "" }.Uri;
-        await socket.SendAsync(Encoding.ASCII.GetBytes($"OPTIONS {bare.AbsoluteUri} RTSP/1.0\r\nCSeq: 1\r\n\r\n"), stop);
+        await socket.SendAsync(Encoding.ASCII.GetBytes($"OPTIONS {bare.AbsoluteUri} RTSP/1.0\r\nCSeq: 1\r\n\r\n"), ct);
         var head = new byte[5];
         for (var read = 0; read < head.Length; )
         {
-            var more = await socket.ReceiveAsync(head.AsMemory(read), stop);
+            var more = await socket.ReceiveAsync(head.AsMemory(read), ct);
             if (more == 0)
                 return false;
             read += more;
@@ -301,23 +301,23 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
     }
 
     // The address that was looked at is the one that is called: a name may stand for another a moment later.
-    private async Task<IPEndPoint> Allowed(DnsEndPoint where, CancellationToken stop)
+    private async Task<IPEndPoint> Allowed(DnsEndPoint where, CancellationToken ct)
     {
         if (options.Value.Networks.Length == 0)
             throw new ForeignAddressException();
-        var found = IPAddress.TryParse(where.Host.Trim('[', ']'), out var literal) ? [literal] : await Dns.GetHostAddressesAsync(where.Host, stop);
+        var found = IPAddress.TryParse(where.Host.Trim('[', ']'), out var literal) ? [literal] : await Dns.GetHostAddressesAsync(where.Host, ct);
         var address = found.Select(each => each.IsIPv4MappedToIPv6 ? each.MapToIPv4() : each).FirstOrDefault(options.Value.Allows)
             ?? throw new ForeignAddressException();
         return new(address, where.Port);
     }
 
-    private async Task<Socket> Connect(DnsEndPoint where, CancellationToken stop)
+    private async Task<Socket> Connect(DnsEndPoint where, CancellationToken ct)
     {
-        var address = await Allowed(where, stop);
+        var address = await Allowed(where, ct);
         var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await socket.ConnectAsync(address, stop);
+            await socket.ConnectAsync(address, ct);
             return socket;
         }
         catch

@@ -32,14 +32,14 @@ internal static class CameraSettings
         settings.MapPut("/cameras", Set).Requires(Duty.ManageSettings).WithSummary("设置摄像机网段和录像空间");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<CameraOptions> options, CancellationToken stop)
+    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<CameraOptions> options, CancellationToken ct)
     {
-        var state = await desk.StateOf(Group, stop);
+        var state = await desk.StateOf(Group, ct);
         var now = options.Value;
         return TypedResults.Ok(new View(state, now.Networks, now.BufferHours, now.BufferGigabytes, now.ClipGigabytes));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, HttpContext http, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsDesk desk, HttpContext http, CancellationToken ct)
     {
         if (AskedFields.Fault(choice) is { } fault)
             return fault.ToProblem();
@@ -59,6 +59,6 @@ internal static class CameraSettings
         change.Values["Cameras:BufferHours"] = $"{choice.BufferHours}";
         change.Values["Cameras:BufferGigabytes"] = $"{choice.BufferGigabytes}";
         change.Values["Cameras:ClipGigabytes"] = $"{choice.ClipGigabytes}";
-        return await desk.Save(Group, change, stop);
+        return await desk.Save(Group, change, ct);
     }
 }

@@ -4,15 +4,15 @@ namespace Qingjian.Registry.Cameras;
 internal sealed class CameraStills(FindCameras find, CameraLine line, StreamFrames frames)
 {
     /// <param name="camera">Null for one that is no longer registered.</param>
-    public async Task<Still> Take(Camera? camera, string address, CancellationToken stop)
+    public async Task<Still> Take(Camera? camera, string address, CancellationToken ct)
     {
         var login = camera is null ? null : find.Login(camera, address);
         if (!Camera.IsStream(address))
-            return await line.Picture(address, login, stop, camera?.Trusted(address));
+            return await line.Picture(address, login, ct, camera?.Trusted(address));
         // ffmpeg would follow a redirect and answer any challenge, so the camera is asked under our own rules first.
-        var probe = await line.Probe(address, login, stop);
+        var probe = await line.Probe(address, login, ct);
         return probe.Fault.Length > 0 ? new([], probe.Fault)
-            : await line.Source(address, login, stop) is { } source ? await frames.Take(source, stop)
+            : await line.Source(address, login, ct) is { } source ? await frames.Take(source, ct)
             : new([], CameraLine.Foreign);
     }
 }

@@ -92,10 +92,10 @@ internal static class ClipEndpoints
         FindCameras find,
         WantClips clips,
         IOptions<CameraOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await find.One(id, stop) is not { } camera)
+        if (await find.One(id, ct) is not { } camera)
             return Problems.NotFound();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
@@ -104,9 +104,9 @@ internal static class ClipEndpoints
         var hours = options.Value.BufferHours;
         if (request.From > db.Now || request.From < db.Now.AddHours(-hours))
             return Refusal.OfField("clip-time", "from", $"循环录像只保存最近 {hours} 小时，请选择这段时间内的开始时间。").ToProblem();
-        var outletId = (await find.WithOutlets([camera], stop)).Select(each => each.OutletId).FirstOrDefault();
+        var outletId = (await find.WithOutlets([camera], ct)).Select(each => each.OutletId).FirstOrDefault();
         var (key, period) = ($"chosen {request.From.ToUnixTimeSeconds()} {request.Minutes}", (request.From, request.From.AddMinutes(request.Minutes)));
-        return await clips.Add([camera], outletId, ClipCause.Chosen, key, period, request.Reason.Trim(), stop)
+        return await clips.Add([camera], outletId, ClipCause.Chosen, key, period, request.Reason.Trim(), ct)
             ? TypedResults.NoContent()
             : Refusal.OfField("clip-known", "from", "这一段已经留存过，请在“留存录像”中查看。").ToProblem();
     }

@@ -15,19 +15,19 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
     private const long Largest = 500L << 20;
     private const string NoRecording = "这段时间没有录像：当时没有接到视频，或者循环录像已被覆盖";
 
-    public Task Run(CancellationToken stop)
+    public Task Run(CancellationToken ct)
     {
         // The last seconds of a recording are not on the disk yet.
         var written = db.Now.AddSeconds(-5);
         var waiting = db.CameraClips.Where(c => c.DoneAt == null && c.ToAt <= written);
-        return db.WorkOff(waiting.OrderBy(c => c.At), Keep, stop);
+        return db.WorkOff(waiting.OrderBy(c => c.At), Keep, ct);
     }
 
-    private async Task Keep(CameraClip clip, CancellationToken stop)
+    private async Task Keep(CameraClip clip, CancellationToken ct)
     {
         try
         {
-            clip.Remark = clip.ToAt < db.Now.AddHours(-options.Value.BufferHours) ? NoRecording : await OverLimit(clip, stop) ?? await Cut(clip, stop);
+            clip.Remark = clip.ToAt < db.Now.AddHours(-options.Value.BufferHours) ? NoRecording : await OverLimit(clip, ct) ?? await Cut(clip, ct);
             clip.DoneAt = db.Now;
         }
         catch (Exception fault) when (fault is MediaServerException or DiskReserveException)
@@ -36,13 +36,13 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
         }
         if (db.Entry(clip).State == EntityState.Unchanged)
             return;
-        await db.Commit(Recorded(clip, await SourceOf(clip, stop)), stop);
+        await db.Commit(Recorded(clip, await SourceOf(clip, ct)), ct);
         live.Raise("pictures");
     }
 
     /// <summary>Null for a time before recording was last switched on, when the address may have been another.</summary>
-    private async Task<string?> SourceOf(CameraClip clip, CancellationToken stop) =>
-        await db.CameraSetups.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clip.CameraId, stop) is { } setup && setup.RecordsSince <= clip.FromAt
+    private async Task<string?> SourceOf(CameraClip clip, CancellationToken ct) =>
+        await db.CameraSetups.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clip.CameraId, ct) is { } setup && setup.RecordsSince <= clip.FromAt
             ? setup.RecordedSource()
             : null;
 
@@ -67,7 +67,7 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
                     }
                 );
 
-    private async Task<string?> OverLimit(CameraClip clip, CancellationToken stop)
+    private async Task<string?> OverLimit(CameraClip clip, CancellationToken ct)
     {
         if (clip.Cause == ClipCause.Chosen)
             return null;
@@ -75,20 +75,20 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
         var next = day.AddDays(1);
         var kept = db.CameraClips.Where(c => c.FileId != null && c.Cause != ClipCause.Chosen);
         // Counted by cause, so that an enterprise cannot use up the day's clips with marks.
-        if (await kept.CountAsync(c => c.CameraId == clip.CameraId && c.Cause == clip.Cause && c.At >= day && c.At < next, stop) >= MostADay)
+        if (await kept.CountAsync(c => c.CameraId == clip.CameraId && c.Cause == clip.Cause && c.At >= day && c.At < next, ct) >= MostADay)
             return $"当天已自动留存 {MostADay} 段同类录像；还需要这一段的，请及时人工留存";
-        var sizes = await kept.Where(c => c.DoneAt >= month).Select(c => c.Size).ToListAsync(stop);
+        var sizes = await kept.Where(c => c.DoneAt >= month).Select(c => c.Size).ToListAsync(ct);
         return sizes.Sum() >= (long)options.Value.ClipGigabytes << 30
             ? $"近 {BudgetDays} 天自动留存的录像已达 {options.Value.ClipGigabytes} GB 上限；请及时人工留存，或者请系统管理员调高上限"
             : null;
     }
 
     /// <summary>Stores the file, if there is a recording, and returns the remark.</summary>
-    private async Task<string> Cut(CameraClip clip, CancellationToken stop)
+    private async Task<string> Cut(CameraClip clip, CancellationToken ct)
     {
         var path = Camera.PathPrefix + clip.CameraId;
         // Parts are never joined across a gap: the file would look continuous.
-        var spans = await media.Recorded(path, clip.FromAt, clip.ToAt, stop);
+        var spans = await media.Recorded(path, clip.FromAt, clip.ToAt, ct);
         if (spans.Where(each => each.To - each.From >= TimeSpan.FromSeconds(1)).MaxBy(each => each.To - each.From) is not { } span)
             return NoRecording;
         DiskReserve.Demand(house.Folder, 0);
@@ -100,13 +100,13 @@ internal sealed class CutClips(RegistryDb db, MediaServer media, FileStore files
             1 << 16,
             FileOptions.DeleteOnClose
         );
-        if (!await media.Clip(path, span, film, stop))
+        if (!await media.Clip(path, span, film, ct))
             return NoRecording;
         if (film.Length > Largest)
             return $"这段录像超过 {Largest >> 20} MB，请分成几段人工留存";
         film.Position = 0;
         var name = $"{clip.Camera} {BeijingTime.ClockOf(span.From):yyyyMMdd-HHmmss}.mp4";
-        if (!(await files.Save(film, name, clip.Division, null, Largest, stop)).Try(out var file, out _))
+        if (!(await files.Save(film, name, clip.Division, null, Largest, ct)).Try(out var file, out _))
             return "视频服务给出的录像不是 MP4 文件，请人工留存一次";
         var whole = (clip.ToAt - clip.FromAt) - (span.To - span.From) < TimeSpan.FromSeconds(2);
         var remark = whole ? "" : $"{clip.Period()}的录像不完整，留存的是其中最长的连续一段";

@@ -7,30 +7,30 @@ namespace Qingjian.Registry.Cameras;
 internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box)
 {
     /// <param name="enterpriseId">Null for all sources.</param>
-    public async Task<List<Camera>> Of(string? enterpriseId, CancellationToken stop)
+    public async Task<List<Camera>> Of(string? enterpriseId, CancellationToken ct)
     {
-        var found = await entries.Of("camera", null, enterpriseId, db.Today, stop);
+        var found = await entries.Of("camera", null, enterpriseId, db.Today, ct);
         if (found.Count == 0)
             return [];
-        var setups = await db.CameraSetups.AsNoTracking().Being(s => s.EnterpriseId, enterpriseId).ToDictionaryAsync(s => s.Id, stop);
+        var setups = await db.CameraSetups.AsNoTracking().Being(s => s.EnterpriseId, enterpriseId).ToDictionaryAsync(s => s.Id, ct);
         var ids = found.Select(entry => entry.Id).ToList();
-        var trusted = (await db.CameraCertificates.AsNoTracking().Where(c => ids.Contains(c.CameraId)).ToListAsync(stop)).ToLookup(c => c.CameraId);
+        var trusted = (await db.CameraCertificates.AsNoTracking().Where(c => ids.Contains(c.CameraId)).ToListAsync(ct)).ToLookup(c => c.CameraId);
         return [.. found.Select(entry => new Camera(entry, setups.GetValueOrDefault(entry.Id), [.. trusted[entry.Id]]))];
     }
 
-    public async Task<Camera?> One(string id, CancellationToken stop) =>
-        await db.Entries.Where(e => e.Id == id).Select(e => e.EnterpriseId).SingleOrDefaultAsync(stop) is { } firm
-            ? (await Of(firm, stop)).Find(camera => camera.Id == id)
+    public async Task<Camera?> One(string id, CancellationToken ct) =>
+        await db.Entries.Where(e => e.Id == id).Select(e => e.EnterpriseId).SingleOrDefaultAsync(ct) is { } firm
+            ? (await Of(firm, ct)).Find(camera => camera.Id == id)
             : null;
 
     /// <summary>Those that look at an outlet, or at a treatment facility before it.</summary>
-    public async Task<List<Camera>> At(string outletId, CancellationToken stop) =>
-        await db.Outlets.Where(o => o.Id == outletId).Select(o => o.EnterpriseId).SingleOrDefaultAsync(stop) is { } firm
-            ? [.. (await WithOutlets(await Of(firm, stop), stop)).Where(each => each.OutletId == outletId).Select(each => each.Camera)]
+    public async Task<List<Camera>> At(string outletId, CancellationToken ct) =>
+        await db.Outlets.Where(o => o.Id == outletId).Select(o => o.EnterpriseId).SingleOrDefaultAsync(ct) is { } firm
+            ? [.. (await WithOutlets(await Of(firm, ct), ct)).Where(each => each.OutletId == outletId).Select(each => each.Camera)]
             : [];
 
     /// <summary>Each camera with each registered outlet that it belongs to.</summary>
-    public async Task<List<(Camera Camera, string OutletId, string Code)>> WithOutlets(IReadOnlyList<Camera> cameras, CancellationToken stop)
+    public async Task<List<(Camera Camera, string OutletId, string Code)>> WithOutlets(IReadOnlyList<Camera> cameras, CancellationToken ct)
     {
         if (cameras.Count == 0)
             return [];
@@ -44,10 +44,10 @@ internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box
                     o.EnterpriseId,
                     o.Code,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(o => o.EnterpriseId);
         var facilities = cameras.Any(camera => camera.Entry.Answers.ContainsKey("treatment"))
-            ? await entries.Of("treatment", null, new([.. firms.OfType<string>()]), db.Today, stop)
+            ? await entries.Of("treatment", null, new([.. firms.OfType<string>()]), db.Today, ct)
             : [];
         var leadsTo = facilities.ToLookup(each => (each.EnterpriseId, each.Answers["code"]), each => each.Answers.GetValueOrDefault("outlet"));
         return

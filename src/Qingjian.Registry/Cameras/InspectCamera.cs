@@ -10,19 +10,19 @@ internal sealed record CameraFinding(string Fault, CameraProbe? Probe = null, st
 internal sealed class InspectCamera(FindCameras find, CameraLine line, CameraStills stills)
 {
     /// <summary>Null for a camera that has no address that may be called.</summary>
-    public async Task<CameraFinding?> Run(Camera camera, bool withPicture, CancellationToken stop)
+    public async Task<CameraFinding?> Run(Camera camera, bool withPicture, CancellationToken ct)
     {
-        if ((camera.Address ?? camera.Snapshot) is not { } address || await line.Fault(address, stop, camera.Trusted(address)) is not { } silence)
+        if ((camera.Address ?? camera.Snapshot) is not { } address || await line.Fault(address, ct, camera.Trusted(address)) is not { } silence)
             return null;
         // Asking a platform for a stream makes it call the camera, perhaps over a paid mobile line. A recorded stream flows anyway.
         if (silence.Length > 0 || !(withPicture || camera.Records))
             return new(silence);
-        var probe = camera.Address is null ? null : await line.Probe(address, find.Login(camera, address), stop, camera.Trusted(address));
+        var probe = camera.Address is null ? null : await line.Probe(address, find.Login(camera, address), ct, camera.Trusted(address));
         if (probe is { Fault.Length: > 0 } || !withPicture)
             return new(probe?.Fault ?? "", probe);
         if (camera.PictureAddress is not { } source)
             return new("", probe, "没有截图地址，也没有 rtsp 播放地址");
-        var still = await stills.Take(camera, source, stop);
+        var still = await stills.Take(camera, source, ct);
         if (still.Fault.Length > 0)
         {
             var fault =
@@ -33,7 +33,7 @@ internal sealed class InspectCamera(FindCameras find, CameraLine line, CameraSti
             return new(fault, probe, still.Fault);
         }
         var grey = PictureCheck.Reduce(still.Picture);
-        var frame = camera.Stream is { } stream && stream != source ? await stills.Take(camera, stream, stop) : still;
+        var frame = camera.Stream is { } stream && stream != source ? await stills.Take(camera, stream, ct) : still;
         return new(frame.Fault == StreamFrames.NoPicture ? frame.Fault : "", probe, grey is null ? "图片打不开" : "", grey, frame.Reordered);
     }
 }

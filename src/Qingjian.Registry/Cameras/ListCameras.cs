@@ -71,18 +71,18 @@ internal static class ListCameras
         FindCameras find,
         MediaServer media,
         IOptions<CameraOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var cameras = string.IsNullOrEmpty(filter.OutletId) ? await find.Of(filter.EnterpriseId, stop) : await find.At(filter.OutletId, stop);
+        var cameras = string.IsNullOrEmpty(filter.OutletId) ? await find.Of(filter.EnterpriseId, ct) : await find.At(filter.OutletId, ct);
         if (cameras.Count == 0)
             return [];
         var (ids, firms) = (cameras.ConvertAll(camera => camera.Id), cameras.ConvertAll(camera => camera.Entry.EnterpriseId));
-        var names = await db.Enterprises.Where(e => firms.Contains(e.Id)).Select(e => new { e.Id, e.Name }).ToDictionaryAsync(e => e.Id, e => e.Name, stop);
-        var states = await db.CameraStates.AsNoTracking().Where(state => ids.Contains(state.Id)).ToDictionaryAsync(state => state.Id, stop);
-        var healths = await db.CameraHealths.AsNoTracking().Where(health => ids.Contains(health.Id)).ToDictionaryAsync(health => health.Id, stop);
-        var outlets = (await find.WithOutlets(cameras, stop)).ToLookup(each => each.Camera.Id, each => each.Code);
-        var flowing = cameras.Exists(camera => camera.Records) ? await Flowing(media, stop) : [];
+        var names = await db.Enterprises.Where(e => firms.Contains(e.Id)).Select(e => new { e.Id, e.Name }).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
+        var states = await db.CameraStates.AsNoTracking().Where(state => ids.Contains(state.Id)).ToDictionaryAsync(state => state.Id, ct);
+        var healths = await db.CameraHealths.AsNoTracking().Where(health => ids.Contains(health.Id)).ToDictionaryAsync(health => health.Id, ct);
+        var outlets = (await find.WithOutlets(cameras, ct)).ToLookup(each => each.Camera.Id, each => each.Code);
+        var flowing = cameras.Exists(camera => camera.Records) ? await Flowing(media, ct) : [];
         return
         [
             .. cameras
@@ -127,11 +127,11 @@ internal static class ListCameras
         }
     }
 
-    private static async Task<HashSet<string>> Flowing(MediaServer media, CancellationToken stop)
+    private static async Task<HashSet<string>> Flowing(MediaServer media, CancellationToken ct)
     {
         try
         {
-            return media.Enabled ? [.. (await media.Streams(stop)).Where(stream => stream.Ready).Select(stream => stream.Name)] : [];
+            return media.Enabled ? [.. (await media.Streams(ct)).Where(stream => stream.Ready).Select(stream => stream.Name)] : [];
         }
         catch (MediaServerException)
         {

@@ -24,30 +24,30 @@ internal static class PlayCamera
         RecordCameras streams,
         MediaServer media,
         MediaRelay relay,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await find.One(id, stop) is not { } camera)
+        if (await find.One(id, ct) is not { } camera)
             return Problems.NotFound();
         // A renewal needs only the right, and the relay itself says that the media server is missing.
-        if (offer.Sdp is not null && await media.Missing(stop) is null && await Prepare() is { } why)
+        if (offer.Sdp is not null && await media.Missing(ct) is null && await Prepare() is { } why)
             return why.ToProblem();
-        return await relay.Watch(camera.Path, offer, new Act("camera.play", "camera", id, $"观看摄像机“{camera.Name}”"), stop);
+        return await relay.Watch(camera.Path, offer, new Act("camera.play", "camera", id, $"观看摄像机“{camera.Name}”"), ct);
 
         async Task<Refusal?> Prepare()
         {
             if (camera.Stream is not { } address)
                 return Refusal.Of("camera-no-stream", "页面内只能播放以 rtsp:// 开头的地址。请向视频平台索取这一路的 rtsp 地址，填入档案的“播放地址”。");
-            var probe = await line.Probe(address, find.Login(camera, address), stop);
+            var probe = await line.Probe(address, find.Login(camera, address), ct);
             if (probe.Fault.Length > 0)
                 return Refuse(probe.Fault);
             var stamp = camera.Stamp;
-            var reordered = await db.CameraHealths.AnyAsync(health => health.Id == id && health.Stamp == stamp && health.Reordered, stop);
+            var reordered = await db.CameraHealths.AnyAsync(health => health.Id == id && health.Stamp == stamp && health.Reordered, ct);
             if (CameraConditions.Unplayable(probe.Codec, reordered, offer.Sdp) is { } unplayable)
                 return Refusal.Of("camera-codec", unplayable + "。");
             try
             {
-                return await streams.Pull(camera, known: false, stop) ? null : Refuse(CameraLine.Foreign);
+                return await streams.Pull(camera, known: false, ct) ? null : Refuse(CameraLine.Foreign);
             }
             catch (MediaServerException fault)
             {
@@ -62,17 +62,17 @@ internal static class PlayCamera
         CameraStills stills,
         AuditTrail trail,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await find.One(id, stop) is not { } camera)
+        if (await find.One(id, ct) is not { } camera)
             return Problems.NotFound();
         if (camera.PictureAddress is not { } address)
             return Refusal.Of("camera-no-picture", "请先在企业档案中填写截图地址，或者以 rtsp:// 开头的播放地址。").ToProblem();
-        var still = await stills.Take(camera, address, stop);
+        var still = await stills.Take(camera, address, ct);
         if (still.Fault.Length > 0)
             return Refuse(still.Fault).ToProblem();
-        await trail.Note(new Act("camera.look", "camera", id, $"查看摄像机“{camera.Name}”的当前图片"), stop);
+        await trail.Note(new Act("camera.look", "camera", id, $"查看摄像机“{camera.Name}”的当前图片"), ct);
         return TypedResults.Ok(
             new Present($"data:image/{(still.Picture[0] == 0xFF ? "jpeg" : "png")};base64,{Convert.ToBase64String(still.Picture)}", clock.GetUtcNow())
         );

@@ -15,11 +15,11 @@ internal sealed class RecordCameras(
     IOptions<CameraOptions> options
 ) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        if (await media.Missing(stop) is not null)
+        if (await media.Missing(ct) is not null)
             return;
-        var pulled = (await media.Pulled(stop)).Where(path => path.StartsWith(Camera.PathPrefix, StringComparison.Ordinal)).ToHashSet();
+        var pulled = (await media.Pulled(ct)).Where(path => path.StartsWith(Camera.PathPrefix, StringComparison.Ordinal)).ToHashSet();
         var inspected = await db
             .CameraHealths.Select(health => new
             {
@@ -27,14 +27,14 @@ internal sealed class RecordCameras(
                 health.Stamp,
                 health.Codec,
             })
-            .ToDictionaryAsync(health => health.Id, stop);
-        var wanted = (await find.Of(null, stop)).FindAll(camera => camera.Stream is not null && (camera.Records || pulled.Contains(camera.Path)));
+            .ToDictionaryAsync(health => health.Id, ct);
+        var wanted = (await find.Of(null, ct)).FindAll(camera => camera.Stream is not null && (camera.Records || pulled.Contains(camera.Path)));
         MediaServerException? refusal = null;
         foreach (var some in wanted.Chunk(16))
         foreach (var (camera, admits) in some.Zip(await Task.WhenAll(some.Select(Admits))))
             try
             {
-                if (admits && await Pull(camera, pulled.Contains(camera.Path), stop))
+                if (admits && await Pull(camera, pulled.Contains(camera.Path), ct))
                     pulled.Remove(camera.Path);
             }
             catch (MediaServerException fault)
@@ -43,7 +43,7 @@ internal sealed class RecordCameras(
                 refusal = fault;
             }
         foreach (var path in pulled)
-            await media.Drop(path, stop);
+            await media.Drop(path, ct);
         if (refusal is not null)
             throw refusal;
 
@@ -51,19 +51,19 @@ internal sealed class RecordCameras(
         async Task<bool> Admits(Camera camera) =>
             inspected.TryGetValue(camera.Id, out var health) && health.Stamp == camera.Stamp && (health.Codec is not null || !pulled.Contains(camera.Path))
                 ? health.Codec is not null
-                : (await line.Probe(camera.Stream!, find.Login(camera, camera.Stream!), stop)).Fault.Length == 0;
+                : (await line.Probe(camera.Stream!, find.Login(camera, camera.Stream!), ct)).Fault.Length == 0;
     }
 
     /// <summary>Hands a camera that has admitted us to the media server; false when its address may not be called.</summary>
     /// <param name="known">The media server has its path, so it is told only of a change: each call makes it load all its paths anew.</param>
-    public async Task<bool> Pull(Camera camera, bool known, CancellationToken stop)
+    public async Task<bool> Pull(Camera camera, bool known, CancellationToken ct)
     {
-        if (await line.Source(camera.Stream!, find.Login(camera, camera.Stream!), stop) is not { } source)
+        if (await line.Source(camera.Stream!, find.Login(camera, camera.Stream!), ct) is not { } source)
             return false;
         var stream = new PulledStream(source, !camera.Records, camera.Records ? TimeSpan.FromHours(options.Value.BufferHours) : null);
         var settings = $"{camera.Stamp} {new Uri(source).Host} {stream.RecordFor}";
         if (!known || handed.GetValueOrDefault(camera.Path) != settings)
-            await media.Pull(camera.Path, stream, stop);
+            await media.Pull(camera.Path, stream, ct);
         handed[camera.Path] = settings;
         return true;
     }

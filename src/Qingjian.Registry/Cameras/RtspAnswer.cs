@@ -15,12 +15,12 @@ internal sealed partial record RtspAnswer(int Status, IReadOnlyList<string> Chal
 
     /// <summary>Null when what comes is not RTSP, or is too long.</summary>
     /// <exception cref="IOException">The connection ends before the answer does.</exception>
-    public static async Task<RtspAnswer?> Read(Stream line, CancellationToken stop)
+    public static async Task<RtspAnswer?> Read(Stream line, CancellationToken ct)
     {
         var buffer = new byte[Longest];
         for (var read = 0; read < Longest; )
         {
-            read += await line.ReadAtLeastAsync(buffer.AsMemory(read), 1, cancellationToken: stop);
+            read += await line.ReadAtLeastAsync(buffer.AsMemory(read), 1, cancellationToken: ct);
             if (Encoding.Latin1.GetString(buffer, 0, read).Split("\r\n\r\n", 2) is not [var head, var body])
                 continue;
             if (StatusLine().Match(head) is not { Success: true } status)

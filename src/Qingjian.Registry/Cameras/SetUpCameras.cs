@@ -43,7 +43,7 @@ internal static class SetUpCameras
         CameraLine line,
         SecretBox box,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var account = request.Account.Trim();
@@ -55,43 +55,43 @@ internal static class SetUpCameras
             return Refusal.OfField("camera-account", "account", "请填写账号：最多 64 个半角字符，不含引号、冒号和反斜杠。").ToProblem();
         if (account.Length > 0 && (request.Password.Length is 0 or > 128 || request.Password.Any(char.IsControl)))
             return Refusal.OfField("camera-password", "password", "请填写密码，最多 128 个字符。").ToProblem();
-        if (await Chosen([.. request.Cameras.Select(shown => shown?.Id ?? "")], find, stop) is not { } cameras)
+        if (await Chosen([.. request.Cameras.Select(shown => shown?.Id ?? "")], find, ct) is not { } cameras)
             return Problems.NotFound();
         // An enterprise may edit its own entry while the form is open.
         if (cameras.Find(camera => !request.Cameras.Contains(new(camera.Id, camera.Stamp))) is { } moved)
             return Refusal.Of("camera-changed", $"“{moved.Name}”的地址或者账号刚被改过，请刷新列表，核对地址后再设置。").ToProblem();
         var login = account.Length == 0 ? null : new CameraLogin(NewId.Make(), account, request.Password, request.AllowsPlain);
         // A mistyped password, tried on 200 channels, would lock the account of the platform.
-        if (login is not null && await Trial(cameras[0], login, line, stop) is var fault && CameraLine.WantsAccount(fault))
+        if (login is not null && await Trial(cameras[0], login, line, ct) is var fault && CameraLine.WantsAccount(fault))
             return Refusal.OfField("camera-login", "password", $"用“{cameras[0].Name}”试了一次：{fault.Split('：', 2)[^1]}。没有保存，请核对。").ToProblem();
         foreach (var camera in cameras)
         {
-            var setup = await SetupOf(camera, db, stop);
+            var setup = await SetupOf(camera, db, ct);
             (setup.Account, setup.SealedPassword, setup.LoginId) = (account, login is null ? null : box.Seal(request.Password), login?.Id ?? "");
             (setup.Address, setup.Snapshot, setup.AllowsPlain) = (camera.Address, camera.Snapshot, request.AllowsPlain);
             var title = $"{(login is null ? "清除" : "设置")}摄像机“{camera.Name}”的账号{(request.AllowsPlain ? "（允许明文认证）" : "")}";
-            await db.Commit(new Act("camera.account", "camera", camera.Id, title), stop);
+            await db.Commit(new Act("camera.account", "camera", camera.Id, title), ct);
         }
         live.Raise("sources");
         return TypedResults.Ok(new Changed(cameras.Count));
     }
 
-    private static async Task<string> Trial(Camera camera, CameraLogin login, CameraLine line, CancellationToken stop) =>
+    private static async Task<string> Trial(Camera camera, CameraLogin login, CameraLine line, CancellationToken ct) =>
         camera.Stream is null && camera.Snapshot is { } snapshot && !Camera.IsStream(snapshot)
-            ? (await line.Picture(snapshot, login, stop, camera.Trusted(snapshot))).Fault
-        : camera.Address is { } address ? (await line.Probe(address, login, stop, camera.Trusted(address))).Fault
+            ? (await line.Picture(snapshot, login, ct, camera.Trusted(snapshot))).Fault
+        : camera.Address is { } address ? (await line.Probe(address, login, ct, camera.Trusted(address))).Fault
         : "";
 
     private static async Task<Results<Ok<List<UntrustedCertificate>>, ProblemHttpResult>> Untrusted(
         string id,
         FindCameras find,
         CameraLine line,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await find.One(id, stop) is not { } camera)
+        if (await find.One(id, ct) is not { } camera)
             return Problems.NotFound();
-        var shown = await Task.WhenAll(camera.SecureAddresses.Select(address => line.Untrusted(address, camera.Trusted(address.AbsoluteUri), stop)));
+        var shown = await Task.WhenAll(camera.SecureAddresses.Select(address => line.Untrusted(address, camera.Trusted(address.AbsoluteUri), ct)));
         return TypedResults.Ok(shown.OfType<UntrustedCertificate>().ToList());
     }
 
@@ -100,10 +100,10 @@ internal static class SetUpCameras
         RegistryDb db,
         FindCameras find,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Chosen(request.Ids, find, stop) is not { } cameras)
+        if (await Chosen(request.Ids, find, ct) is not { } cameras)
             return Problems.NotFound();
         var withdraws = request.Certificates.Count == 0;
         var byHost = request
@@ -115,8 +115,8 @@ internal static class SetUpCameras
         foreach (var camera in cameras)
         {
             // The audit record takes its area from this row.
-            await SetupOf(camera, db, stop);
-            var stored = await db.CameraCertificates.Where(each => each.CameraId == camera.Id).ToListAsync(stop);
+            await SetupOf(camera, db, ct);
+            var stored = await db.CameraCertificates.Where(each => each.CameraId == camera.Id).ToListAsync(ct);
             var given = camera.SecureAddresses.SelectMany(each => byHost[each.Authority].Take(1)).ToList();
             if (withdraws)
                 db.RemoveRange(stored);
@@ -135,7 +135,7 @@ internal static class SetUpCameras
             }
             var title =
                 $"{(withdraws ? "取消" : "")}信任摄像机“{camera.Name}”的证书{string.Concat(given.Select(each => $"（{each.Host} {each.Fingerprint}）"))}";
-            await db.Commit(new Act("camera.certificate", "camera", camera.Id, title), stop);
+            await db.Commit(new Act("camera.certificate", "camera", camera.Id, title), ct);
         }
         live.Raise("sources");
         return TypedResults.Ok(new Changed(cameras.Count));
@@ -146,10 +146,10 @@ internal static class SetUpCameras
         RegistryDb db,
         FindCameras find,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Chosen(request.Ids, find, stop) is not { } cameras)
+        if (await Chosen(request.Ids, find, ct) is not { } cameras)
             return Problems.NotFound();
         if (request is { Records: null, PictureIgnored: null })
             return Refusal.Of("camera-switch", "请选择要开启或者关闭的一项。").ToProblem();
@@ -158,7 +158,7 @@ internal static class SetUpCameras
             return Refusal.Of("camera-no-stream", "录像需要以 rtsp:// 开头的播放地址，请先在企业档案中填写。").ToProblem();
         foreach (var camera in cameras)
         {
-            var setup = await SetupOf(camera, db, stop);
+            var setup = await SetupOf(camera, db, ct);
             if (request.Records == false)
                 (setup.RecordsSince, setup.RecordedAddress) = (null, null);
             else if (request.Records == true && !camera.Records)
@@ -166,7 +166,7 @@ internal static class SetUpCameras
             var recording = (request.Records ?? camera.Records) ? $"录像（{setup.RecordedSource()}）" : "不录像";
             setup.PictureIgnored = request.PictureIgnored ?? setup.PictureIgnored;
             var title = $"摄像机“{camera.Name}”：{recording}，{(setup.PictureIgnored ? "不检查画面" : "检查画面")}";
-            await db.Commit(new Act("camera.switch", "camera", camera.Id, title), stop);
+            await db.Commit(new Act("camera.switch", "camera", camera.Id, title), ct);
         }
         live.Raise("sources");
         return TypedResults.Ok(new Changed(cameras.Count));
@@ -177,44 +177,44 @@ internal static class SetUpCameras
         RegistryDb db,
         FindCameras find,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await Chosen(request.Ids, find, stop) is not { } cameras)
+        if (await Chosen(request.Ids, find, ct) is not { } cameras)
             return Problems.NotFound();
         var count = 0;
         foreach (var camera in cameras)
         {
             var faulty = db.CameraHealths.Where(h => h.Confirmed || db.CameraStates.Any(state => state.Id == h.Id && state.Fault != ""));
-            if (await faulty.SingleOrDefaultAsync(h => h.Id == camera.Id, stop) is not { } health)
+            if (await faulty.SingleOrDefaultAsync(h => h.Id == camera.Id, ct) is not { } health)
                 continue;
             (health.Note, health.ToldAt) = ($"{db.Caller.Name}：{request.Note.Trim()}", health.ToldAt ?? db.Now);
-            await db.Commit(new Act("camera.note", "camera", camera.Id, $"登记摄像机“{camera.Name}”异常的处理情况") { Reason = request.Note.Trim() }, stop);
+            await db.Commit(new Act("camera.note", "camera", camera.Id, $"登记摄像机“{camera.Name}”异常的处理情况") { Reason = request.Note.Trim() }, ct);
             count++;
         }
         live.Raise("sources");
         return count == 0 ? Refusal.Of("camera-sound", "所选的摄像机现在没有异常，不需登记。").ToProblem() : TypedResults.Ok(new Changed(count));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Check(string id, FindCameras find, WatchCameras watch, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Check(string id, FindCameras find, WatchCameras watch, CancellationToken ct)
     {
-        if (await find.One(id, stop) is not { } camera)
+        if (await find.One(id, ct) is not { } camera)
             return Problems.NotFound();
-        await watch.One(camera, stop);
+        await watch.One(camera, ct);
         return TypedResults.NoContent();
     }
 
     /// <summary>In the order given; null unless the caller sees every one.</summary>
-    private static async Task<List<Camera>?> Chosen(IReadOnlyList<string> ids, FindCameras find, CancellationToken stop)
+    private static async Task<List<Camera>?> Chosen(IReadOnlyList<string> ids, FindCameras find, CancellationToken ct)
     {
-        var known = (await find.Of(null, stop)).ToDictionary(camera => camera.Id);
+        var known = (await find.Of(null, ct)).ToDictionary(camera => camera.Id);
         return ids.Count is > 0 and <= Most && ids.All(id => id is not null && known.ContainsKey(id)) ? [.. ids.Distinct().Select(id => known[id])] : null;
     }
 
-    private static async Task<CameraSetup> SetupOf(Camera camera, RegistryDb db, CancellationToken stop) =>
-        await db.CameraSetups.SingleOrDefaultAsync(setup => setup.Id == camera.Id, stop)
+    private static async Task<CameraSetup> SetupOf(Camera camera, RegistryDb db, CancellationToken ct) =>
+        await db.CameraSetups.SingleOrDefaultAsync(setup => setup.Id == camera.Id, ct)
         ?? db.Add(
             new CameraSetup
             {

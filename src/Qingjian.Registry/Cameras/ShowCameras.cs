@@ -20,11 +20,11 @@ internal static class ShowCameras
         cameras.MapGet("/pictures/{of}", Pictures).Requires(Duty.ReadDuty).WithSummary("摄像机的画面");
     }
 
-    private static async Task<Ok<List<State>>> States(string id, RegistryDb db, FindCameras find, IOptions<CameraOptions> options, CancellationToken stop)
+    private static async Task<Ok<List<State>>> States(string id, RegistryDb db, FindCameras find, IOptions<CameraOptions> options, CancellationToken ct)
     {
-        var states = await db.CameraStates.AsNoTracking().Where(s => s.EnterpriseId == id).ToListAsync(stop);
-        var healths = await db.CameraHealths.AsNoTracking().Where(h => h.EnterpriseId == id).ToDictionaryAsync(h => h.Id, stop);
-        var cameras = await find.Of(id, stop);
+        var states = await db.CameraStates.AsNoTracking().Where(s => s.EnterpriseId == id).ToListAsync(ct);
+        var healths = await db.CameraHealths.AsNoTracking().Where(h => h.EnterpriseId == id).ToDictionaryAsync(h => h.Id, ct);
+        var cameras = await find.Of(id, ct);
         return TypedResults.Ok<List<State>>([
             .. from state in states
             join camera in cameras on state.Id equals camera.Id
@@ -33,12 +33,12 @@ internal static class ShowCameras
         ]);
     }
 
-    private static async Task<Ok<List<Picture>>> Pictures(string of, RegistryDb db, CancellationToken stop) =>
+    private static async Task<Ok<List<Picture>>> Pictures(string of, RegistryDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db
                 .CameraPictures.Where(p => p.ObjectId == of)
                 .OrderBy(p => p.Camera)
                 .Select(p => new Picture(p.Id, p.Camera, p.FileId, p.Fault, p.TriedAt ?? p.At))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         );
 }

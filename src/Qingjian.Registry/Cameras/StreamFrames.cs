@@ -25,9 +25,9 @@ internal sealed class StreamFrames(IOptions<CameraOptions> options) : IDisposabl
     private readonly SemaphoreSlim slots = new(4);
 
     /// <param name="source">From <see cref="CameraLine.Source"/>.</param>
-    public async Task<Still> Take(string source, CancellationToken stop)
+    public async Task<Still> Take(string source, CancellationToken ct)
     {
-        await slots.WaitAsync(stop);
+        await slots.WaitAsync(ct);
         try
         {
             var start = new ProcessStartInfo(options.Value.Ffmpeg, Arguments.Split(' '))
@@ -37,7 +37,7 @@ internal sealed class StreamFrames(IOptions<CameraOptions> options) : IDisposabl
                 RedirectStandardError = true,
             };
             using var program = Process.Start(start)!;
-            return await Read(program, source, stop);
+            return await Read(program, source, ct);
         }
         catch (Exception fault) when (fault is Win32Exception or IOException)
         {
@@ -51,9 +51,9 @@ internal sealed class StreamFrames(IOptions<CameraOptions> options) : IDisposabl
 
     public void Dispose() => slots.Dispose();
 
-    private async Task<Still> Read(Process program, string source, CancellationToken stop)
+    private async Task<Still> Read(Process program, string source, CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(2 * options.Value.StreamSeconds));
         await using var ending = limit.Token.Register(program.Kill);
         // The address holds the password, so it is passed as a play list: every user of the machine can read a command line.
@@ -63,7 +63,7 @@ internal sealed class StreamFrames(IOptions<CameraOptions> options) : IDisposabl
         );
         program.StandardInput.Close();
         var (picture, errors) = await program.ReadAllBytesAsync(CancellationToken.None);
-        stop.ThrowIfCancellationRequested();
+        ct.ThrowIfCancellationRequested();
         var log = Encoding.UTF8.GetString(errors);
         return picture is [0xFF, 0xD8, .., 0xFF, 0xD9] ? new(picture, "", Reordered: log.Contains(" type:B ", StringComparison.Ordinal))
             : log.Contains("unknown keyword", StringComparison.Ordinal) ? new([], NoProgram)

@@ -7,47 +7,47 @@ internal sealed class TakePictures(RegistryDb db, FindCameras find, CameraStills
 {
     private const int AtOnce = 16;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         if (options.Value.Networks.Length == 0)
             return;
-        var wanted = await db.CameraPictures.Where(picture => picture.TriedAt == null).OrderBy(picture => picture.At).Take(AtOnce).ToListAsync(stop);
+        var wanted = await db.CameraPictures.Where(picture => picture.TriedAt == null).OrderBy(picture => picture.At).Take(AtOnce).ToListAsync(ct);
         var mine = new List<CameraPicture>();
         foreach (var picture in wanted)
-            if (await Claim(picture, stop))
+            if (await Claim(picture, ct))
                 mine.Add(picture);
         var cameras = new List<Camera?>();
         foreach (var picture in mine)
-            cameras.Add((await find.Of(picture.EnterpriseId, stop)).Find(each => each.Name == picture.Camera));
-        var taken = await Task.WhenAll(mine.Zip(cameras, (picture, camera) => stills.Take(camera, picture.Address, stop)));
+            cameras.Add((await find.Of(picture.EnterpriseId, ct)).Find(each => each.Name == picture.Camera));
+        var taken = await Task.WhenAll(mine.Zip(cameras, (picture, camera) => stills.Take(camera, picture.Address, ct)));
         foreach (var (picture, (content, fault, _)) in mine.Zip(taken))
-            await Keep(picture, content, fault, stop);
+            await Keep(picture, content, fault, ct);
         if (mine.Count > 0)
             live.Raise("pictures");
     }
 
     // Another program on the same house may be at it.
-    private async Task<bool> Claim(CameraPicture picture, CancellationToken stop)
+    private async Task<bool> Claim(CameraPicture picture, CancellationToken ct)
     {
         DateTimeOffset? now = db.Now;
         return await db
                 .CameraPictures.Where(each => each.Id == picture.Id && each.TriedAt == null)
-                .ExecuteUpdateAsync(set => set.SetProperty(each => each.TriedAt, now), stop) == 1;
+                .ExecuteUpdateAsync(set => set.SetProperty(each => each.TriedAt, now), ct) == 1;
     }
 
-    private async Task Keep(CameraPicture picture, byte[] content, string fault, CancellationToken stop)
+    private async Task Keep(CameraPicture picture, byte[] content, string fault, CancellationToken ct)
     {
         (picture.TriedAt, picture.Fault) = (db.Now, fault);
         if (fault.Length == 0)
         {
             using var bytes = new MemoryStream(content);
             var name = $"{picture.Camera}{(content[0] == 0xFF ? ".jpg" : ".png")}";
-            if ((await files.Save(bytes, name, picture.Division, null, content.Length, stop)).Try(out var file, out var why))
+            if ((await files.Save(bytes, name, picture.Division, null, content.Length, ct)).Try(out var file, out var why))
                 picture.FileId = file.Id;
             else
                 picture.Fault = why.Message;
         }
         var title = picture.FileId is null ? $"没有取到{picture.Camera}的图片：{picture.Fault}" : $"留存{picture.Camera}的图片";
-        await db.Commit(new Act("camera.picture", "camera-picture", picture.Id, title), stop);
+        await db.Commit(new Act("camera.picture", "camera-picture", picture.Id, title), ct);
     }
 }

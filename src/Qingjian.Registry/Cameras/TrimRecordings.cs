@@ -11,7 +11,7 @@ internal sealed class TrimRecordings(MediaServer media, IOptions<CameraOptions> 
     // Recordings give way well before uploads and backups are refused.
     private const int Reserves = 3;
 
-    public Task Run(CancellationToken stop)
+    public Task Run(CancellationToken ct)
     {
         if (media.RecordingFolder is { } folder && Directory.Exists(folder))
             Trim(folder, clock.GetUtcNow().AddHours(-options.Value.BufferHours), (long)options.Value.BufferGigabytes << 30, () =>

@@ -9,17 +9,17 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
     private const int MostForCase = 12;
     private static readonly TimeSpan Around = TimeSpan.FromMinutes(1);
 
-    public async Task<IReadOnlyList<RecordedOutlet>> Outlets(CancellationToken stop)
+    public async Task<IReadOnlyList<RecordedOutlet>> Outlets(CancellationToken ct)
     {
-        if (!await db.CameraSetups.AnyAsync(setup => setup.RecordsSince != null, stop))
+        if (!await db.CameraSetups.AnyAsync(setup => setup.RecordsSince != null, ct))
             return [];
-        var cameras = await find.WithOutlets((await find.Of(null, stop)).FindAll(camera => camera.Records), stop);
+        var cameras = await find.WithOutlets((await find.Of(null, ct)).FindAll(camera => camera.Records), ct);
         var oldest = db.Now.AddHours(-options.Value.BufferHours);
         // The moment of a day's verdict can lie a day before the end of that day.
         var recent = oldest.AddDays(-2);
         List<string?> ids = [.. cameras.Select(each => each.OutletId)];
         var keys = (
-            await db.CameraClips.Where(c => ids.Contains(c.OutletId) && c.At >= recent).Select(c => new { c.OutletId, c.EventKey }).ToListAsync(stop)
+            await db.CameraClips.Where(c => ids.Contains(c.OutletId) && c.At >= recent).Select(c => new { c.OutletId, c.EventKey }).ToListAsync(ct)
         ).ToLookup(clip => clip.OutletId, clip => clip.EventKey);
         return
         [
@@ -29,8 +29,8 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
         ];
     }
 
-    public async Task Want(string outletId, ClipCause cause, string eventKey, DateTimeOffset at, string reason, CancellationToken stop) =>
-        await Add((await find.At(outletId, stop)).FindAll(camera => camera.Records), outletId, cause, eventKey, (at - Around, at + Around), reason, stop);
+    public async Task Want(string outletId, ClipCause cause, string eventKey, DateTimeOffset at, string reason, CancellationToken ct) =>
+        await Add((await find.At(outletId, ct)).FindAll(camera => camera.Records), outletId, cause, eventKey, (at - Around, at + Around), reason, ct);
 
     /// <summary>False when all these cameras have a clip of that event already. A chosen clip that ended without a file is tried again.</summary>
     public async Task<bool> Add(
@@ -40,11 +40,11 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
         string eventKey,
         (DateTimeOffset From, DateTimeOffset To) period,
         string reason,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var ids = cameras.ConvertAll(camera => camera.Id);
-        var known = await db.CameraClips.Where(clip => ids.Contains(clip.CameraId) && clip.EventKey == eventKey).ToListAsync(stop);
+        var known = await db.CameraClips.Where(clip => ids.Contains(clip.CameraId) && clip.EventKey == eventKey).ToListAsync(ct);
         var clips = cameras
             .FindAll(camera => !known.Exists(clip => clip.CameraId == camera.Id))
             .ConvertAll(camera => new CameraClip
@@ -73,17 +73,17 @@ internal sealed class WantClips(RegistryDb db, FindCameras find, IOptions<Camera
         if (clips.Count == 0)
             return false;
         var title = $"截取{string.Join('、', clips.Select(clip => clip.Camera))}{clips[0].Period()}的录像";
-        await db.Commit(new Act("camera.want-clip", "camera-clip", clips[0].Id, title) { Reason = reason }, stop);
+        await db.Commit(new Act("camera.want-clip", "camera-clip", clips[0].Id, title) { Reason = reason }, ct);
         live.Raise("pictures");
         return true;
     }
 
-    public async Task<IReadOnlyList<KeptClip>> ForCase(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    public async Task<IReadOnlyList<KeptClip>> ForCase(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var clips = await db
             .CameraClips.AsNoTracking()
             .Where(c => c.OutletId == outletId && c.At >= from && c.At < until && c.FileId != null)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. clips

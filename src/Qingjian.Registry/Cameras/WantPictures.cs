@@ -7,11 +7,11 @@ internal sealed class WantPictures(RegistryDb db, FindCameras find, IOptions<Cam
 {
     private const int Most = 3;
 
-    public async Task Want(string objectId, string outletId, CancellationToken stop)
+    public async Task Want(string objectId, string outletId, CancellationToken ct)
     {
-        if (options.Value.Networks.Length == 0 || await db.Outlets.AsNoTracking().SingleOrDefaultAsync(o => o.Id == outletId, stop) is not { } outlet)
+        if (options.Value.Networks.Length == 0 || await db.Outlets.AsNoTracking().SingleOrDefaultAsync(o => o.Id == outletId, ct) is not { } outlet)
             return;
-        var cameras = (await find.At(outletId, stop))
+        var cameras = (await find.At(outletId, ct))
             .Where(camera => camera.PictureAddress is not null)
             .OrderBy(camera => camera.Snapshot is null)
             .Take(Most)
@@ -30,6 +30,6 @@ internal sealed class WantPictures(RegistryDb db, FindCameras find, IOptions<Cam
                 At = db.Now,
             })
         );
-        await db.Commit(new Act("camera.want", "camera-picture", objectId, $"取{string.Join('、', cameras.Select(camera => camera.Name))}的图片"), stop);
+        await db.Commit(new Act("camera.want", "camera-picture", objectId, $"取{string.Join('、', cameras.Select(camera => camera.Name))}的图片"), ct);
     }
 }

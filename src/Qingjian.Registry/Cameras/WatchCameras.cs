@@ -12,13 +12,13 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
     private static readonly TimeSpan Lasting = TimeSpan.FromMinutes(30),
         BetweenPictures = TimeSpan.FromMinutes(28);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        var cameras = options.Value.Networks.Length == 0 ? [] : await find.Of(null, stop);
-        var before = await db.CameraHealths.AsNoTracking().ToDictionaryAsync(health => health.Id, stop);
-        var faults = await db.CameraStates.AsNoTracking().ToDictionaryAsync(state => state.Id, state => state.Fault, stop);
+        var cameras = options.Value.Networks.Length == 0 ? [] : await find.Of(null, ct);
+        var before = await db.CameraHealths.AsNoTracking().ToDictionaryAsync(health => health.Id, ct);
+        var faults = await db.CameraStates.AsNoTracking().ToDictionaryAsync(state => state.Id, state => state.Fault, ct);
         var (seen, now) = (new ConcurrentDictionary<string, CameraFinding>(), db.Now);
-        await Parallel.ForEachAsync(cameras, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = stop }, async (camera, limit) =>
+        await Parallel.ForEachAsync(cameras, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = ct }, async (camera, limit) =>
         {
             var answered = faults.GetValueOrDefault(camera.Id) == "";
             var due =
@@ -31,15 +31,15 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
                 seen[camera.Id] = found;
         });
         // The password and the certificates of a deleted camera are not kept.
-        db.RemoveRange(await db.CameraSetups.Where(setup => !db.Entries.Any(entry => entry.Id == setup.Id)).ToListAsync(stop));
-        db.RemoveRange(await db.CameraCertificates.Where(trusted => !db.Entries.Any(entry => entry.Id == trusted.CameraId)).ToListAsync(stop));
+        db.RemoveRange(await db.CameraSetups.Where(setup => !db.Entries.Any(entry => entry.Id == setup.Id)).ToListAsync(ct));
+        db.RemoveRange(await db.CameraCertificates.Where(trusted => !db.Entries.Any(entry => entry.Id == trusted.CameraId)).ToListAsync(ct));
         var act = new Act("camera.watch", "list", "cameras", $"查看摄像机{seen.Count}台，无应答{seen.Values.Count(found => found.Fault.Length > 0)}台");
-        await Note(cameras, [.. faults.Keys.Union(seen.Keys)], seen, act, stop);
+        await Note(cameras, [.. faults.Keys.Union(seen.Keys)], seen, act, ct);
         if (!db.ChangeTracker.HasChanges())
             return;
         try
         {
-            await db.Commit(act, stop);
+            await db.Commit(act, ct);
         }
         catch (DbUpdateException)
         {
@@ -50,29 +50,29 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
     }
 
     /// <summary>Inspects one camera now, because somebody asks.</summary>
-    public async Task One(Camera camera, CancellationToken stop)
+    public async Task One(Camera camera, CancellationToken ct)
     {
         var seen = new Dictionary<string, CameraFinding>();
-        if (await inspect.Run(camera, withPicture: true, stop) is { } found)
+        if (await inspect.Run(camera, withPicture: true, ct) is { } found)
             seen[camera.Id] = found;
         var act = new Act("camera.check", "camera", camera.Id, $"检查摄像机“{camera.Name}”");
-        await Note([camera], [camera.Id], seen, act, stop);
-        await db.Commit(act, stop);
+        await Note([camera], [camera.Id], seen, act, ct);
+        await db.Commit(act, ct);
         live.Raise("sources");
     }
 
     // The rows are read after the cameras have answered, which can take minutes, so that what an officer wrote meanwhile is no conflict.
-    private async Task Note(List<Camera> cameras, List<string> ids, IReadOnlyDictionary<string, CameraFinding> seen, Act act, CancellationToken stop)
+    private async Task Note(List<Camera> cameras, List<string> ids, IReadOnlyDictionary<string, CameraFinding> seen, Act act, CancellationToken ct)
     {
-        var states = await db.CameraStates.Where(state => ids.Contains(state.Id)).ToDictionaryAsync(state => state.Id, stop);
-        var healths = await db.CameraHealths.Where(health => ids.Contains(health.Id)).ToDictionaryAsync(health => health.Id, stop);
+        var states = await db.CameraStates.Where(state => ids.Contains(state.Id)).ToDictionaryAsync(state => state.Id, ct);
+        var healths = await db.CameraHealths.Where(health => ids.Contains(health.Id)).ToDictionaryAsync(health => health.Id, ct);
         db.RemoveRange(states.Values.Where(state => !seen.ContainsKey(state.Id)));
         db.RemoveRange(healths.Values.Where(health => !seen.ContainsKey(health.Id)));
         var firms = cameras.ConvertAll(camera => camera.Entry.EnterpriseId);
         var longitudes = await db
             .Enterprises.Where(e => firms.Contains(e.Id))
             .Select(e => new { e.Id, e.Longitude })
-            .ToDictionaryAsync(e => e.Id, e => e.Longitude, stop);
+            .ToDictionaryAsync(e => e.Id, e => e.Longitude, ct);
         List<string> counties = [];
         foreach (var camera in cameras.Where(camera => seen.ContainsKey(camera.Id)))
         {

@@ -7,6 +7,6 @@ public interface ICameras
     /// within seconds and found at <c>/api/cameras/pictures/{objectId}</c>.</summary>
     /// <param name="objectId">Id of what happened.</param>
     /// <param name="outletId">Where.</param>
-    /// <param name="stop">Cancels.</param>
-    Task Want(string objectId, string outletId, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task Want(string objectId, string outletId, CancellationToken ct);
 }

@@ -10,8 +10,8 @@ public interface IConduct
     /// <param name="enterpriseIds">Whom to look at; null for everybody.</param>
     /// <param name="from">First day.</param>
     /// <param name="to">Last day.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct);
 }
 
 /// <summary>One thing on record.</summary>

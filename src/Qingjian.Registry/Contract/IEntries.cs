@@ -8,8 +8,8 @@ public interface IEntries
     /// <param name="division">Area; null or empty for all.</param>
     /// <param name="which">Whose entries.</param>
     /// <param name="day">The day.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, SomeSources which, DateOnly day, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, SomeSources which, DateOnly day, CancellationToken ct);
 }
 
 /// <param name="Answers">By code of the field.</param>

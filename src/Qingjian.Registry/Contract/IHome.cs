@@ -5,8 +5,8 @@ public interface IHome
 {
     /// <summary>Six-digit code of the province, city or county: the one that was chosen, else the smallest that holds all registered bureaus, else
     /// null.</summary>
-    Task<string?> Division(CancellationToken stop);
+    Task<string?> Division(CancellationToken ct);
 
     /// <summary>Name of the bureau (else the branch) of that division, else of the nearest bureau above it; null until one is registered.</summary>
-    Task<string?> BureauName(CancellationToken stop);
+    Task<string?> BureauName(CancellationToken ct);
 }

@@ -10,7 +10,7 @@ public interface IMapLayer
     Duty Duty { get; }
 
     /// <summary>What is open in the area of the caller of the present scope, the latest first.</summary>
-    Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop);
+    Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct);
 }
 
 /// <summary>One thing on the map.</summary>

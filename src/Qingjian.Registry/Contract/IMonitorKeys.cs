@@ -7,21 +7,21 @@ public interface IMonitorKeys
     /// <summary>Notes that the caller wants a change.</summary>
     /// <param name="station">The logger.</param>
     /// <param name="atOnce">Ends the pause after earlier attempts.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<bool> Want(Station station, bool atOnce, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<bool> Want(Station station, bool atOnce, CancellationToken ct);
 
     /// <summary>Takes that wish back. A key that was sent stays accepted.</summary>
-    Task<bool> Cancel(Station station, CancellationToken stop);
+    Task<bool> Cancel(Station station, CancellationToken ct);
 
     /// <summary>Notes whether the logger sends to another platform under the same key.</summary>
-    Task<bool> StateSharing(Station station, bool isShared, CancellationToken stop);
+    Task<bool> StateSharing(Station station, bool isShared, CancellationToken ct);
 
     /// <summary>Stores a key before it is sent, if the stored keys are still those of <paramref name="station"/>.</summary>
-    Task<bool> Offer(Station station, ReadOnlyMemory<byte> key, CancellationToken stop);
+    Task<bool> Offer(Station station, ReadOnlyMemory<byte> key, CancellationToken ct);
 
     /// <summary>Makes the key that was sent the present one, if it is still this one.</summary>
-    Task<bool> Confirm(Station station, ReadOnlyMemory<byte> key, CancellationToken stop);
+    Task<bool> Confirm(Station station, ReadOnlyMemory<byte> key, CancellationToken ct);
 
     /// <summary>Stops accepting the key before the present one, if the present one is still that of <paramref name="station"/>.</summary>
-    Task<bool> RetireKeyBefore(Station station, CancellationToken stop);
+    Task<bool> RetireKeyBefore(Station station, CancellationToken ct);
 }

@@ -5,8 +5,8 @@ namespace Qingjian.Registry.Contract;
 public interface IOtherLoggers
 {
     /// <summary>Changes whenever one of them does; asked often.</summary>
-    Task<long> Stamp(CancellationToken stop);
+    Task<long> Stamp(CancellationToken ct);
 
     /// <summary>All of them, each with <see cref="Station.NoEnterprise"/>.</summary>
-    Task<IReadOnlyList<Station>> Read(CancellationToken stop);
+    Task<IReadOnlyList<Station>> Read(CancellationToken ct);
 }

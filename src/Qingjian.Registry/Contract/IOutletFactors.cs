@@ -6,9 +6,9 @@ public interface IOutletFactors
     /// <summary>Adds factors in the units of HJ 212, or lets known ones begin earlier, in one act.</summary>
     /// <param name="sent">Factors by outlet; outlets that the caller may not see are left out.</param>
     /// <param name="confirmed">A person asked for it. Otherwise an outlet whose factors a person has entered gets no further one.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>Number of outlets that changed.</returns>
-    Task<int> Take(IReadOnlyCollection<SentFactor> sent, bool confirmed, CancellationToken stop);
+    Task<int> Take(IReadOnlyCollection<SentFactor> sent, bool confirmed, CancellationToken ct);
 }
 
 /// <summary>A factor that came in the packets of an outlet.</summary>

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Contract;
 public interface IPatrols
 {
     /// <summary>The round; null when there is none in the area of the caller.</summary>
-    Task<PatrolRound?> Find(string id, CancellationToken stop);
+    Task<PatrolRound?> Find(string id, CancellationToken ct);
 }
 
 /// <summary>A round and its grid.</summary>
@@ -18,5 +18,5 @@ public sealed record PatrolRound(string Id, string GridId, string GridName, stri
 public interface IPatrolFindings
 {
     /// <summary>How many since an instant, by grid; a grid without any is left out.</summary>
-    Task<IReadOnlyDictionary<string, int>> Since(DateTimeOffset since, IReadOnlyCollection<string> grids, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, int>> Since(DateTimeOffset since, IReadOnlyCollection<string> grids, CancellationToken ct);
 }

@@ -4,5 +4,5 @@ namespace Qingjian.Registry.Contract;
 public interface IPermitRenewals
 {
     /// <summary>Those about which the caller has nothing more to do, by source and by the year in which the application is due.</summary>
-    Task<IReadOnlySet<(string EnterpriseId, int Year)>> Settled(CancellationToken stop);
+    Task<IReadOnlySet<(string EnterpriseId, int Year)>> Settled(CancellationToken ct);
 }

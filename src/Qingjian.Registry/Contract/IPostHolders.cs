@@ -4,25 +4,25 @@ namespace Qingjian.Registry.Contract;
 public interface IPostHolders
 {
     /// <summary>By id of everybody who holds a duty: the division code of that post.</summary>
-    Task<IReadOnlyDictionary<string, string>> Holding(Duty duty, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, string>> Holding(Duty duty, CancellationToken ct);
 
     /// <summary>Ids of everybody who holds a duty in a post whose area contains a division.</summary>
-    Task<IReadOnlySet<string>> HoldingIn(Duty duty, string division, CancellationToken stop);
+    Task<IReadOnlySet<string>> HoldingIn(Duty duty, string division, CancellationToken ct);
 
     /// <summary>Names of everybody who holds a duty, the longest in his post first.</summary>
-    Task<IReadOnlyList<string>> Names(Duty duty, CancellationToken stop);
+    Task<IReadOnlyList<string>> Names(Duty duty, CancellationToken ct);
 
     /// <summary>Ids of the organisations in which somebody holds a duty. A turn given to any other lies before nobody.</summary>
-    Task<IReadOnlySet<string>> Staffed(Duty duty, CancellationToken stop);
+    Task<IReadOnlySet<string>> Staffed(Duty duty, CancellationToken ct);
 
     /// <summary>The person to whom each joined account belongs now, by the id under which it acted before.</summary>
-    Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken stop);
+    Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken ct);
 
     /// <summary>Who holds a post of a role today or from a later day on, by name.</summary>
-    Task<IReadOnlyList<PostHolder>> Expected(Role role, CancellationToken stop);
+    Task<IReadOnlyList<PostHolder>> Expected(Role role, CancellationToken ct);
 
     /// <summary>The caller that the holder of a post is, for work done in his name; null when he can no longer work in it.</summary>
-    Task<Caller?> Of(string postId, CancellationToken stop);
+    Task<Caller?> Of(string postId, CancellationToken ct);
 }
 
 /// <summary>A person in a post.</summary>

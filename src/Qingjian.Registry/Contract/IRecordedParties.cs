@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Contract;
 public interface IRecordedParties
 {
     /// <summary>Of the records that the caller sees, the latest first. One that was corrected is left out: the correction is free text.</summary>
-    Task<IReadOnlyList<RecordedParty>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken stop);
+    Task<IReadOnlyList<RecordedParty>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct);
 }
 
 /// <summary>The party as one record names it; a field that was not filled is empty.</summary>

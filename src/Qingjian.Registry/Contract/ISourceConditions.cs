@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Contract;
 public interface ISourceConditions
 {
     /// <summary>Conditions by enterprise id; an enterprise about which nothing is known is left out.</summary>
-    Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct);
 }
 
 /// <summary>Joins what several <see cref="ISourceConditions"/> say.</summary>
@@ -14,12 +14,12 @@ public static class SourceConditions
     public static async Task<Dictionary<string, SourceCondition>> Worst(
         this IEnumerable<ISourceConditions> rooms,
         IReadOnlyCollection<string> ids,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var worst = new Dictionary<string, SourceCondition>();
         foreach (var room in rooms)
-        foreach (var (id, said) in await room.Of(ids, stop))
+        foreach (var (id, said) in await room.Of(ids, ct))
             if (!worst.TryGetValue(id, out var before) || said.Weight > before.Weight)
                 worst[id] = said;
         return worst;

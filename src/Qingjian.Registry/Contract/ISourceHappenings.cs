@@ -15,8 +15,8 @@ public interface ISourceHappenings
     /// <param name="enterpriseId">The enterprise.</param>
     /// <param name="until">Only what had happened by then, without what became of it later; null for everything.</param>
     /// <param name="most">Most lines.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct);
 }
 
 /// <summary>One line of the time line of an enterprise.</summary>

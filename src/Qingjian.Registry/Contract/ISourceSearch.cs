@@ -11,7 +11,7 @@ public interface ISourceSearch
     bool FindsMatters => false;
 
     /// <summary>At most <paramref name="most"/> hits for the trimmed text, scoped to the caller. Must be quick (well under 0.1 s).</summary>
-    Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken stop);
+    Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct);
 }
 
 /// <summary>One line under the search box.</summary>

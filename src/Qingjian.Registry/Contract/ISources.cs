@@ -7,105 +7,105 @@ namespace Qingjian.Registry.Contract;
 public interface ISources
 {
     /// <summary>One enterprise, or null. A merged file means the one that took its place.</summary>
-    Task<SourceEnterprise?> Enterprise(string id, CancellationToken stop);
+    Task<SourceEnterprise?> Enterprise(string id, CancellationToken ct);
 
     /// <summary>Several enterprises by id; unknown and foreign ones are left out.</summary>
-    Task<IReadOnlyDictionary<string, SourceEnterprise>> Enterprises(IReadOnlyCollection<string> ids, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, SourceEnterprise>> Enterprises(IReadOnlyCollection<string> ids, CancellationToken ct);
 
     /// <summary>The enterprise with this credit code; null where none has it, or several plants do.</summary>
-    Task<SourceEnterprise?> EnterpriseByCreditCode(string creditCode, CancellationToken stop);
+    Task<SourceEnterprise?> EnterpriseByCreditCode(string creditCode, CancellationToken ct);
 
     /// <summary>The plants of the company with this credit code. <see cref="Plants.Pick"/> finds the one that is meant.</summary>
-    Task<IReadOnlyList<SourceEnterprise>> PlantsOf(string creditCode, CancellationToken stop);
+    Task<IReadOnlyList<SourceEnterprise>> PlantsOf(string creditCode, CancellationToken ct);
 
     /// <summary>The ids of its plants in all areas, whoever asks: for what is counted against the company.</summary>
-    Task<IReadOnlyList<string>> AllPlantIds(string creditCode, CancellationToken stop);
+    Task<IReadOnlyList<string>> AllPlantIds(string creditCode, CancellationToken ct);
 
     /// <summary>Whether the name of a source is that of a plant, or may be, so that it cannot stand as the party of a paper.</summary>
-    Task<bool> HasPlantName(string id, CancellationToken stop);
+    Task<bool> HasPlantName(string id, CancellationToken ct);
 
     /// <summary>The registered telephones of an enterprise and of those whose whole names stand in a text, in any area. For comparing, not for
     /// showing.</summary>
-    Task<IReadOnlyList<string>> PhonesOf(string? id, string text, CancellationToken stop);
+    Task<IReadOnlyList<string>> PhonesOf(string? id, string text, CancellationToken ct);
 
     /// <summary>One outlet, or null.</summary>
-    Task<SourceOutlet?> Outlet(string id, CancellationToken stop);
+    Task<SourceOutlet?> Outlet(string id, CancellationToken ct);
 
     /// <summary>Several outlets by id; unknown and foreign ones are left out.</summary>
-    Task<IReadOnlyDictionary<string, SourceOutlet>> Outlets(IReadOnlyCollection<string> ids, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, SourceOutlet>> Outlets(IReadOnlyCollection<string> ids, CancellationToken ct);
 
     /// <summary>Every enterprise the caller may see, by name: for counts over all of them.</summary>
-    Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken stop);
+    Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken ct);
 
     /// <summary>Only the industry code of each of them, by its id.</summary>
-    Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken stop);
+    Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken ct);
 
     /// <summary>The same of some enterprises, and maybe of others too.</summary>
-    Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken ct);
 
     /// <summary>Those of them in the square around a place that holds a circle of so many metres.</summary>
-    Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken stop);
+    Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken ct);
 
     /// <summary>The open outlets of a medium that lie in that square, or whose enterprise does.</summary>
-    Task<IReadOnlyList<SourceOutlet>> OutletsAround(Coordinates place, double metres, Medium medium, CancellationToken stop);
+    Task<IReadOnlyList<SourceOutlet>> OutletsAround(Coordinates place, double metres, Medium medium, CancellationToken ct);
 
     /// <summary>Ids of those that are 重点排污单位 today: on the yearly list, or tagged.</summary>
-    Task<IReadOnlySet<string>> KeyUnits(CancellationToken stop);
+    Task<IReadOnlySet<string>> KeyUnits(CancellationToken ct);
 
     /// <summary>Those of them that work, by name; within an area where one is named.</summary>
-    Task<List<WorkingSource>> WorkingKeyUnits(string? division, CancellationToken stop);
+    Task<List<WorkingSource>> WorkingKeyUnits(string? division, CancellationToken ct);
 
     /// <summary>The same as the rows of a dataset.</summary>
     /// <param name="division">The area.</param>
     /// <param name="fields">What is asked.</param>
     /// <param name="apart">Ids of the units about which the dataset knows something. The others may come as one row of their area, without an id.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<CountedRow>> CountKeyUnits(string? division, RowFields fields, IReadOnlyCollection<string?> apart, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<CountedRow>> CountKeyUnits(string? division, RowFields fields, IReadOnlyCollection<string?> apart, CancellationToken ct);
 
     /// <summary>All sources that work, in any order; within an area where one is named.</summary>
-    Task<List<WorkingSource>> Working(string? division, CancellationToken stop);
+    Task<List<WorkingSource>> Working(string? division, CancellationToken ct);
 
     /// <summary>Whether one is a 重点排污单位 today, without reading all.</summary>
-    Task<bool> IsKeyUnit(string enterpriseId, CancellationToken stop);
+    Task<bool> IsKeyUnit(string enterpriseId, CancellationToken ct);
 
     /// <summary>Those of some enterprises whose file said 停产 or 关闭 at the beginning or the end of a Beijing day.</summary>
-    Task<IReadOnlySet<string>> IdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken stop);
+    Task<IReadOnlySet<string>> IdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken ct);
 
     /// <summary>The outlets of an enterprise, by code.</summary>
-    Task<IReadOnlyList<SourceOutlet>> OutletsOf(string enterpriseId, CancellationToken stop);
+    Task<IReadOnlyList<SourceOutlet>> OutletsOf(string enterpriseId, CancellationToken ct);
 
     /// <summary>Finds the enterprises and outlets that the rows of a list name, among all the caller may see.</summary>
-    Task<Owners> Owners(CancellationToken stop);
+    Task<Owners> Owners(CancellationToken ct);
 
     /// <summary>Every open outlet the caller may see: for runs over all of them.</summary>
-    Task<IReadOnlyList<SourceOutlet>> AllOutlets(CancellationToken stop);
+    Task<IReadOnlyList<SourceOutlet>> AllOutlets(CancellationToken ct);
 
     /// <summary>Those of them that have or had a logger. They are few among many, and all that monitoring goes through.</summary>
-    Task<IReadOnlyList<SourceOutlet>> MonitoredOutlets(CancellationToken stop);
+    Task<IReadOnlyList<SourceOutlet>> MonitoredOutlets(CancellationToken ct);
 
     /// <summary>Ids of the open outlets to which a standard that meets the condition is or was applied.</summary>
     /// <param name="standard">Is given a number such as GB 18485-2014.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<string>> OutletsUnder(Func<string, bool> standard, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<string>> OutletsUnder(Func<string, bool> standard, CancellationToken ct);
 
     /// <summary>Factors of an outlet and where its limits come from on a Beijing day; null for an unknown outlet.</summary>
-    Task<OutletDuties?> DutiesOf(string outletId, DateOnly day, CancellationToken stop);
+    Task<OutletDuties?> DutiesOf(string outletId, DateOnly day, CancellationToken ct);
 
     /// <summary>The same for some outlets at once, by outlet id; closed ones too, unknown ones are left out.</summary>
-    Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken ct);
 
     /// <summary>The duties of some outlets on the first possible day and on each day on which a standard or limit of theirs begins or has ended, in the order
     /// of the days, by outlet id.</summary>
-    Task<IReadOnlyDictionary<string, List<OutletDuties>>> DutiesOverTime(IReadOnlyCollection<string> outletIds, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, List<OutletDuties>>> DutiesOverTime(IReadOnlyCollection<string> outletIds, CancellationToken ct);
 
     /// <summary>Codes of the factors that any outlet of the caller has, with a logger or without.</summary>
-    Task<IReadOnlyList<string>> FactorCodes(CancellationToken stop);
+    Task<IReadOnlyList<string>> FactorCodes(CancellationToken ct);
 
     /// <summary>The duties of all <see cref="MonitoredOutlets"/> at once, by outlet id.</summary>
-    Task<IReadOnlyDictionary<string, OutletDuties>> MonitoredDuties(DateOnly day, CancellationToken stop);
+    Task<IReadOnlyDictionary<string, OutletDuties>> MonitoredDuties(DateOnly day, CancellationToken ct);
 
     /// <summary>The media of such outlets in the whole installation, whoever asks, and the numbers of the standards that hold for any on the day.</summary>
-    Task<(IReadOnlyList<Medium> Media, IReadOnlyList<string> Standards)> MonitoredUnder(DateOnly day, CancellationToken stop);
+    Task<(IReadOnlyList<Medium> Media, IReadOnlyList<string> Standards)> MonitoredUnder(DateOnly day, CancellationToken ct);
 }
 
 /// <summary>An enterprise as other rooms see it.</summary>

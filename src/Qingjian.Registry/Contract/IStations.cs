@@ -22,10 +22,10 @@ public interface IStations
     long Generation { get; }
 
     /// <summary>Reads the whole registry again at once; harmless at any time.</summary>
-    Task Reload(CancellationToken stop);
+    Task Reload(CancellationToken ct);
 
     /// <summary>Reads at least what acts have changed since.</summary>
-    Task Refresh(CancellationToken stop) => Reload(stop);
+    Task Refresh(CancellationToken ct) => Reload(ct);
 }
 
 /// <summary>One logger and how it is to be treated.</summary>

@@ -5,6 +5,6 @@ public interface IStreams
 {
     /// <summary>Why it does not answer, in Chinese; empty when it does. Null when the house may not call it.</summary>
     /// <param name="address">An absolute rtsp, http or https address.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<string?> Fault(string address, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<string?> Fault(string address, CancellationToken ct);
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Contract;
 public interface IUnits
 {
     /// <summary>All that are in use, whatever the caller's area.</summary>
-    Task<UnitBook> Book(CancellationToken stop);
+    Task<UnitBook> Book(CancellationToken ct);
 }
 
 /// <summary>What an outside department is.</summary>

@@ -31,8 +31,8 @@ public sealed record WebhookEvent(string Occasion, string Kind, string Act, stri
 public interface IWebhooks
 {
     /// <summary>Queues the event for each subscription of its kind and area, in one commit. For listeners, which run as the house.</summary>
-    Task Tell(WebhookEvent happened, CancellationToken stop) => TellAll([happened], stop);
+    Task Tell(WebhookEvent happened, CancellationToken ct) => TellAll([happened], ct);
 
     /// <summary>The same for several events, in their order.</summary>
-    Task TellAll(IReadOnlyList<WebhookEvent> events, CancellationToken stop);
+    Task TellAll(IReadOnlyList<WebhookEvent> events, CancellationToken ct);
 }

@@ -12,7 +12,7 @@ public static class OwnApproval
     {
         ArgumentNullException.ThrowIfNull(holders);
         ArgumentNullException.ThrowIfNull(work);
-        return (await holders.HoldingIn(duty, division, work.Stop)).Any(person => !work.Caller.Is(person))
+        return (await holders.HoldingIn(duty, division, work.Cancellation)).Any(person => !work.Caller.Is(person))
             ? Refusal.OfCaller("own-approval", "该事项由您登记或者经办，不能自己批准，请由另一位局领导批准。")
             : null;
     }

@@ -4,9 +4,9 @@ namespace Qingjian.Registry.Contract;
 public static class WantedSources
 {
     /// <summary>The sources of some ids; all for null.</summary>
-    public static async Task<IEnumerable<SourceEnterprise>> Wanted(this ISources sources, IReadOnlyCollection<string>? ids, CancellationToken stop)
+    public static async Task<IEnumerable<SourceEnterprise>> Wanted(this ISources sources, IReadOnlyCollection<string>? ids, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(sources);
-        return ids is null ? await sources.AllEnterprises(stop) : (await sources.Enterprises(ids, stop)).Values;
+        return ids is null ? await sources.AllEnterprises(ct) : (await sources.Enterprises(ids, ct)).Values;
     }
 }

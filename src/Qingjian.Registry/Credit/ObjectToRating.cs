@@ -11,7 +11,7 @@ internal sealed record Plea(
     public async Task<Refusal?> Enter(CreditRating rating, FileStore files, Work work)
     {
         IReadOnlyList<string> proofs = [.. (FileIds ?? []).Distinct()];
-        if ((await files.Find(proofs, work.Stop)).Count < proofs.Count)
+        if ((await files.Find(proofs, work.Cancellation)).Count < proofs.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。");
         (rating.Objection, rating.FileIds, rating.Answer, rating.AskedAt) = (Reason.Trim(), proofs, "", work.Now);
         return null;

@@ -8,12 +8,12 @@ internal sealed class Rate(IEnumerable<IConduct> rooms, CreditLaw law)
     public static DateOnly LastDay(int year) => new(year, 12, 31);
 
     /// <summary>What is taken off for a span of Beijing days, both counted, latest first; who has a clean record is left out.</summary>
-    public async Task<ILookup<string, Deduction>> Deductions(IReadOnlyCollection<string> enterprises, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<ILookup<string, Deduction>> Deductions(IReadOnlyCollection<string> enterprises, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var found = new List<(string Id, Deduction Deduction)>();
         foreach (var rule in law.On(to).Deductions)
         foreach (var room in rooms)
-        foreach (var deed in await room.Of(rule.Code, enterprises, from, to, stop))
+        foreach (var deed in await room.Of(rule.Code, enterprises, from, to, ct))
             found.Add((deed.EnterpriseId, new(rule.Code, rule.Name, rule.Points, rule.Veto, deed.On, deed.What, deed.Path) { Most = rule.Most }));
         return found.OrderByDescending(each => each.Deduction.On).ToLookup(each => each.Id, each => each.Deduction);
     }

@@ -26,7 +26,7 @@ internal static class RateEnterprises
         CreditLaw law,
         Rate rate,
         Desk<CreditRating> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = db.Today;
@@ -39,7 +39,7 @@ internal static class RateEnterprises
         var due = (request.EnterpriseId is { } one ? db.Enterprises.Where(e => e.Id == one) : KeyUnits.Of(db, request.Year))
             .AsNoTracking()
             .Where(e => !rated.Contains(e.Id));
-        var all = await due.CountAsync(stop);
+        var all = await due.CountAsync(ct);
         if (all == 0)
             return Refusal
                 .Of(
@@ -49,16 +49,16 @@ internal static class RateEnterprises
                         : $"这家企业{request.Year}年度已经评价过，或者不在管辖范围内。"
                 )
                 .ToProblem();
-        var firms = await due.OrderBy(e => e.Id).Take(Most).ToListAsync(stop);
+        var firms = await due.OrderBy(e => e.Id).Take(Most).ToListAsync(ct);
         var last = Rate.LastDay(request.Year);
-        var deductions = await rate.Deductions([.. firms.Select(e => e.Id)], new(request.Year, 1, 1), last, stop);
+        var deductions = await rate.Deductions([.. firms.Select(e => e.Id)], new(request.Year, 1, 1), last, ct);
         var table = law.On(last);
-        var reached = await signIn.Serving().Where(post => post.Role == Role.Enterprise).Select(post => post.EnterpriseId).ToHashSetAsync(stop);
+        var reached = await signIn.Serving().Where(post => post.Role == Role.Enterprise).Select(post => post.EnterpriseId).ToHashSetAsync(ct);
         Work? work = null;
         CreditRating? first = null;
         foreach (var rating in firms.Select(Result))
             if (work is null)
-                work = desk.Begin(first = rating, "rate", Title(rating), stop);
+                work = desk.Begin(first = rating, "rate", Title(rating), ct);
             else
                 work.Begins(rating, "rate", Title(rating));
         await desk.Commit(first!, work!);

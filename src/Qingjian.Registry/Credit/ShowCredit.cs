@@ -34,20 +34,20 @@ internal static class ShowCredit
         CreditLaw law,
         RiskLaw riskLaw,
         Rate rate,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!await db.Enterprises.AnyAsync(e => e.Id == id, stop))
+        if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
             return Problems.NotFound();
         var day = on ?? db.Today;
         var published = await db
             .Ratings.AsNoTracking()
             .Where(r => r.EnterpriseId == id && r.PublishedOn <= day)
             .OrderByDescending(r => r.Year)
-            .FirstOrDefaultAsync(stop);
-        List<Deduction> off = [.. (await rate.Deductions([id], day.AddYears(-1).AddDays(1), day, stop))[id]];
+            .FirstOrDefaultAsync(ct);
+        List<Deduction> off = [.. (await rate.Deductions([id], day.AddYears(-1).AddDays(1), day, ct))[id]];
         var (points, level) = law.On(day).Score(off);
-        var risk = on is null ? await db.Risks.AsNoTracking().SingleOrDefaultAsync(r => r.Id == id, stop) : null;
+        var risk = on is null ? await db.Risks.AsNoTracking().SingleOrDefaultAsync(r => r.Id == id, ct) : null;
         // The number of a case that is still open is for those who read cases.
         var withheld = riskLaw.Now.Rules.Where(rule => rule.Conduct == "open-case" && !db.Caller.May(Duty.ReadCases)).Select(rule => rule.Name).ToList();
         List<RiskPart> parts = [.. risk?.Parts.Select(part => withheld.Contains(part.Name) ? part with { Why = "" } : part) ?? []];
@@ -60,13 +60,13 @@ internal static class ShowCredit
 /// <summary>Tells the lists of sources whose published credit is bad.</summary>
 internal sealed class CreditConduct(RegistryDb db) : IConduct
 {
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         if (kind != "bad-credit")
             return [];
         var published = await db.OnRecord<CreditRating>()
             .Where(r => r.PublishedOn >= from && r.PublishedOn <= to && (enterpriseIds == null || enterpriseIds.Contains(r.EnterpriseId!)))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. published
@@ -81,8 +81,8 @@ internal sealed class CreditConduct(RegistryDb db) : IConduct
 /// <summary>Answers other rooms about published credit.</summary>
 internal sealed class CreditQuestions(RegistryDb db) : ICredit
 {
-    public async Task<IReadOnlyList<PublishedCredit>> Of(string enterpriseId, CancellationToken stop) =>
-        (await db.Ratings.AsNoTracking().Where(r => r.EnterpriseId == enterpriseId && r.PublishedOn != null).ToListAsync(stop))
+    public async Task<IReadOnlyList<PublishedCredit>> Of(string enterpriseId, CancellationToken ct) =>
+        (await db.Ratings.AsNoTracking().Where(r => r.EnterpriseId == enterpriseId && r.PublishedOn != null).ToListAsync(ct))
             .OrderByDescending(r => r.Year)
             .Select(r => new PublishedCredit(r.Year, r.Level.InChinese(), r.PublishedOn!.Value))
             .ToList();

@@ -8,7 +8,7 @@ internal sealed class WithdrawRatingObjection(RegistryDb db) : ActOn<CreditRatin
     public override async Task<Refusal?> Not(CreditRating thing, Work work)
     {
         var own = $"{CreditLife.Table.Trail}.object";
-        return await db.Set<Step>().AnyAsync(step => step.ObjectId == thing.Id && step.Kind == own, work.Stop)
+        return await db.Set<Step>().AnyAsync(step => step.ObjectId == thing.Id && step.Kind == own, work.Cancellation)
             ? Refusal.Of("rating-objection-own", "这是企业自己在网上提出的异议，不能撤回，请复核后答复。")
             : null;
     }

@@ -26,23 +26,23 @@ internal sealed class SeedCity(
 {
     private static readonly DateOnly Since = new(2020, 1, 1);
 
-    public static async Task Run(IServiceProvider services, string file, DateTimeOffset? present, CancellationToken stop)
+    public static async Task Run(IServiceProvider services, string file, DateTimeOffset? present, CancellationToken ct)
     {
         await using var scope = services.AsHouse();
         var now = present ?? services.GetRequiredService<TimeProvider>().GetUtcNow();
-        if (await ActivatorUtilities.CreateInstance<SeedCity>(scope.ServiceProvider, now).Seed(file, stop) is { } city)
-            await ActivatorUtilities.CreateInstance<SeedRecords>(scope.ServiceProvider, now).Seed(city, played: present is not null, stop);
+        if (await ActivatorUtilities.CreateInstance<SeedCity>(scope.ServiceProvider, now).Seed(file, ct) is { } city)
+            await ActivatorUtilities.CreateInstance<SeedRecords>(scope.ServiceProvider, now).Seed(city, played: present is not null, ct);
     }
 
     /// <returns>Division of the city that was made; null in a house that has any.</returns>
-    private async Task<string?> Seed(string file, CancellationToken stop)
+    private async Task<string?> Seed(string file, CancellationToken ct)
     {
-        if (await signIn.Accounts.AnyAsync(stop) || await registry.Enterprises.AnyAsync(stop))
+        if (await signIn.Accounts.AnyAsync(ct) || await registry.Enterprises.AnyAsync(ct))
             // The demo lists all accounts on its sign-in page, and adds invented records.
-            return await registry.Enterprises.AnyAsync(firm => firm.Name.StartsWith("演示") && firm.Division.StartsWith("6110"), stop)
+            return await registry.Enterprises.AnyAsync(firm => firm.Name.StartsWith("演示") && firm.Division.StartsWith("6110"), ct)
                 ? null
                 : throw new UnfitStoreException("这个数据目录里是本单位的数据，不能用来演示。请去掉 Demo:Enabled，或者换一个空的数据目录。");
-        var city = JsonSerializer.Deserialize<CityFile>(await File.ReadAllTextAsync(file, stop), HouseJson.Options)
+        var city = JsonSerializer.Deserialize<CityFile>(await File.ReadAllTextAsync(file, ct), HouseJson.Options)
             ?? throw new InvalidDataException($"{file} holds no city.");
 
         var bodies = city.Organisations.ToDictionary(o => o.Key, Body);
@@ -66,12 +66,12 @@ internal sealed class SeedCity(
         // The city is older than the house, so its files can be read as of past days.
         foreach (var row in registry.ChangeTracker.Entries<IKept>())
             row.Entity.Since = BeijingTime.StartOf(Since);
-        await registry.Commit(new Act("demo.seed", "city", city.Division, "建立演示城市的单位、人员和污染源"), stop);
+        await registry.Commit(new Act("demo.seed", "city", city.Division, "建立演示城市的单位、人员和污染源"), ct);
 
         foreach (var human in city.People.Where(p => p.Account is not null))
-            await Account(human, people[human.Key], bodies, firms, city, stop);
-        await signIn.Commit(new Act("demo.accounts", "city", city.Division, "建立演示账号"), stop);
-        await stations.Reload(stop);
+            await Account(human, people[human.Key], bodies, firms, city, ct);
+        await signIn.Commit(new Act("demo.accounts", "city", city.Division, "建立演示账号"), ct);
+        await stations.Reload(ct);
         return city.Division;
     }
 
@@ -279,7 +279,7 @@ internal sealed class SeedCity(
         Dictionary<string, Organisation> bodies,
         Dictionary<string, Enterprise> firms,
         CityFile city,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!(await accounts.Create(human.Account!, DemoAccounts.Password, person, human.Name)).Try(out _, out var why))
@@ -301,7 +301,7 @@ internal sealed class SeedCity(
                     EnterpriseId = seat.Enterprise is { } firm ? firms[firm].Id : null,
                     Since = Since.AddDays(order),
                 },
-                stop
+                ct
             );
             if (!given.Try(out _, out why))
                 throw new InvalidDataException(why.Message);

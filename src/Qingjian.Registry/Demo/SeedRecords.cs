@@ -22,24 +22,24 @@ internal sealed class SeedRecords(
 )
 {
     /// <param name="played">The simulator brings last year's decisions and has that year rated, so the clean results here are of the year before.</param>
-    public async Task Seed(string city, bool played, CancellationToken stop)
+    public async Task Seed(string city, bool played, CancellationToken ct)
     {
         var today = BeijingTime.DayOf(now);
-        var firms = await db.Enterprises.AsNoTracking().OrderBy(e => e.Name).ToListAsync(stop);
-        await Bodies(stop);
-        await Ratings(firms, today.Year - (played ? 2 : 1), stop);
+        var firms = await db.Enterprises.AsNoTracking().OrderBy(e => e.Name).ToListAsync(ct);
+        await Bodies(ct);
+        await Ratings(firms, today.Year - (played ? 2 : 1), ct);
         Grids(city, [.. firms.Select(firm => firm.Division).Distinct().Order()]);
         Vehicles([.. firms.Select(firm => firm.Division).Distinct().Order()], today);
         foreach (var (firm, at) in firms.Select((firm, at) => (firm, at)))
             Disclose(firm, today.Year - 1, at);
         Label("水泥企业", "错峰生产期间重点关注", new(Industry: "3011"));
         Label("高风险重点单位", "每季度至少检查一次", new(Tag: "重点排污单位", Risk: "high"));
-        await db.Commit(new Act("demo.records", "city", city, "建立演示城市的网格、标签和披露记录"), stop);
+        await db.Commit(new Act("demo.records", "city", city, "建立演示城市的网格、标签和披露记录"), ct);
     }
 
-    private async Task Bodies(CancellationToken stop)
+    private async Task Bodies(CancellationToken ct)
     {
-        var entrusted = await db.Entries.AsNoTracking().Where(e => e.Kind == "third-party").ToListAsync(stop);
+        var entrusted = await db.Entries.AsNoTracking().Where(e => e.Kind == "third-party").ToListAsync(ct);
         foreach (var same in entrusted.GroupBy(e => e.Answers["name"]))
         {
             var body = new ThirdParty
@@ -50,11 +50,11 @@ internal sealed class SeedRecords(
                 Person = same.First().Answers.GetValueOrDefault("person", ""),
                 RegisteredAt = db.Now,
             };
-            await bodies.Commit(body, bodies.Begin(body, "register", "登记第三方机构", stop));
+            await bodies.Commit(body, bodies.Begin(body, "register", "登记第三方机构", ct));
         }
     }
 
-    private async Task Ratings(IEnumerable<Enterprise> firms, int year, CancellationToken stop)
+    private async Task Ratings(IEnumerable<Enterprise> firms, int year, CancellationToken ct)
     {
         var (points, level) = credit.On(Rate.LastDay(year)).Score([]);
         Work? work = null;
@@ -79,7 +79,7 @@ internal sealed class SeedRecords(
             };
             var title = $"公布{year}年度信用等级：{level.InChinese()}";
             if (work is null)
-                work = ratings.Begin(first = rating, "publish", title, stop);
+                work = ratings.Begin(first = rating, "publish", title, ct);
             else
                 work.Begins(rating, "publish", title);
         }

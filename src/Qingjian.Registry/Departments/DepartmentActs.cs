@@ -25,7 +25,7 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : ActOn
         thing.Area = Typed.Text(ask.Division) is { Length: > 0 } area ? area : thing.Area;
         if (divisions.Find(thing.Area) is not { } place || thing.Foreign(work.Caller) is not null)
             return Refusal.OfField("department-division", "division", "请选择本市的区县。");
-        if (RegisterDepartment.Taken(await units.Book(work.Stop), name, thing.Area, thing.OrganisationId ?? thing.Id) is { } taken)
+        if (RegisterDepartment.Taken(await units.Book(work.Cancellation), name, thing.Area, thing.OrganisationId ?? thing.Id) is { } taken)
             return taken;
         (thing.Name, thing.Kind, thing.OtherNames, thing.Address, thing.Phone) = (name, ask.Kind, "", Typed.Line(ask.Address), Typed.Line(ask.Phone));
         thing.AreaName = place.Name;
@@ -56,7 +56,7 @@ internal sealed class MergeDepartment(IUnits units, OtherNames others) : ActOn<D
 
     public override async Task<Refusal?> Do(Department thing, Request ask, Work work)
     {
-        if ((await units.Book(work.Stop)).Find(ask.Into, thing.Area) is not { } into || into.Id == thing.Id)
+        if ((await units.Book(work.Cancellation)).Find(ask.Into, thing.Area) is not { } into || into.Id == thing.Id)
             return Refusal.OfField("department-into", "into", "请从名录中选择另一个单位。");
         thing.MergedInto = into.Name;
         return await others.Add(into, [thing.Name, .. Department.Split(thing.OtherNames)], work.Say($"合并到{into.Name}"));
@@ -70,12 +70,12 @@ internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : ActOn<Dep
 
     public override async Task<Refusal?> Do(Department thing, Plain ask, Work work)
     {
-        var holder = (await units.Book(work.Stop)).Find(thing.Name, thing.Area);
+        var holder = (await units.Book(work.Cancellation)).Find(thing.Name, thing.Area);
         if (holder is not null && holder.Id != thing.OrganisationId && Typed.NameKey(holder.Name) == Typed.NameKey(thing.Name))
             return Refusal.Of("department-known", $"名录里已有“{holder.Name}”，不必恢复。");
         var merged = thing.MergedInto is not null;
         thing.MergedInto = null;
-        return merged && holder is not null && await OtherNames.RowOf(db, holder, work.Stop) is { } row
+        return merged && holder is not null && await OtherNames.RowOf(db, holder, work.Cancellation) is { } row
             ? await work.Along<Department, NameDepartment, NameDepartment.Names>(row, new([], [thing.Name, .. Department.Split(thing.OtherNames)]))
             : null;
     }
@@ -100,15 +100,15 @@ internal sealed class NameDepartment : ActOn<Department, NameDepartment.Names>
 /// <summary>Gives a unit other names. An organisation of the bureau gets its row in the register when it first needs one.</summary>
 internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Desk<Department> desk)
 {
-    public static Task<Department?> RowOf(RegistryDb db, NamedUnit unit, CancellationToken stop) =>
+    public static Task<Department?> RowOf(RegistryDb db, NamedUnit unit, CancellationToken ct) =>
         db.Set<Department>()
             .OrderBy(each => each.Id)
-            .FirstOrDefaultAsync(each => each.State == DepartmentState.InUse && (each.Id == unit.Id || each.OrganisationId == unit.Id), stop);
+            .FirstOrDefaultAsync(each => each.State == DepartmentState.InUse && (each.Id == unit.Id || each.OrganisationId == unit.Id), ct);
 
     /// <summary>As part of another act.</summary>
     public async Task<Refusal?> Add(NamedUnit unit, IReadOnlyList<string> names, Work work)
     {
-        if (await RowOf(db, unit, work.Stop) is { } row)
+        if (await RowOf(db, unit, work.Cancellation) is { } row)
             return await work.Along<Department, NameDepartment, NameDepartment.Names>(row, new(names, []));
         var first = First(unit, names);
         if (first.Foreign(db.Caller) is { } foreign)
@@ -118,14 +118,14 @@ internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Desk<Depar
     }
 
     /// <summary>In a commit of its own.</summary>
-    public async Task<Refusal?> Keep(NamedUnit unit, IReadOnlyList<string> names, CancellationToken stop)
+    public async Task<Refusal?> Keep(NamedUnit unit, IReadOnlyList<string> names, CancellationToken ct)
     {
-        if (await RowOf(db, unit, stop) is { } row)
-            return await desk.Take<NameDepartment, NameDepartment.Names>(row, new(names, []), stop);
+        if (await RowOf(db, unit, ct) is { } row)
+            return await desk.Take<NameDepartment, NameDepartment.Names>(row, new(names, []), ct);
         var first = First(unit, names);
         if (first.Foreign(db.Caller) is { } foreign)
             return foreign;
-        await desk.Commit(first, desk.Begin(first, "register", $"登记别名：{first.OtherNames}", stop));
+        await desk.Commit(first, desk.Begin(first, "register", $"登记别名：{first.OtherNames}", ct));
         return null;
     }
 

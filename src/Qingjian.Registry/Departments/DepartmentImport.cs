@@ -21,7 +21,7 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
     public int Order => 85;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Title, "公文上的全称。", Required: true, Example: "商州区住房和城乡建设局", Width: 32) { Also = ["部门名称", "单位名称", "单位全称", "部门"] },
             new(Others, "简称和旧称，用顿号隔开。", Width: 30) { Also = ["简称", "曾用名"] },
@@ -31,9 +31,9 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
             new(Phone, "办公室或者值班室的电话。", Width: 16) { Also = ["电话", "联系电话"] },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var book = await units.Book(stop);
+        var book = await units.Book(ct);
         var above = new Dictionary<string, string>();
         return row =>
         {

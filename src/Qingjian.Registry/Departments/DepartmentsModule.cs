@@ -59,10 +59,10 @@ internal static class DepartmentsModule
         departments.MapLife(DepartmentLife.Table, Register);
     }
 
-    private static async Task<Ok<Offers>> Offer(RegistryDb db, IUnits units, IDivisions divisions, CancellationToken stop)
+    private static async Task<Ok<Offers>> Offer(RegistryDb db, IUnits units, IDivisions divisions, CancellationToken ct)
     {
-        var (book, here) = (await units.Book(stop), db.Caller.DivisionCode);
-        var retired = await db.Set<Department>().Where(each => each.State == DepartmentState.Retired).Select(each => each.Name).ToListAsync(stop);
+        var (book, here) = (await units.Book(ct), db.Caller.DivisionCode);
+        var retired = await db.Set<Department>().Where(each => each.State == DepartmentState.Retired).Select(each => each.Name).ToListAsync(ct);
         return TypedResults.Ok(
             new Offers(
                 [.. book.All.OrderByDescending(unit => unit.Division == here)],
@@ -71,9 +71,9 @@ internal static class DepartmentsModule
         );
     }
 
-    private static async Task<Ok<List<ColleagueOffer>>> Colleagues(RegistryDb db, IOfficers officers, CancellationToken stop)
+    private static async Task<Ok<List<ColleagueOffer>>> Colleagues(RegistryDb db, IOfficers officers, CancellationToken ct)
     {
-        var all = await officers.Colleagues(db.Caller.DivisionCode, stop);
+        var all = await officers.Colleagues(db.Caller.DivisionCode, ct);
         var named = all.ToLookup(each => each.Name);
         return TypedResults.Ok(
             all.OrderByDescending(each => each.Organisation.Division == db.Caller.DivisionCode)
@@ -91,16 +91,16 @@ internal static class DepartmentsModule
         RegistryDb db,
         IUnits units,
         OtherNames others,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var book = await units.Book(stop);
+        var book = await units.Book(ct);
         if (book.Find(request.Unit, db.Caller.DivisionCode) is not { } unit)
             return Refusal.OfField("unit-unknown", "unit", "请从名录中选择一个单位。").ToProblem();
         if (book.Find(request.Text, unit.Division) is { } meant && meant.Id != unit.Id)
             return Refusal.OfField("department-known", "text", $"这种写法已经指“{meant.Name}”，请在部门名录里修改或者合并它。").ToProblem();
-        return await others.Keep(unit, [Typed.Line(request.Text)], stop) is { } why ? why.ToProblem() : TypedResults.NoContent();
+        return await others.Keep(unit, [Typed.Line(request.Text)], ct) is { } why ? why.ToProblem() : TypedResults.NoContent();
     }
 }

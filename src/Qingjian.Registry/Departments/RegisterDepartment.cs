@@ -24,7 +24,7 @@ internal static class RegisterDepartment
         IUnits units,
         IDivisions divisions,
         Desk<Department> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -45,10 +45,10 @@ internal static class RegisterDepartment
         };
         if (divisions.Find(area) is null || department.Foreign(db.Caller) is not null)
             return Refusal.OfField("department-division", "division", "请选择本市的区县。").ToProblem();
-        if (Taken(await units.Book(stop), name, area, null) is { } taken)
+        if (Taken(await units.Book(ct), name, area, null) is { } taken)
             return taken.ToProblem();
         department.AlsoCalled(Department.Split(request.OtherNames ?? usual?.OtherNames));
-        await desk.Commit(department, desk.Begin(department, "register", "加入部门名录", stop));
+        await desk.Commit(department, desk.Begin(department, "register", "加入部门名录", ct));
         return TypedResults.Ok(new Registered(department.Id, name));
     }
 

@@ -6,10 +6,10 @@ namespace Qingjian.Registry.Departments;
 /// <summary>Puts the bureau's organisations and the outside departments into one book.</summary>
 internal sealed class Units(RegistryDb db, IDivisions divisions) : IUnits
 {
-    public async Task<UnitBook> Book(CancellationToken stop)
+    public async Task<UnitBook> Book(CancellationToken ct)
     {
-        var own = await db.Organisations.IgnoreQueryFilters().AsNoTracking().Where(each => !each.Closed).OrderBy(each => each.Id).ToListAsync(stop);
-        var rows = await db.Set<Department>().AsNoTracking().Where(each => each.State == DepartmentState.InUse).OrderBy(each => each.Id).ToListAsync(stop);
+        var own = await db.Organisations.IgnoreQueryFilters().AsNoTracking().Where(each => !each.Closed).OrderBy(each => each.Id).ToListAsync(ct);
+        var rows = await db.Set<Department>().AsNoTracking().Where(each => each.State == DepartmentState.InUse).OrderBy(each => each.Id).ToListAsync(ct);
         var given = rows.ToLookup(each => each.OrganisationId);
         return new([
             .. own.OrderBy(each => each.Division, StringComparer.Ordinal)

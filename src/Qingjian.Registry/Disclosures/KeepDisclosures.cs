@@ -21,11 +21,11 @@ internal static class KeepDisclosures
         RegistryDb db,
         DisclosureLaw law,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var id = db.Caller.SpeaksFor(request.EnterpriseId);
-        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, stop) is not { } source)
+        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } source)
             return Refusal.OfField("disclosure-source", "enterpriseId", "请选择管辖范围内的企业。").ToProblem();
         if (source.Merged() is { } merged)
             return merged.ToProblem();
@@ -40,7 +40,7 @@ internal static class KeepDisclosures
             || request.Address.Length > 500
         )
             return Refusal.OfField("disclosure-address", "address", "请填写公众可以打开的完整网址，以http://或者https://开头。").ToProblem();
-        var before = await db.Disclosures.Where(d => d.EnterpriseId == source.Id && d.Year == request.Year && request.Items.Contains(d.Item)).ToListAsync(stop);
+        var before = await db.Disclosures.Where(d => d.EnterpriseId == source.Id && d.Year == request.Year && request.Items.Contains(d.Item)).ToListAsync(ct);
         foreach (var item in request.Items.Distinct())
         {
             var row = before.Find(d => d.Item == item);
@@ -60,7 +60,7 @@ internal static class KeepDisclosures
             (row.PublishedOn, row.Address, row.By, row.At) = (request.PublishedOn, address.AbsoluteUri, db.Caller.Name, db.Now);
         }
         var names = string.Join('、', known.Where(item => request.Items.Contains(item.Code)).Select(item => item.Name));
-        await db.Commit(new Act("source.disclose", "source", source.Id, $"披露{request.Year}年度环境信息：{names}"), stop);
+        await db.Commit(new Act("source.disclose", "source", source.Id, $"披露{request.Year}年度环境信息：{names}"), ct);
         live.Raise("disclosures");
         return TypedResults.NoContent();
     }

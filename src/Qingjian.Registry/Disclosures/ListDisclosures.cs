@@ -78,7 +78,7 @@ internal static class ListDisclosures
         RegistryDb db,
         DisclosureLaw law,
         Divisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // An enterprise sees itself alone, which is no rate of a county.
@@ -88,7 +88,7 @@ internal static class ListDisclosures
         var all = law.Of(year).Items.Count;
         var units = await Found(year, db)
             .Select(e => new { e.Division, Whole = db.Disclosures.Count(d => d.EnterpriseId == e.Id && d.Year == year) >= all })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             units
                 .GroupBy(unit => unit.Division[..6])
@@ -123,7 +123,7 @@ internal static class ListDisclosures
         DisclosureLaw law,
         Divisions divisions,
         Filter filter,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var year = YearOf(filter, db);
@@ -131,7 +131,7 @@ internal static class ListDisclosures
         var due = table.Due(year);
         var late = db.Today > due;
         var ids = units.Select(e => e.Id).ToList();
-        var done = (await db.Disclosures.AsNoTracking().Where(d => d.Year == year && ids.Contains(d.EnterpriseId!)).ToListAsync(stop)).ToLookup(d =>
+        var done = (await db.Disclosures.AsNoTracking().Where(d => d.Year == year && ids.Contains(d.EnterpriseId!)).ToListAsync(ct)).ToLookup(d =>
             d.EnterpriseId
         );
         return

@@ -29,30 +29,30 @@ internal static class EntryActs
         FileStore files,
         IThirdParties bodies,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, stop) is not { } owner)
+        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } owner)
             return Problems.NotFound();
         if (owner.Merged() is { } merged)
             return merged.ToProblem();
         if (law.Now.Find(request.Kind) is not { } kind)
             return Refusal.OfField("entry-kind", "kind", "没有这种档案条目，请从列表中选择。").ToProblem();
         List<Refusal> faults = [];
-        var answers = request.Read(kind, faults, await bodies.Now(stop));
+        var answers = request.Read(kind, faults, await bodies.Now(ct));
         var made = Make(owner.Id, owner.Division, kind, request, answers, db.Caller);
         if (law.Now.Unfit(kind, owner.Kind) is { } unfit)
             faults.Add("kind", unfit);
         if (law.Now.Origins.All(origin => origin.Code != made.Origin))
             faults.Add("origin", "请从列表中选择来源。");
-        if (await db.Entries.AnyAsync(e => e.EnterpriseId == id && e.Kind == kind.Code && e.Name == made.Name && e.Origin == made.Origin, stop))
+        if (await db.Entries.AnyAsync(e => e.EnterpriseId == id && e.Kind == kind.Code && e.Name == made.Name && e.Origin == made.Origin, ct))
             faults.Add(kind.NamedBy.Split(' ')[0], $"{law.Now.OriginName(made.Origin)}的{kind.Name}“{made.Name}”已在档案中，请直接修改它。");
-        if ((await files.Find(made.Files, stop)).Count < made.Files.Count)
+        if ((await files.Find(made.Files, ct)).Count < made.Files.Count)
             faults.Add("files", "有附件没有上传完，请重新上传。");
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Entries.Add(made);
-        await db.Commit(Told(kind, made, "登记"), stop);
+        await db.Commit(Told(kind, made, "登记"), ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(made.Id, made.Version, []));
     }
@@ -65,29 +65,29 @@ internal static class EntryActs
         FileStore files,
         IThirdParties bodies,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Entries.SingleOrDefaultAsync(e => e.Id == id, stop) is not { } row || law.Now.Find(row.Kind) is not { } kind)
+        if (await db.Entries.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
             return Problems.NotFound();
         if (db.Caller.EnterpriseId is not null && row.Origin != "enterprise")
             return Refusal.Of("entry-of-others", "这一条不是本单位登记的，不能更改；如有不同，请另行登记，两种说法会并列。").ToProblem();
         List<Refusal> faults = [];
-        var answers = request.Over(row, kind).Read(kind, faults, await bodies.Now(stop));
+        var answers = request.Over(row, kind).Read(kind, faults, await bodies.Now(ct));
         db.Expect(row, request.Version);
         var told = Changed(kind, row, answers, "更改");
         Put(row, kind, request, answers, db.Caller);
         if (
             await db
                 .Entries.AsNoTracking()
-                .AnyAsync(e => e.Id != id && e.EnterpriseId == row.EnterpriseId && e.Kind == row.Kind && e.Name == row.Name && e.Origin == row.Origin, stop)
+                .AnyAsync(e => e.Id != id && e.EnterpriseId == row.EnterpriseId && e.Kind == row.Kind && e.Name == row.Name && e.Origin == row.Origin, ct)
         )
             faults.Add(kind.NamedBy.Split(' ')[0], $"{kind.Name}“{row.Name}”已在档案中。");
-        if ((await files.Find(row.Files, stop)).Count < row.Files.Count)
+        if ((await files.Find(row.Files, ct)).Count < row.Files.Count)
             faults.Add("files", "有附件没有上传完，请重新上传。");
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
-        await db.Commit(told, stop);
+        await db.Commit(told, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, []));
     }
@@ -98,16 +98,16 @@ internal static class EntryActs
         RegistryDb db,
         EntryLaw law,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Entries.SingleOrDefaultAsync(e => e.Id == id, stop) is not { } row || law.Now.Find(row.Kind) is not { } kind)
+        if (await db.Entries.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
             return Problems.NotFound();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         db.Expect(row, request.Version);
         db.Entries.Remove(row);
-        await db.Commit(Told(kind, row, "删除") with { Reason = request.Reason.Trim() }, stop);
+        await db.Commit(Told(kind, row, "删除") with { Reason = request.Reason.Trim() }, ct);
         live.Raise("sources");
         return TypedResults.NoContent();
     }

@@ -24,9 +24,9 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
     public int Order => 1000 + place;
     public ModuleDb Db => db;
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
-        var offered = Kind.Fields.Any(field => field.Type == EntryFieldType.Agency) ? await bodies.Offered(stop) : [];
+        var offered = Kind.Fields.Any(field => field.Type == EntryFieldType.Agency) ? await bodies.Offered(ct) : [];
         return
         [
             new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseAlso },
@@ -52,13 +52,13 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
         ];
     }
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         var kind = Kind;
-        var owners = await sources.Owners(stop);
-        var barred = await bodies.Now(stop);
-        var known = (await db.Entries.AsNoTracking().Where(e => e.Kind == code).ToListAsync(stop)).ToDictionary(KeyOf);
-        var kinds = kind.For.Count > 0 ? await db.Enterprises.AsNoTracking().ToDictionaryAsync(e => e.Id, e => e.Kind, stop) : [];
+        var owners = await sources.Owners(ct);
+        var barred = await bodies.Now(ct);
+        var known = (await db.Entries.AsNoTracking().Where(e => e.Kind == code).ToListAsync(ct)).ToDictionary(KeyOf);
+        var kinds = kind.For.Count > 0 ? await db.Enterprises.AsNoTracking().ToDictionaryAsync(e => e.Id, e => e.Kind, ct) : [];
         var seen = new Dictionary<(string?, string, string), string>();
         var titles = kind.Fields.ToDictionary(field => field.Code, TitleOf);
         (titles["until"], titles["note"]) = (Until, Note);
@@ -102,7 +102,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
                 return cells.Close(titles, () => Take(made, kind));
             if (!changes)
                 cells.Known(named, $"“{owner.Name}”已有{kind.Name}“{made.Name}”；要按文件更改，请勾选“更改已登记的内容”。");
-            return cells.Close(titles, () => Change(registered.Id, kind, form, answers, stop)) with
+            return cells.Close(titles, () => Change(registered.Id, kind, form, answers, ct)) with
             {
                 Changes = [.. Differences(registered, answers, kind, columns), .. OtherDays(registered, form, columns)],
             };
@@ -119,9 +119,9 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
     }
 
     // A blank cell takes nothing away.
-    private async Task<Act?> Change(string id, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, CancellationToken stop)
+    private async Task<Act?> Change(string id, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, CancellationToken ct)
     {
-        var row = await db.Entries.SingleAsync(e => e.Id == id, stop);
+        var row = await db.Entries.SingleAsync(e => e.Id == id, ct);
         var whole = row.Answers.Concat(answers).GroupBy(answer => answer.Key).ToDictionary(same => same.Key, same => same.Last().Value);
         var told = EntryActs.Changed(kind, row, whole, "按导入的清单更改");
         EntryActs.Put(

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Entries;
 /// <summary>Answers other rooms about entries.</summary>
 internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
 {
-    public async Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, SomeSources which, DateOnly day, CancellationToken stop)
+    public async Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, SomeSources which, DateOnly day, CancellationToken ct)
     {
         var known = law.Now.Find(kind)!;
         var rows = await HeldOn(db, division, day)
@@ -24,7 +24,7 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
                 e.From,
                 e.RenewBy,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. rows.GroupBy(row => (row.EnterpriseId, row.Name))

@@ -66,11 +66,11 @@ internal static class ListEntries
         EntryLaw law,
         Divisions divisions,
         Renewals renewals,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var page = await Matching(query, filter, db).ToPage(query, Orders, TabsOf(db, renewals), stop);
-        return TypedResults.Ok(page.As(await Dress(page.Items, db, law, divisions, stop)));
+        var page = await Matching(query, filter, db).ToPage(query, Orders, TabsOf(db, renewals), ct);
+        return TypedResults.Ok(page.As(await Dress(page.Items, db, law, divisions, ct)));
     }
 
     private static async Task<FileStreamHttpResult> Export(
@@ -81,10 +81,10 @@ internal static class ListEntries
         EntryLaw law,
         Divisions divisions,
         Renewals renewals,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var rows = await Matching(query, filter, db).ToAllDressed(query, Orders, TabsOf(db, renewals), some => Dress(some, db, law, divisions, stop), stop);
+        var rows = await Matching(query, filter, db).ToAllDressed(query, Orders, TabsOf(db, renewals), some => Dress(some, db, law, divisions, ct), ct);
         var kind = law.Now.Find(filter.Kind ?? "");
         var columns = Columns;
         // Of one kind each answer has its column, so that the list can be edited and brought back.
@@ -101,7 +101,7 @@ internal static class ListEntries
                 columns[key] = Columns[key];
         }
         var title = kind?.Name ?? "档案条目";
-        return await sheet.Answer(title, query, columns, rows, new Act("entry.export", "list", "entries", $"导出{title}{rows.Count}条"), stop);
+        return await sheet.Answer(title, query, columns, rows, new Act("entry.export", "list", "entries", $"导出{title}{rows.Count}条"), ct);
     }
 
     // What must be renewed soon stands under a tab of its own; what is too late, under another.
@@ -133,12 +133,12 @@ internal static class ListEntries
 #pragma warning restore CA1304, CA1311
     }
 
-    private static async Task<List<Row>> Dress(IReadOnlyList<Entry> entries, RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken stop)
+    private static async Task<List<Row>> Dress(IReadOnlyList<Entry> entries, RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken ct)
     {
         var ids = entries.Select(e => e.EnterpriseId!).Distinct().ToList();
-        var names = await db.Enterprises.Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, stop);
+        var names = await db.Enterprises.Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
         var table = law.Now;
-        var silent = entries.All(e => e.Kind != "camera") ? [] : await db.CameraStates.Where(camera => camera.Fault != "").ToDictionaryAsync(c => c.Id, stop);
+        var silent = entries.All(e => e.Kind != "camera") ? [] : await db.CameraStates.Where(camera => camera.Fault != "").ToDictionaryAsync(c => c.Id, ct);
         return
         [
             .. entries.Select(e =>

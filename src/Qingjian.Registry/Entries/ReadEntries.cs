@@ -55,17 +55,17 @@ internal static class ReadEntries
         EntryLaw law,
         FileStore files,
         IThirdParties register,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!await db.Enterprises.AnyAsync(e => e.Id == id, stop))
+        if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
             return Problems.NotFound();
         var table = law.Now;
-        var rows = await db.AsOf(db.Entries.Where(e => e.EnterpriseId == id), [id], on is { } day ? BeijingTime.EndOf(day) : null, stop);
+        var rows = await db.AsOf(db.Entries.Where(e => e.EnterpriseId == id), [id], on is { } day ? BeijingTime.EndOf(day) : null, ct);
         if (on is { } then)
             rows.RemoveAll(row => !row.HoldsOn(then));
-        var stored = (await files.FindNamed([.. rows.SelectMany(row => row.Files).Distinct()], stop)).ToDictionary(file => file.Id, file => file.Name);
-        var bodies = await register.ByName(stop);
+        var stored = (await files.FindNamed([.. rows.SelectMany(row => row.Files).Distinct()], ct)).ToDictionary(file => file.Id, file => file.Name);
+        var bodies = await register.ByName(ct);
         var views = new List<View>(rows.Count);
         foreach (var things in rows.GroupBy(row => (row.Kind, row.Name)))
             if (table.Find(things.Key.Kind) is { } kind)
@@ -110,16 +110,16 @@ internal static class ReadEntries
         Asking request,
         RegistryDb db,
         EntryLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, stop) is not { } row || law.Now.Find(row.Kind) is not { } kind)
+        if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
             return Problems.NotFound();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         await db.Commit(
             new Act("source.contact", "source", row.EnterpriseId!, $"查看{kind.Name}“{row.Name}”的联系方式") { Reason = request.Reason.Trim() },
-            stop
+            ct
         );
         var phones = kind.Fields.Where(field => field.Type == EntryFieldType.Phone).Select(field => field.Code).ToHashSet();
         return TypedResults.Ok(row.Answers.Where(answer => phones.Contains(answer.Key)).ToDictionary());

@@ -45,18 +45,18 @@ internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewal
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var (own, office) = (db.Caller.EnterpriseId is not null, db.Caller.May(Duty.EditSources));
         if (box != InboxBox.Todo || !own && !office)
             return InboxSlice.Empty;
-        var settled = await Settled(stop);
+        var settled = await Settled(ct);
         var open = db.Entries.AsNoTracking().Where(e => !EF.Parameter(settled).Contains(e.Id));
         var late = open.Where(renewals.Late());
         var due = own ? late.Concat(open.Where(renewals.Soon())) : late;
-        var rows = await due.OrderBy(e => e.RenewBy).Take(most).ToListAsync(stop);
+        var rows = await due.OrderBy(e => e.RenewBy).Take(most).ToListAsync(ct);
         var ids = rows.ConvertAll(e => e.EnterpriseId);
-        var names = await db.Enterprises.Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, stop);
+        var names = await db.Enterprises.Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
         return new(
             rows.ConvertAll(e => new InboxItem(
                 Kind,
@@ -72,20 +72,20 @@ internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewal
             {
                 EnterpriseId = e.EnterpriseId,
             }),
-            await due.CountAsync(stop)
+            await due.CountAsync(ct)
         );
     }
 
-    private async Task<List<string>> Settled(CancellationToken stop)
+    private async Task<List<string>> Settled(CancellationToken ct)
     {
-        var settled = await permits.Settled(stop);
+        var settled = await permits.Settled(ct);
         if (settled.Count == 0)
             return [];
         var (firms, soon) = (settled.Select(each => each.EnterpriseId).ToList(), db.Today.AddDays(Renewals.Ahead));
         var held = await db
             .Entries.AsNoTracking()
             .Where(e => e.Kind == "permit" && e.RenewBy <= soon && EF.Parameter(firms).Contains(e.EnterpriseId!))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. held.Where(e => settled.Contains((e.EnterpriseId!, e.RenewBy!.Value.Year))).Select(e => e.Id)];
     }
 }

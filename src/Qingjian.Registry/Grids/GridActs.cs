@@ -85,7 +85,7 @@ internal static class GridActs
         ["late"] = new("是否按时", r => r.Late ? new Toned("逾期", Tone.Bad) : new Toned("按时", Tone.Good)) { As = CellKind.State },
     };
 
-    private static async Task<List<Row>> Dress(List<Grid> grids, RegistryDb db, Divisions divisions, IPatrolFindings findings, CancellationToken stop)
+    private static async Task<List<Row>> Dress(List<Grid> grids, RegistryDb db, Divisions divisions, IPatrolFindings findings, CancellationToken ct)
     {
         var since = db.Now.AddDays(-Recent);
         var ids = grids.ConvertAll(g => g.Id);
@@ -100,9 +100,9 @@ internal static class GridActs
                 Minutes = g.Sum(p => p.At >= since ? p.Minutes : 0),
                 Problems = g.Sum(p => p.At >= since ? p.Problems : 0),
             })
-            .ToDictionaryAsync(g => g.Key, stop);
+            .ToDictionaryAsync(g => g.Key, ct);
         var earliest = since.AddDays(-grids.Select(g => g.EveryDays).DefaultIfEmpty().Max());
-        var rounds = (await db.Patrols.Where(p => ids.Contains(p.GridId) && p.At >= earliest).Select(p => new { p.GridId, p.At }).ToListAsync(stop)).ToLookup(
+        var rounds = (await db.Patrols.Where(p => ids.Contains(p.GridId) && p.At >= earliest).Select(p => new { p.GridId, p.At }).ToListAsync(ct)).ToLookup(
             p => p.GridId,
             p => p.At
         );
@@ -111,10 +111,10 @@ internal static class GridActs
             await db
                 .Patrols.Where(p => ids.Contains(p.GridId) && p.Minutes == 0 && p.By == db.Caller.Name)
                 .Select(p => new { p.GridId, p.Id })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(p => p.GridId, p => p.Id);
-        var reported = await findings.Since(since, ids, stop);
-        var names = await db.Grids.AsNoTracking().ToDictionaryAsync(g => g.Id, g => g.Name, stop);
+        var reported = await findings.Since(since, ids, ct);
+        var names = await db.Grids.AsNoTracking().ToDictionaryAsync(g => g.Id, g => g.Name, ct);
         return grids.ConvertAll(g =>
         {
             var one = walked.GetValueOrDefault(g.Id);
@@ -146,10 +146,10 @@ internal static class GridActs
         RegistryDb db,
         Divisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Fault(form, null, db, divisions, stop) is { } fault)
+        if (await Fault(form, null, db, divisions, ct) is { } fault)
             return fault.ToProblem();
         var grid = new Grid
         {
@@ -160,7 +160,7 @@ internal static class GridActs
         };
         Put(form, grid);
         db.Add(grid);
-        await db.Commit(new Act("grid.make", "grid", grid.Id, $"划定网格{grid.Name}"), stop);
+        await db.Commit(new Act("grid.make", "grid", grid.Id, $"划定网格{grid.Name}"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(grid.Id, grid.Version, []));
     }
@@ -171,28 +171,28 @@ internal static class GridActs
         RegistryDb db,
         Divisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Grids.SingleOrDefaultAsync(g => g.Id == id, stop) is not { } grid)
+        if (await db.Grids.SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Problems.NotFound();
-        if (await Fault(form, id, db, divisions, stop) is { } fault)
+        if (await Fault(form, id, db, divisions, ct) is { } fault)
             return fault.ToProblem();
         db.Expect(grid, form.Version);
         Put(form, grid);
-        await db.Commit(new Act("grid.change", "grid", id, $"修改网格{grid.Name}"), stop);
+        await db.Commit(new Act("grid.change", "grid", id, $"修改网格{grid.Name}"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(id, grid.Version, []));
     }
 
     // Whoever looks at a whole number says why, and the trail keeps it.
-    private static async Task<Results<Ok<Contact>, ProblemHttpResult>> Unmask(string id, ContactAsked asked, RegistryDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Contact>, ProblemHttpResult>> Unmask(string id, ContactAsked asked, RegistryDb db, CancellationToken ct)
     {
-        if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, stop) is not { } grid)
+        if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Problems.NotFound();
         if (AskedFields.Fault(asked) is { } fault)
             return fault.ToProblem();
-        await db.Commit(new Act("grid.contact", "grid", id, $"查看{grid.Name}网格长的联系方式") { Reason = asked.Reason.Trim() }, stop);
+        await db.Commit(new Act("grid.contact", "grid", id, $"查看{grid.Name}网格长的联系方式") { Reason = asked.Reason.Trim() }, ct);
         return TypedResults.Ok(new Contact(grid.Keeper, grid.Phone));
     }
 
@@ -207,7 +207,7 @@ internal static class GridActs
         );
     }
 
-    private static async Task<Refusal?> Fault(Form form, string? self, RegistryDb db, Divisions divisions, CancellationToken stop)
+    private static async Task<Refusal?> Fault(Form form, string? self, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         if (AskedFields.Fault(form) is { } fault)
             return fault;
@@ -220,13 +220,13 @@ internal static class GridActs
             form.ParentId is { } parent
             && (
                 parent == self
-                || await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == parent, stop) is not { } above
+                || await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == parent, ct) is not { } above
                 || DivisionScope.Prefix(above.Division).Length >= DivisionScope.Prefix(form.Division).Length
                 || !form.Division.StartsWith(DivisionScope.Prefix(above.Division), StringComparison.Ordinal)
             )
         )
             return Refusal.OfField("grid-parent", "parentId", "上级网格应为包含本网格的市级或者县级网格。");
-        return await db.Grids.AnyAsync(g => g.Name == form.Name.Trim() && g.Division == form.Division && g.Id != self, stop)
+        return await db.Grids.AnyAsync(g => g.Name == form.Name.Trim() && g.Division == form.Division && g.Id != self, ct)
             ? Refusal.OfField("grid-double", "name", $"“{form.Name.Trim()}”已经划定。")
             : null;
     }

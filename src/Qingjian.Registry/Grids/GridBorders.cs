@@ -32,11 +32,11 @@ internal static class GridBorders
         grids.MapPut("/{id}/border", Draw).Requires(Duty.EditSources).WithSummary("设置网格的边界");
     }
 
-    private static async Task<Ok<List<Border>>> List(RegistryDb db, CancellationToken stop) => TypedResults.Ok(await All(db, stop));
+    private static async Task<Ok<List<Border>>> List(RegistryDb db, CancellationToken ct) => TypedResults.Ok(await All(db, ct));
 
     /// <summary>The grids that hold a place, the smallest first.</summary>
     /// <param name="place">Longitude and latitude in degrees with a comma between, CGCS2000.</param>
-    private static async Task<Results<Ok<List<Border>>, ProblemHttpResult>> At(string? place, RegistryDb db, CancellationToken stop)
+    private static async Task<Results<Ok<List<Border>>, ProblemHttpResult>> At(string? place, RegistryDb db, CancellationToken ct)
     {
         if (
             place?.Split(',') is not [var east, var north]
@@ -44,7 +44,7 @@ internal static class GridBorders
             || !double.TryParse(north, NumberStyles.Float, CultureInfo.InvariantCulture, out var latitude)
         )
             return Refusal.OfField("grid-place", "place", "请给出经度和纬度，中间用逗号隔开。").ToProblem();
-        var found = (await All(db, stop)).Select(border => (Border: border, Area: new Area(border.Rings)));
+        var found = (await All(db, ct)).Select(border => (Border: border, Area: new Area(border.Rings)));
         return TypedResults.Ok(
             found
                 .Where(each => each.Area.Holds(new Coordinates(longitude, latitude)))
@@ -54,7 +54,7 @@ internal static class GridBorders
         );
     }
 
-    private static async Task<List<Border>> All(RegistryDb db, CancellationToken stop) =>
+    private static async Task<List<Border>> All(RegistryDb db, CancellationToken ct) =>
         await db
             .Grids.AsNoTracking()
             .Join(
@@ -63,7 +63,7 @@ internal static class GridBorders
                 b => b.Id,
                 (g, b) => new Border(g.Id, g.Name, g.Division, g.Keeper, PersonalText.Phone(g.Phone), g.Workers, b.Rings, b.Version)
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Draw(
         string id,
@@ -72,10 +72,10 @@ internal static class GridBorders
         Borders borders,
         Divisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, stop) is not { } grid)
+        if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Problems.NotFound();
         var (rings, fault) = RingsOf(form);
         if (fault is not null)
@@ -83,13 +83,13 @@ internal static class GridBorders
         var area = new Area(rings);
         if (borders.Check(new((area.West + area.East) / 2, (area.South + area.North) / 2), grid.Division) == BorderVerdict.Outside)
             return Refusal.OfField("grid-elsewhere", "shape", $"所画范围不在{divisions.NameOf(grid.Division[..6])}，请核对网格和坐标系。").ToProblem();
-        var border = await db.GridBorders.SingleOrDefaultAsync(b => b.Id == id, stop);
+        var border = await db.GridBorders.SingleOrDefaultAsync(b => b.Id == id, ct);
         if (border is null)
             db.Add(border = new GridBorder { Id = id });
         else
             db.Expect(border, form.Version);
         (border.Rings, border.Datum) = (rings, form.Datum);
-        await db.Commit(new Act("grid.border", "grid", id, $"划定{grid.Name}的边界"), stop);
+        await db.Commit(new Act("grid.border", "grid", id, $"划定{grid.Name}的边界"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(id, border.Version, []));
     }

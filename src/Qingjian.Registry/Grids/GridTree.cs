@@ -32,14 +32,14 @@ internal static class GridTree
         grids.MapPost("/{id}/remove", Remove).Requires(Duty.EditSources).WithSummary("删除划错的网格");
     }
 
-    private static async Task<Ok<List<Node>>> Read(RegistryDb db, Borders borders, Divisions divisions, CancellationToken stop)
+    private static async Task<Ok<List<Node>>> Read(RegistryDb db, Borders borders, Divisions divisions, CancellationToken ct)
     {
-        var grids = await db.Grids.AsNoTracking().OrderBy(g => g.Division).ThenBy(g => g.Name).ToListAsync(stop);
-        var drawn = await db.GridBorders.AsNoTracking().Where(b => db.Grids.Any(g => g.Id == b.Id)).ToDictionaryAsync(b => b.Id, b => b.Rings, stop);
+        var grids = await db.Grids.AsNoTracking().OrderBy(g => g.Division).ThenBy(g => g.Name).ToListAsync(ct);
+        var drawn = await db.GridBorders.AsNoTracking().Where(b => db.Grids.Any(g => g.Id == b.Id)).ToDictionaryAsync(b => b.Id, b => b.Rings, ct);
         var places = await db
             .Enterprises.Where(e => e.MergedInto == null && e.Longitude != null && e.Latitude != null)
             .Select(e => new Coordinates(e.Longitude!.Value, e.Latitude!.Value))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var byDivision = grids.ToLookup(grid => DivisionScope.Prefix(grid.Division));
         return TypedResults.Ok(grids.ConvertAll(NodeOf));
 
@@ -65,20 +65,20 @@ internal static class GridTree
         }
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, Removal request, RegistryDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, Removal request, RegistryDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Grids.SingleOrDefaultAsync(g => g.Id == id, stop) is not { } grid)
+        if (await db.Grids.SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Problems.NotFound();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await db.Grids.AnyAsync(g => g.ParentId == id, stop))
+        if (await db.Grids.AnyAsync(g => g.ParentId == id, ct))
             return Refusal.Of("grid-parts", "这个网格还有下级网格，请先修改它们的上级网格。").ToProblem();
-        if (await db.Patrols.AnyAsync(p => p.GridId == id, stop))
+        if (await db.Patrols.AnyAsync(p => p.GridId == id, ct))
             return Refusal.Of("grid-walked", "这个网格已有巡查记录，不能删除；名称、人员和边界可以修改。").ToProblem();
         db.Expect(grid, request.Version);
-        db.RemoveRange(await db.GridBorders.Where(b => b.Id == id).ToListAsync(stop));
+        db.RemoveRange(await db.GridBorders.Where(b => b.Id == id).ToListAsync(ct));
         db.Remove(grid);
-        await db.Commit(new Act("grid.remove", "grid", id, $"删除网格{grid.Name}") { Reason = request.Reason.Trim() }, stop);
+        await db.Commit(new Act("grid.remove", "grid", id, $"删除网格{grid.Name}") { Reason = request.Reason.Trim() }, ct);
         live.Raise("grids");
         return TypedResults.NoContent();
     }

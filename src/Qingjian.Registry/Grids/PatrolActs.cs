@@ -33,8 +33,8 @@ internal static class PatrolActs
         grids.MapPost("/patrols/{id}/end", End).Requires(Duty.RegisterClues).WithSummary("结束网格巡查");
     }
 
-    private static async Task<Results<Ok<List<PatrolRow>>, ProblemHttpResult>> Patrols(string id, RegistryDb db, CancellationToken stop) =>
-        await db.Grids.AnyAsync(g => g.Id == id, stop)
+    private static async Task<Results<Ok<List<PatrolRow>>, ProblemHttpResult>> Patrols(string id, RegistryDb db, CancellationToken ct) =>
+        await db.Grids.AnyAsync(g => g.Id == id, ct)
             ? TypedResults.Ok(
                 await db
                     .Patrols.AsNoTracking()
@@ -42,7 +42,7 @@ internal static class PatrolActs
                     .OrderByDescending(p => p.At)
                     .Take(100)
                     .Select(p => new PatrolRow(p.Id, p.By, p.At, p.Minutes, p.Seen, p.Problems, p.Files))
-                    .ToListAsync(stop)
+                    .ToListAsync(ct)
             )
             : Problems.NotFound();
 
@@ -52,10 +52,10 @@ internal static class PatrolActs
         RegistryDb db,
         FileStore files,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, stop) is not { } grid)
+        if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Problems.NotFound();
         if (AskedFields.Fault(walk) is { } fault)
             return fault.ToProblem();
@@ -65,7 +65,7 @@ internal static class PatrolActs
             return Refusal.OfField("patrol-minutes", "minutes", $"用时应为1至{Patrol.Longest}分钟。").ToProblem();
         if (walk.Problems < 0)
             return Refusal.OfField("patrol-problems", "problems", "问题个数不能为负数。").ToProblem();
-        if (await Missing(walk.FileIds, files, stop) is { } missing)
+        if (await Missing(walk.FileIds, files, ct) is { } missing)
             return missing.ToProblem();
         var patrol = new Patrol
         {
@@ -80,17 +80,17 @@ internal static class PatrolActs
             Files = walk.FileIds ?? [],
         };
         db.Add(patrol);
-        await db.Commit(new Act("grid.patrol", "grid", id, $"巡查{grid.Name}"), stop);
+        await db.Commit(new Act("grid.patrol", "grid", id, $"巡查{grid.Name}"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(patrol.Id, 1, []));
     }
 
     /// <summary>开始巡查: now, by whoever asks.</summary>
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Start(string id, RegistryDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Start(string id, RegistryDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, stop) is not { } grid)
+        if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
             return Problems.NotFound();
-        if (await db.Patrols.AnyAsync(p => p.GridId == id && p.Minutes == 0 && p.By == db.Caller.Name, stop))
+        if (await db.Patrols.AnyAsync(p => p.GridId == id && p.Minutes == 0 && p.By == db.Caller.Name, ct))
             return Refusal.Of("patrol-under-way", $"您正在巡查{grid.Name}，请先结束那一次。").ToProblem();
         var patrol = new Patrol
         {
@@ -102,16 +102,16 @@ internal static class PatrolActs
             Seen = "",
         };
         db.Add(patrol);
-        await db.Commit(new Act("grid.patrol-start", "grid", id, $"开始巡查{grid.Name}"), stop);
+        await db.Commit(new Act("grid.patrol-start", "grid", id, $"开始巡查{grid.Name}"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(patrol.Id, 1, []));
     }
 
-    private static async Task<Results<Ok<Round>, ProblemHttpResult>> Read(string id, RegistryDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Round>, ProblemHttpResult>> Read(string id, RegistryDb db, CancellationToken ct)
     {
-        if (await db.Patrols.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop) is not { } p)
+        if (await db.Patrols.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } p)
             return Problems.NotFound();
-        var grid = await db.Grids.Where(g => g.Id == p.GridId).Select(g => g.Name).SingleAsync(stop);
+        var grid = await db.Grids.Where(g => g.Id == p.GridId).Select(g => g.Name).SingleAsync(ct);
         return TypedResults.Ok(new Round(p.GridId, grid, new(p.Id, p.By, p.At, p.Minutes, p.Seen, p.Problems, p.Files), p.By == db.Caller.Name));
     }
 
@@ -122,10 +122,10 @@ internal static class PatrolActs
         RegistryDb db,
         FileStore files,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Patrols.SingleOrDefaultAsync(p => p.Id == id, stop) is not { } patrol)
+        if (await db.Patrols.SingleOrDefaultAsync(p => p.Id == id, ct) is not { } patrol)
             return Problems.NotFound();
         if (patrol.Minutes > 0)
             return Refusal.Of("patrol-over", "这次巡查已经结束。").ToProblem();
@@ -133,18 +133,18 @@ internal static class PatrolActs
             return Refusal.Of("patrol-other", $"这次巡查由{patrol.By}开始，请由本人结束。").ToProblem();
         if (AskedFields.Fault(ending) is { } fault)
             return fault.ToProblem();
-        if (await Missing(ending.FileIds, files, stop) is { } missing)
+        if (await Missing(ending.FileIds, files, ct) is { } missing)
             return missing.ToProblem();
         patrol.Minutes = Math.Clamp((int)Math.Round((db.Now - patrol.At).TotalMinutes), 1, Patrol.Longest);
         (patrol.Seen, patrol.Files) = (ending.Seen.Trim(), ending.FileIds ?? []);
-        var grid = await db.Grids.Where(g => g.Id == patrol.GridId).Select(g => g.Name).SingleAsync(stop);
-        await db.Commit(new Act("grid.patrol", "grid", patrol.GridId, $"巡查{grid}，用时{patrol.Minutes}分钟"), stop);
+        var grid = await db.Grids.Where(g => g.Id == patrol.GridId).Select(g => g.Name).SingleAsync(ct);
+        await db.Commit(new Act("grid.patrol", "grid", patrol.GridId, $"巡查{grid}，用时{patrol.Minutes}分钟"), ct);
         live.Raise("grids");
         return TypedResults.Ok(new Saved(id, 1, []));
     }
 
-    private static async Task<Refusal?> Missing(IReadOnlyList<string>? photos, FileStore files, CancellationToken stop) =>
-        photos is { Count: > 0 } && (await files.Find(photos, stop)).Count < photos.Distinct().Count()
+    private static async Task<Refusal?> Missing(IReadOnlyList<string>? photos, FileStore files, CancellationToken ct) =>
+        photos is { Count: > 0 } && (await files.Find(photos, ct)).Count < photos.Distinct().Count()
             ? Refusal.OfField("file-unknown", "fileIds", "有照片没有上传完，请重新上传。")
             : null;
 }

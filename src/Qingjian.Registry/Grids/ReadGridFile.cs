@@ -21,9 +21,9 @@ internal static class ReadGridFile
     /// <param name="Words">What was read and converted, or why it cannot be.</param>
     internal sealed record Found(string Name, IReadOnlyList<double[][][]> Polygons, string Words);
 
-    public static async Task<Results<Ok<List<Found>>, ProblemHttpResult>> Handle(IFormFile file, RegistryDb db, IDivisions divisions, CancellationToken stop)
+    public static async Task<Results<Ok<List<Found>>, ProblemHttpResult>> Handle(IFormFile file, RegistryDb db, IDivisions divisions, CancellationToken ct)
     {
-        if (!(await ImportColumns.Tables([file], Columns, stop)).Try(out var tables, out var why))
+        if (!(await ImportColumns.Tables([file], Columns, ct)).Try(out var tables, out var why))
             return why.ToProblem();
         List<ImportRow> rows = [.. tables.SelectMany(Rows)];
         if (rows.Count is 0 or > MostAreas)

@@ -49,24 +49,24 @@ internal static class ChooseHome
         IHome home,
         Divisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (divisions.Find(request.Division) is not { } division || !division.CanBeHome())
             return Refusal.OfField("home-unknown", "division", "请输入省、市或者县区的名称，再从列出的区划中选一个。").ToProblem();
         // Whoever administers one county does not decide for the whole city.
-        foreach (var code in new[] { await home.Division(stop), division.Code })
+        foreach (var code in new[] { await home.Division(ct), division.Code })
             if (code is not null && !DivisionPaths.Holds(db.Caller.DivisionCode, code))
                 return Refusal
                     .OfField("home-beyond", "division", $"{divisions.NameOf(code)}超出了您的管辖范围，请由管辖范围更大的安全管理员来改。")
                     .ToProblem();
-        var choice = await db.Set<HomeChoice>().SingleOrDefaultAsync(stop);
+        var choice = await db.Set<HomeChoice>().SingleOrDefaultAsync(ct);
         if (choice is null)
             db.Add(choice = new HomeChoice { Code = division.Code });
         else
             db.Expect(choice, request.Version);
         choice.Code = division.Code;
-        await db.Commit(new Act("home.choose", "division", HomeChoice.OnlyId, $"把本系统的行政区划定为{WholeName(divisions, division.Code)}"), stop);
+        await db.Commit(new Act("home.choose", "division", HomeChoice.OnlyId, $"把本系统的行政区划定为{WholeName(divisions, division.Code)}"), ct);
         live.Raise(HomeModule.Topic);
         return TypedResults.NoContent();
     }

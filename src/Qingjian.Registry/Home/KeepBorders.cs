@@ -23,16 +23,16 @@ internal static class KeepBorders
         IHome home,
         IDivisions divisions,
         OwnPlaces own,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await home.Division(stop) is not { } seat)
+        if (await home.Division(ct) is not { } seat)
             return ChooseHome.NotYet.ToProblem();
         if (request.Pieces.Count is 0 or > PreviewBorders.MostShapes)
             return Refuse($"请给1至{PreviewBorders.MostShapes}个图形选定对应的区域。");
-        await own.Look(stop);
+        await own.Look(ct);
         var known = divisions.Within(seat).Where(one => DivisionPaths.Holds(db.Caller.DivisionCode, one.Code)).ToDictionary(one => one.Code);
         List<DivisionBorder> made = [];
         foreach (var pieces in request.Pieces.GroupBy(piece => piece?.Division ?? ""))
@@ -60,9 +60,9 @@ internal static class KeepBorders
             );
         }
         var codes = made.ConvertAll(border => border.Code);
-        db.RemoveRange(await db.Set<DivisionBorder>().Where(border => codes.Contains(border.Code)).ToListAsync(stop));
+        db.RemoveRange(await db.Set<DivisionBorder>().Where(border => codes.Contains(border.Code)).ToListAsync(ct));
         db.AddRange(made);
-        await db.Commit(new Act("border.load", "division", seat, $"载入{Named(codes, divisions)}的边界"), stop);
+        await db.Commit(new Act("border.load", "division", seat, $"载入{Named(codes, divisions)}的边界"), ct);
         await own.Changed();
         return TypedResults.NoContent();
     }
@@ -72,16 +72,16 @@ internal static class KeepBorders
         RegistryDb db,
         IDivisions divisions,
         OwnPlaces own,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var found = (await db.Set<DivisionBorder>().OrderBy(border => border.Code).ToListAsync(stop)).FindAll(border =>
+        var found = (await db.Set<DivisionBorder>().OrderBy(border => border.Code).ToListAsync(ct)).FindAll(border =>
             request.Divisions.Contains(border.Code) && DivisionPaths.Holds(db.Caller.DivisionCode, border.Code)
         );
         if (found.Count == 0)
             return Problems.NotFound();
         db.RemoveRange(found);
-        await db.Commit(new Act("border.remove", "division", found[0].Code, $"删除{Named(found.ConvertAll(border => border.Code), divisions)}的边界"), stop);
+        await db.Commit(new Act("border.remove", "division", found[0].Code, $"删除{Named(found.ConvertAll(border => border.Code), divisions)}的边界"), ct);
         await own.Changed();
         return TypedResults.NoContent();
     }

@@ -20,15 +20,15 @@ internal static class KeepZones
         IHome home,
         IDivisions divisions,
         OwnPlaces own,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await home.Division(stop) is not { } seat)
+        if (await home.Division(ct) is not { } seat)
             return ChooseHome.NotYet.ToProblem();
-        await db.ClaimUnique(["zone", Typed.NameKey(request.Name)], stop);
-        await own.Look(stop);
+        await db.ClaimUnique(["zone", Typed.NameKey(request.Name)], ct);
+        await own.Look(ct);
         var parent = divisions.Find(string.IsNullOrEmpty(request.Parent) ? seat : request.Parent);
         // The districts of a municipality stand under a heading.
         if (parent is { Level: "province" } && divisions.Below(parent.Code) is [var first, ..] && first.IsHeading())
@@ -42,7 +42,7 @@ internal static class KeepZones
         var wanted = Typed.Narrow(request.Code ?? "");
         var zone = await db.Set<DevelopmentZone>()
             .OrderBy(z => z.Id)
-            .FirstOrDefaultAsync(z => z.Parent == parent.Code && z.RemovedAt != null && (z.Id == wanted || (wanted == "" && z.Name == name)), stop);
+            .FirstOrDefaultAsync(z => z.Parent == parent.Code && z.RemovedAt != null && (z.Id == wanted || (wanted == "" && z.Name == name)), ct);
         if (zone is null)
         {
             if (!CodeFor(parent, wanted, divisions).Try(out var code, out var why))
@@ -57,7 +57,7 @@ internal static class KeepZones
             );
         }
         (zone.Name, zone.RemovedAt) = (name, null);
-        await db.Commit(new Act("development-zone.add", "division", zone.Id, $"添加开发区{name}"), stop);
+        await db.Commit(new Act("development-zone.add", "division", zone.Id, $"添加开发区{name}"), ct);
         await own.Changed();
         return TypedResults.Ok(new Added(zone.Id));
     }
@@ -68,44 +68,44 @@ internal static class KeepZones
         RegistryDb db,
         IDivisions divisions,
         OwnPlaces own,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(code, db, stop) is not { } zone)
+        if (await Find(code, db, ct) is not { } zone)
             return Problems.NotFound();
         var (before, name) = (zone.Name, Typed.Line(request.Name));
         if ((AskedFields.Fault(request) ?? Taken(name, zone.Parent, code, divisions)) is { } fault)
             return fault.ToProblem();
         db.Expect(zone, request.Version);
         zone.Name = name;
-        await db.Commit(new Act("development-zone.rename", "division", code, $"开发区{before}改名为{name}"), stop);
+        await db.Commit(new Act("development-zone.rename", "division", code, $"开发区{before}改名为{name}"), ct);
         await own.Changed();
         return TypedResults.NoContent();
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string code, RegistryDb db, SignInDb signIn, OwnPlaces own, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string code, RegistryDb db, SignInDb signIn, OwnPlaces own, CancellationToken ct)
     {
-        if (await Find(code, db, stop) is not { } zone)
+        if (await Find(code, db, ct) is not { } zone)
             return Problems.NotFound();
         var today = db.Today;
         (int Count, string Word)[] held =
         [
-            (await db.Enterprises.CountAsync(e => e.Division.StartsWith(code) && e.MergedInto == null, stop), "家污染源"),
-            (await db.Organisations.CountAsync(o => o.Division.StartsWith(code) && !o.Closed, stop), "个机构"),
-            (await signIn.Posts.CountAsync(p => p.Division.StartsWith(code) && (p.Until == null || p.Until >= today), stop), "个岗位"),
+            (await db.Enterprises.CountAsync(e => e.Division.StartsWith(code) && e.MergedInto == null, ct), "家污染源"),
+            (await db.Organisations.CountAsync(o => o.Division.StartsWith(code) && !o.Closed, ct), "个机构"),
+            (await signIn.Posts.CountAsync(p => p.Division.StartsWith(code) && (p.Until == null || p.Until >= today), ct), "个岗位"),
         ];
         if (string.Join('、', held.Where(each => each.Count > 0).Select(each => $"{each.Count}{each.Word}")) is { Length: > 0 } still)
             return Refusal.Of("zone-in-use", $"{zone.Name}还有{still}。请先把它们改到别的区划，再删除。").ToProblem();
         zone.RemovedAt = db.Now;
-        db.RemoveRange(await db.Set<DivisionBorder>().Where(border => border.Code == code).ToListAsync(stop));
-        await db.Commit(new Act("development-zone.remove", "division", code, $"删除开发区{zone.Name}"), stop);
+        db.RemoveRange(await db.Set<DivisionBorder>().Where(border => border.Code == code).ToListAsync(ct));
+        await db.Commit(new Act("development-zone.remove", "division", code, $"删除开发区{zone.Name}"), ct);
         await own.Changed();
         return TypedResults.NoContent();
     }
 
-    private static async Task<DevelopmentZone?> Find(string code, RegistryDb db, CancellationToken stop) =>
+    private static async Task<DevelopmentZone?> Find(string code, RegistryDb db, CancellationToken ct) =>
         DivisionPaths.Holds(db.Caller.DivisionCode, code)
-            ? await db.Set<DevelopmentZone>().SingleOrDefaultAsync(zone => zone.Id == code && zone.RemovedAt == null, stop)
+            ? await db.Set<DevelopmentZone>().SingleOrDefaultAsync(zone => zone.Id == code && zone.RemovedAt == null, ct)
             : null;
 
     // Sheets name divisions in words, so no two of one parent may be called the same.

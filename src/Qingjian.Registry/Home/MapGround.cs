@@ -11,10 +11,10 @@ internal sealed class MapGround(IServiceScopeFactory scopes, Divisions divisions
     private readonly MinuteCache<Dictionary<string, double[]>> middles = new(clock);
 
     /// <param name="code">A division; anything else, such as 000000, stands for that of the installation.</param>
-    public static async Task<ContentHttpResult> Handle(string code, MapGround ground, IHome home, IDivisions divisions, CancellationToken stop) =>
-        TypedResults.Text(await ground.Of(divisions.Find(code)?.Code ?? await home.Division(stop) ?? "", stop), "application/geo+json");
+    public static async Task<ContentHttpResult> Handle(string code, MapGround ground, IHome home, IDivisions divisions, CancellationToken ct) =>
+        TypedResults.Text(await ground.Of(divisions.Find(code)?.Code ?? await home.Division(ct) ?? "", ct), "application/geo+json");
 
-    private async Task<string> Of(string code, CancellationToken stop)
+    private async Task<string> Of(string code, CancellationToken ct)
     {
         var bordered = code.Length > 0 && divisions.HasBorder(code[..6]);
         foreach (var area in divisions.Upward(code))
@@ -22,7 +22,7 @@ internal sealed class MapGround(IServiceScopeFactory scopes, Divisions divisions
             List<string> features = [.. borders.Features(area.Code)];
             if (!bordered)
             {
-                var known = await middles.Of(() => Middles(stop), stop);
+                var known = await middles.Of(() => Middles(ct), ct);
                 features.AddRange(
                     from county in divisions.Counties(area.Code)
                     where known.ContainsKey(county.Code) && !divisions.HasBorder(county.Code)
@@ -43,7 +43,7 @@ internal sealed class MapGround(IServiceScopeFactory scopes, Divisions divisions
         $$"""{"type":"FeatureCollection","bordered":{{(bordered ? "true" : "false")}},"features":[{{string.Join(',', features)}}]}""";
 
     // The public reads these, so they are rounded to some five kilometres: a county may have a single source.
-    private async Task<Dictionary<string, double[]>> Middles(CancellationToken stop)
+    private async Task<Dictionary<string, double[]>> Middles(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var places = await scope
@@ -55,7 +55,7 @@ internal sealed class MapGround(IServiceScopeFactory scopes, Divisions divisions
                 e.Longitude,
                 e.Latitude,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return places
             .GroupBy(place => place.Division[..6])
             .ToDictionary(

@@ -29,19 +29,19 @@ internal sealed class OwnPlaces(
     }
 
     /// <summary>Reads the borders again only where something was written since.</summary>
-    public async Task Look(CancellationToken stop)
+    public async Task Look(CancellationToken ct)
     {
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
             const string stamps = "SELECT id FROM registry_division_border UNION ALL SELECT id || ' ' || version FROM registry_development_zone";
-            HashSet<string> stored = [.. await house.Rows(stamps, row => row.GetString(0), stop)];
+            HashSet<string> stored = [.. await house.Rows(stamps, row => row.GetString(0), ct)];
             if (stored.SetEquals(laid))
                 return;
             await using var scope = scopes.AsHouse();
             var db = scope.ServiceProvider.GetRequiredService<RegistryDb>();
-            var zones = await db.Set<DevelopmentZone>().AsNoTracking().ToListAsync(stop);
-            var drawn = await db.Set<DivisionBorder>().AsNoTracking().ToListAsync(stop);
+            var zones = await db.Set<DevelopmentZone>().AsNoTracking().ToListAsync(ct);
+            var drawn = await db.Set<DivisionBorder>().AsNoTracking().ToListAsync(ct);
             divisions.Lay([.. zones.Select(zone => (zone.AsDivision(), zone.RemovedAt is not null))]);
             borders.Lay(drawn.ToDictionary(border => border.Code, border => border.Polygons), divisions);
             laid = stored;
@@ -53,10 +53,10 @@ internal sealed class OwnPlaces(
         }
     }
 
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task StartAsync(CancellationToken ct)
     {
-        await Look(cancellationToken);
-        await base.StartAsync(cancellationToken);
+        await Look(ct);
+        await base.StartAsync(ct);
     }
 
     public override void Dispose()
@@ -68,13 +68,13 @@ internal sealed class OwnPlaces(
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(LookAgain(stoppingToken), news.Follow(HomeModule.Topic, Look, stoppingToken));
 
-    private async Task LookAgain(CancellationToken stop)
+    private async Task LookAgain(CancellationToken ct)
     {
         using var beat = new PeriodicTimer(options.Value.StationsLookAgain, clock);
-        while (await beat.WaitForNextTickAsync(stop))
+        while (await beat.WaitForNextTickAsync(ct))
             try
             {
-                await Look(stop);
+                await Look(ct);
             }
             catch (Exception fault) when (fault is not OperationCanceledException)
             {

@@ -10,9 +10,9 @@ internal sealed class PlaceOpening(IHome home, Divisions divisions) : IOpeningSo
 {
     private const string Page = "/opening/place";
 
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        if (await home.Division(stop) is not { } code)
+        if (await home.Division(ct) is not { } code)
             return [Part(0, 0, "", [new("还没有选定行政区划", "选定后，各处只列出本地的县区，地图也以本地为中心。", "选择行政区划", Page, Duty.ManagePeople)])];
         var areas = divisions.NeedingBorders(code).ToList();
         var (name, lacking) = (divisions.NameOf(code), areas.FindAll(area => !divisions.HasBorder(area.Code)));

@@ -29,17 +29,17 @@ internal static class PreviewBorders
         RegistryDb db,
         IHome home,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await home.Division(stop) is not { } seat)
+        if (await home.Division(ct) is not { } seat)
             return ChooseHome.NotYet.ToProblem();
         if (!Enum.TryParse<Datum>(datum ?? nameof(Datum.Unknown), ignoreCase: true, out var said) || !Enum.IsDefined(said))
             return Refusal.OfField("border-datum", "datum", "请从列出的坐标系中选一个。").ToProblem();
         var bytes = new byte[file.Length];
         await using (var content = file.OpenReadStream())
-            await content.ReadExactlyAsync(bytes, stop);
-        return ShapeReader.Read(bytes).Try(out var layer, out var why) ? await Show(layer, said, [], seat, db, divisions, stop) : why.ToProblem();
+            await content.ReadExactlyAsync(bytes, ct);
+        return ShapeReader.Read(bytes).Try(out var layer, out var why) ? await Show(layer, said, [], seat, db, divisions, ct) : why.ToProblem();
     }
 
     public static async Task<Results<Ok<Preview>, ProblemHttpResult>> OfTianditu(
@@ -47,19 +47,19 @@ internal static class PreviewBorders
         RegistryDb db,
         IHome home,
         Divisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await home.Division(stop) is not { } seat)
+        if (await home.Division(ct) is not { } seat)
             return ChooseHome.NotYet.ToProblem();
         List<Division> wanted = [.. divisions.Counties(seat).Where(one => !divisions.IsZone(one.Code))];
-        if (!(await tianditu.Fetch(wanted, stop)).Try(out var shapes, out var why))
+        if (!(await tianditu.Fetch(wanted, ct)).Try(out var shapes, out var why))
             return why.ToProblem();
         var lacking = string.Join('、', wanted.Where((_, at) => shapes[at].Geometry is null).Select(one => one.Name));
         var layer = new ShapeLayer(shapes.FindAll(shape => shape.Geometry is not null), "CGCS2000经纬度", DatumIsKnown: true);
         return layer.Shapes.Count == 0
             ? Refusal.Of("tianditu-empty", $"天地图没有给出{lacking}的边界，请改用边界文件。").ToProblem()
-            : await Show(layer, Datum.Cgcs2000, lacking.Length > 0 ? [$"天地图没有给出{lacking}的边界，可以另用文件导入。"] : [], seat, db, divisions, stop);
+            : await Show(layer, Datum.Cgcs2000, lacking.Length > 0 ? [$"天地图没有给出{lacking}的边界，可以另用文件导入。"] : [], seat, db, divisions, ct);
     }
 
     private static async Task<Results<Ok<Preview>, ProblemHttpResult>> Show(
@@ -69,7 +69,7 @@ internal static class PreviewBorders
         string seat,
         RegistryDb db,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var shapes = layer.Shapes.Where(shape => shape.Geometry?.Dimension == Dimension.Surface).ToList();
@@ -91,7 +91,7 @@ internal static class PreviewBorders
         List<Found> found = [];
         foreach (var (shape, division) in all)
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             var name = Typed.Line(MatchShapes.Label(shape) ?? division?.Name ?? $"第{found.Count + 1}个面");
             name = string.Concat(name.EnumerateRunes().Take(30));
             var area = Outline.Of(shape.Geometry, layer.DatumIsKnown ? Datum.Cgcs2000 : datum);
@@ -104,13 +104,13 @@ internal static class PreviewBorders
         }
         if (found.Count == 0)
             return Refusal.Of("border-no-area", "文件里的图形围不成面。请重新导出行政区的面图层。").ToProblem();
-        if (await Strayed(found, db, stop) is { } doubt)
+        if (await Strayed(found, db, ct) is { } doubt)
             notes.Add(doubt);
         return TypedResults.Ok(new Preview(found, layer.System, !layer.DatumIsKnown && datum == Datum.Unknown, notes));
     }
 
     // A wrong zone or a wrong file moves a border by far more than the eye notices on an empty map.
-    private static async Task<string?> Strayed(List<Found> found, RegistryDb db, CancellationToken stop)
+    private static async Task<string?> Strayed(List<Found> found, RegistryDb db, CancellationToken ct)
     {
         var matched = found.FindAll(one => one.Division is { Length: 6 });
         var (codes, areas) = (matched.ConvertAll(one => one.Division!), matched.ConvertAll(one => new Area([.. one.Polygons.SelectMany(rings => rings)])));
@@ -119,7 +119,7 @@ internal static class PreviewBorders
             .OrderBy(e => e.Id)
             .Select(e => new { e.Longitude, e.Latitude })
             .Take(500)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var outside = places.Count(at => !areas.Exists(area => area.Holds(new(at.Longitude!.Value, at.Latitude!.Value))));
         return outside * 2 > places.Count ? $"抽查这些区域已登记的{places.Count}家污染源，有{outside}家在边界之外。请核对文件和它的坐标系。" : null;
     }

@@ -31,13 +31,13 @@ internal static class ShowHome
     /// <param name="Own">It lies in the caller's jurisdiction.</param>
     internal sealed record Part(string Code, string Name, bool Bordered, string? Origin, DateTimeOffset? LoadedAt, long? ZoneVersion, bool Own);
 
-    public static async Task<Ok<Known>> ForAll(IHome home, IDivisions divisions, IOffice office, CancellationToken stop)
+    public static async Task<Ok<Known>> ForAll(IHome home, IDivisions divisions, IOffice office, CancellationToken ct)
     {
-        var noLoggers = await office.HasNoLoggers(stop);
-        if (await home.Division(stop) is not { } code)
+        var noLoggers = await office.HasNoLoggers(ct);
+        if (await home.Division(ct) is not { } code)
             return TypedResults.Ok(new Known(null, null, null, [], noLoggers));
         var above = divisions.Upward(code).Skip(1).Where(one => !one.IsHeading()).Reverse().Select(one => new ChooseHome.Offer(one.Code, one.Name));
-        return TypedResults.Ok(new Known(code, divisions.NameOf(code), await home.BureauName(stop), [.. above], noLoggers));
+        return TypedResults.Ok(new Known(code, divisions.NameOf(code), await home.BureauName(ct), [.. above], noLoggers));
     }
 
     public static async Task<Ok<Setting>> Handle(
@@ -46,13 +46,13 @@ internal static class ShowHome
         Divisions divisions,
         OwnPlaces own,
         MisplacedSources misplaced,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await home.Division(stop) is not { } code)
+        if (await home.Division(ct) is not { } code)
             return TypedResults.Ok(new Setting(null, null, null, false, 0, 0));
-        var choice = await db.Set<HomeChoice>().AsNoTracking().SingleOrDefaultAsync(stop);
-        await own.Look(stop);
+        var choice = await db.Set<HomeChoice>().AsNoTracking().SingleOrDefaultAsync(ct);
+        await own.Look(ct);
         var loaded = await db.Set<DivisionBorder>()
             .Select(b => new
             {
@@ -60,8 +60,8 @@ internal static class ShowHome
                 b.Origin,
                 b.LoadedAt,
             })
-            .ToDictionaryAsync(b => b.Code, stop);
-        var zones = await db.Set<DevelopmentZone>().Where(z => z.RemovedAt == null).ToDictionaryAsync(z => z.Id, z => (long?)z.Version, stop);
+            .ToDictionaryAsync(b => b.Code, ct);
+        var zones = await db.Set<DevelopmentZone>().Where(z => z.RemovedAt == null).ToDictionaryAsync(z => z.Id, z => (long?)z.Version, ct);
         var parts =
             from one in divisions.NeedingBorders(code).Select(each => each.Code).Union(loaded.Keys).Union(zones.Keys).Order(StringComparer.Ordinal)
             let border = loaded.GetValueOrDefault(one)
@@ -81,14 +81,14 @@ internal static class ShowHome
             new Setting(
                 code,
                 ChooseHome.WholeName(divisions, code),
-                await home.BureauName(stop),
+                await home.BureauName(ct),
                 choice is not null,
                 choice?.Version ?? 0,
-                await db.Enterprises.CountAsync(e => !e.Division.StartsWith(prefix), stop)
+                await db.Enterprises.CountAsync(e => !e.Division.StartsWith(prefix), ct)
             )
             {
                 Parts = [.. parts],
-                SourcesMisplaced = (await misplaced.All(new(), stop)).Count,
+                SourcesMisplaced = (await misplaced.All(new(), ct)).Count,
             }
         );
     }

@@ -19,7 +19,7 @@ internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<Border
             ?.Key;
 
     /// <summary>A shape for each division, without a geometry where the service has none.</summary>
-    public async Task<Outcome<List<Shape>>> Fetch(IReadOnlyList<Division> wanted, CancellationToken stop)
+    public async Task<Outcome<List<Shape>>> Fetch(IReadOnlyList<Division> wanted, CancellationToken ct)
     {
         if (Key is not { } key)
             return Refusal.Of("tianditu-no-key", "还没有天地图的密钥。请系统管理员先在“系统设置”的“底图”里选用天地图，填入本单位的服务端密钥。");
@@ -32,13 +32,13 @@ internal sealed class TiandituBorders(IOptions<MapOptions> maps, IOptions<Border
             foreach (var division in wanted)
             {
                 var address = $"{options.Value.Address}?keyword=156{division.Code}&childLevel=0&extensions=true&tk={Uri.EscapeDataString(key)}";
-                using var answer = await http.GetAsync(new Uri(address), stop);
-                if (!Read((int)answer.StatusCode, await answer.Content.ReadAsByteArrayAsync(stop), division).Try(out var shape, out var why))
+                using var answer = await http.GetAsync(new Uri(address), ct);
+                if (!Read((int)answer.StatusCode, await answer.Content.ReadAsByteArrayAsync(ct), division).Try(out var shape, out var why))
                     return why;
                 shapes.Add(shape);
             }
         }
-        catch (Exception fault) when (fault is HttpRequestException || (fault is OperationCanceledException && !stop.IsCancellationRequested))
+        catch (Exception fault) when (fault is HttpRequestException || (fault is OperationCanceledException && !ct.IsCancellationRequested))
         {
             return Refusal.Of(
                 "tianditu-silent",

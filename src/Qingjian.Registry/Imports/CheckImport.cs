@@ -20,16 +20,16 @@ internal sealed class CheckImport(RegistryDb db)
 {
     public const int MostShown = 5_000;
 
-    public async Task<CheckedImport> Run(ImportBatch batch, IImportKind kind, CancellationToken stop)
+    public async Task<CheckedImport> Run(ImportBatch batch, IImportKind kind, CancellationToken ct)
     {
-        var columns = await Columns(batch, kind, stop);
+        var columns = await Columns(batch, kind, ct);
         var tally = new ImportTally();
-        await foreach (var row in Rows(batch, kind, columns, stop))
+        await foreach (var row in Rows(batch, kind, columns, ct))
             tally.Add(row);
-        var found = tally.Result(columns) with { Verdicts = kind is IExportKind export ? await export.Verdicts(stop) : null };
+        var found = tally.Result(columns) with { Verdicts = kind is IExportKind export ? await export.Verdicts(ct) : null };
         if (found.Doubts.Count == 0)
             return found;
-        var memory = await WordMemory.Of(db, kind.Key, columns, stop);
+        var memory = await WordMemory.Of(db, kind.Key, columns, ct);
         return found with
         {
             Doubts = [.. found.Doubts.Select(doubt => doubt with { Remembered = doubt.Chosen is not null && memory.Answer(doubt) == doubt.Chosen })],
@@ -37,23 +37,23 @@ internal sealed class CheckImport(RegistryDb db)
     }
 
     /// <inheritdoc cref="ImportFile.Open"/>
-    public Task<IReadOnlyList<TemplateColumn>> Columns(ImportBatch batch, IImportKind kind, CancellationToken stop) => ImportFile.Open(batch, kind, db, stop);
+    public Task<IReadOnlyList<TemplateColumn>> Columns(ImportBatch batch, IImportKind kind, CancellationToken ct) => ImportFile.Open(batch, kind, db, ct);
 
     /// <summary>All rows as they check, one after the other.</summary>
     public async IAsyncEnumerable<CheckedRow> Rows(
         ImportBatch batch,
         IImportKind kind,
         IReadOnlyList<TemplateColumn> columns,
-        [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stop
+        [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken ct
     )
     {
-        var parts = ImportPart.Of(db, batch.Id, stop).Select(part => part.Rows);
+        var parts = ImportPart.Of(db, batch.Id, ct).Select(part => part.Rows);
         if (kind is IAccountImport together)
         {
-            IReadOnlyList<ImportRow> all = together.Rows = await ImportPart.All(db, batch.Id, stop);
+            IReadOnlyList<ImportRow> all = together.Rows = await ImportPart.All(db, batch.Id, ct);
             parts = AsyncEnumerable.Repeat(all, 1);
         }
-        var check = (await kind.Begin(columns, batch.Changes, stop)).WithClashes().WithUnread();
+        var check = (await kind.Begin(columns, batch.Changes, ct)).WithClashes().WithUnread();
         await foreach (var part in parts)
         foreach (var row in part)
             // What would take the row holds all that was read of it; whoever only looks does not keep that.

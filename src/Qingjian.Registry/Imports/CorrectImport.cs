@@ -21,7 +21,7 @@ internal static class CorrectImport
         ImportKinds kinds,
         RegistryDb db,
         CheckImport check,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (kinds.Allowed(kind) is not { } allowed)
@@ -29,7 +29,7 @@ internal static class CorrectImport
         if (!allowed.Try(out var found, out var why))
             return why.ToProblem(403);
         // The template of measurements leaves out the columns at the end that only exports have.
-        var width = (await found.Columns(stop)).Count;
+        var width = (await found.Columns(ct)).Count;
         if (found is IExportKind && request.Rows is [{ Cells.Count: var sent }, ..])
             width = Math.Min(width, sent);
         if (Fault(request, width) is { } unfit)
@@ -37,26 +37,26 @@ internal static class CorrectImport
         List<ImportRow> rows = [.. request.Rows.Select(row => new ImportRow(row.Number, row.Cells, row.Sheet))];
         var person = db.Caller.PersonId;
         var batch = request.BatchId is { } id
-            ? await db.Imports.SingleOrDefaultAsync(b => b.Id == id && b.PersonId == person && b.Kind == kind, stop)
-            : await UploadImport.Begin(found, "在页面上填写的名单", changes: false, rows, db, stop);
+            ? await db.Imports.SingleOrDefaultAsync(b => b.Id == id && b.PersonId == person && b.Kind == kind, ct)
+            : await UploadImport.Begin(found, "在页面上填写的名单", changes: false, rows, db, ct);
         if (batch is null)
             return Problems.NotFound();
         if (request.BatchId is not null)
         {
             if (batch.Version != request.Version)
                 return Problems.ChangedByOther();
-            if (await Replace(batch, rows, db, stop) is { } refused)
+            if (await Replace(batch, rows, db, ct) is { } refused)
                 return refused.ToProblem();
         }
-        await db.Commit(new Act("import.correct", "import", batch.Id, rows.Count == 0 ? $"放弃{found.Name}" : $"修改{found.Name}，{rows.Count}行"), stop);
-        return TypedResults.Ok(ImportEndpoints.View.Of(batch, found, await check.Run(batch, found, stop), [], []));
+        await db.Commit(new Act("import.correct", "import", batch.Id, rows.Count == 0 ? $"放弃{found.Name}" : $"修改{found.Name}，{rows.Count}行"), ct);
+        return TypedResults.Ok(ImportEndpoints.View.Of(batch, found, await check.Run(batch, found, ct), [], []));
     }
 
-    private static async Task<Refusal?> Replace(ImportBatch batch, List<ImportRow> rows, RegistryDb db, CancellationToken stop)
+    private static async Task<Refusal?> Replace(ImportBatch batch, List<ImportRow> rows, RegistryDb db, CancellationToken ct)
     {
         if (batch.WorkingUntil > db.Now)
             return Refusal.Of("import-working", "这份清单正在导入，请等它完成。");
-        var parts = await db.ImportParts.Where(part => part.ImportId == batch.Id).Take(2).ToListAsync(stop);
+        var parts = await db.ImportParts.Where(part => part.ImportId == batch.Id).Take(2).ToListAsync(ct);
         if (parts is not [var only])
             return parts.Count == 0
                 ? Refusal.Of("import-taken", "这份表格已经收下或者放弃了，请刷新页面。")

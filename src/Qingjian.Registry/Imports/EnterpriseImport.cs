@@ -46,7 +46,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     public int Order => 10;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new("企业名称", "营业执照上的全称；一个单位有几个厂区的，每个厂区一行，名称写到厂区。", Required: true, Example: "演示水泥有限公司", Width: 32)
             {
@@ -135,9 +135,9 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             new(PermitClassTitle, "重点管理、简化管理或者登记管理，存为标签。", Width: 18) { Also = ["许可管理类别", "排污许可类别", "许可类别", "管理类别"] },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (known, scope) = (await RegisteredSources.Read(db, stop), db.Caller.Division);
+        var (known, scope) = (await RegisteredSources.Read(db, ct), db.Caller.Division);
         var earlier = new Dictionary<string, List<(EnterpriseForm Form, string Place)>>();
         var changed = new Dictionary<string, string>();
         var suggested = new Dictionary<string, List<string>>();
@@ -169,7 +169,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             Show(cells, form, typed, registered is null);
             return registered is null
                 ? cells.Close(Titles, () => Register(form))
-                : cells.Close(Titles, () => Change(registered.Id, form, stop)) with
+                : cells.Close(Titles, () => Change(registered.Id, form, ct)) with
                 {
                     Changes = Differences(registered, form, columns),
                 };
@@ -302,7 +302,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         );
 
     // Stations bear the name and the area of their source.
-    public Task Taken(CancellationToken stop) => stations.Refresh(stop);
+    public Task Taken(CancellationToken ct) => stations.Refresh(ct);
 
     private Task<Act?> Register(EnterpriseForm form)
     {
@@ -311,10 +311,10 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         return Task.FromResult<Act?>(new Act("source.import", "source", made.Id, $"导入登记企业{made.Name}").Tell(new SourceChanged(made.Id, null, null)));
     }
 
-    private async Task<Act?> Change(string id, EnterpriseForm form, CancellationToken stop)
+    private async Task<Act?> Change(string id, EnterpriseForm form, CancellationToken ct)
     {
-        var row = await db.Enterprises.SingleAsync(e => e.Id == id, stop);
-        await EnterpriseActs.Change(row, form, db, move, stop);
+        var row = await db.Enterprises.SingleAsync(e => e.Id == id, ct);
+        await EnterpriseActs.Change(row, form, db, move, ct);
         return new Act("source.edit", "source", id, $"按导入的清单更改企业{row.Name}").Tell(new SourceChanged(id, null, null));
     }
 

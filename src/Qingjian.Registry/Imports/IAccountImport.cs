@@ -12,5 +12,5 @@ internal interface IAccountImport : IUndoingKind
 
     /// <summary>Stores the good ones of the rows. Taken a second time, they join what is there.</summary>
     /// <returns>The rows that go on waiting, and one slip for each new account.</returns>
-    Task<Outcome<(List<ImportRow> Left, List<PasswordSlip> Slips)>> Take(CancellationToken stop);
+    Task<Outcome<(List<ImportRow> Left, List<PasswordSlip> Slips)>> Take(CancellationToken ct);
 }

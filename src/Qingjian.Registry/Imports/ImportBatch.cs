@@ -30,11 +30,11 @@ internal sealed class ImportBatch : IScoped, IVersioned
     public long Version { get; set; }
 
     /// <summary>Marks the batch as being worked on; false while somebody else does.</summary>
-    public static async Task<bool> Claim(string id, RegistryDb db, CancellationToken stop)
+    public static async Task<bool> Claim(string id, RegistryDb db, CancellationToken ct)
     {
         var (now, until, program) = (db.Now, db.Now + TakeImport.Patience, db.GetService<TakeImports>().Program);
         var idle = db.Imports.Where(b => b.Id == id && (b.WorkingUntil == null || b.WorkingUntil <= now));
-        return await idle.ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until).SetProperty(b => b.ClaimedBy, program), stop) > 0;
+        return await idle.ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until).SetProperty(b => b.ClaimedBy, program), ct) > 0;
     }
 
     public static Task Release(string id, RegistryDb db) =>
@@ -43,10 +43,10 @@ internal sealed class ImportBatch : IScoped, IVersioned
     public static Refusal Busy { get; } = Refusal.Of("import-working", "这份清单正在导入或者撤销，请等它完成。");
 
     /// <summary>A batch is found only by whoever uploaded it.</summary>
-    public static Task<ImportBatch?> Mine(string id, RegistryDb db, CancellationToken stop)
+    public static Task<ImportBatch?> Mine(string id, RegistryDb db, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
-        return db.Imports.AsNoTracking().SingleOrDefaultAsync(b => b.Id == id && b.PersonId == person, stop);
+        return db.Imports.AsNoTracking().SingleOrDefaultAsync(b => b.Id == id && b.PersonId == person, ct);
     }
 }
 
@@ -66,18 +66,18 @@ internal sealed class ImportPart
     public required IReadOnlyList<ImportRow> Rows { get; set; }
 
     /// <summary>All rows that wait in a short list.</summary>
-    public static async Task<List<ImportRow>> All(RegistryDb db, string id, CancellationToken stop) =>
-        [.. (await db.ImportParts.AsNoTracking().Where(p => p.ImportId == id).OrderBy(p => p.Number).ToListAsync(stop)).SelectMany(part => part.Rows)];
+    public static async Task<List<ImportRow>> All(RegistryDb db, string id, CancellationToken ct) =>
+        [.. (await db.ImportParts.AsNoTracking().Where(p => p.ImportId == id).OrderBy(p => p.Number).ToListAsync(ct)).SelectMany(part => part.Rows)];
 
     /// <summary>The parts of a batch, one after the other.</summary>
     public static async IAsyncEnumerable<ImportPart> Of(
         RegistryDb db,
         string id,
-        [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken stop = default
+        [System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken ct = default
     )
     {
-        foreach (var number in await db.ImportParts.Where(p => p.ImportId == id).OrderBy(p => p.Number).Select(p => p.Number).ToListAsync(stop))
-            if (await db.ImportParts.AsNoTracking().SingleOrDefaultAsync(p => p.ImportId == id && p.Number == number, stop) is { } part)
+        foreach (var number in await db.ImportParts.Where(p => p.ImportId == id).OrderBy(p => p.Number).Select(p => p.Number).ToListAsync(ct))
+            if (await db.ImportParts.AsNoTracking().SingleOrDefaultAsync(p => p.ImportId == id && p.Number == number, ct) is { } part)
                 yield return part;
     }
 }

@@ -86,17 +86,17 @@ internal static class ImportColumns
         ImportKinds kinds,
         RegistryDb db,
         ISources sources,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (kinds.Allowed(kind) is not { } allowed)
             return Problems.NotFound();
         if (!allowed.Try(out var found, out var why))
             return why.ToProblem(403);
-        var columns = await found.Columns(stop);
-        if (!(await Tables(Sent(file, request), columns, stop)).Try(out var tables, out why))
+        var columns = await found.Columns(ct);
+        if (!(await Tables(Sent(file, request), columns, ct)).Try(out var tables, out why))
             return why.ToProblem();
-        var reader = await ImportSheets.For(found, columns, db, sources, stop);
+        var reader = await ImportSheets.For(found, columns, db, sources, ct);
         if (!(await reader.Choose(tables, file.FileName, new(sheet, head))).Try(out var sheets, out _))
             return Refusal.Of("import-columns", $"前{FirstRows}行里没有像表头的行，请核对文件。").ToProblem();
         var (first, export) = (sheets.First, found is IExportKind);
@@ -138,13 +138,13 @@ internal static class ImportColumns
     public static IReadOnlyList<IFormFile> Sent(IFormFile file, HttpRequest request) => request.Form.Files.GetFiles(file.Name);
 
     /// <summary>The sheets of uploaded files, and of those in a zip. Where there are several files, each sheet bears the name of its file.</summary>
-    public static async Task<Outcome<List<SheetTable>>> Tables(IReadOnlyList<IFormFile> files, IReadOnlyList<TemplateColumn> columns, CancellationToken stop)
+    public static async Task<Outcome<List<SheetTable>>> Tables(IReadOnlyList<IFormFile> files, IReadOnlyList<TemplateColumn> columns, CancellationToken ct)
     {
         var (read, rows) = (new List<(string Name, List<SheetTable> Tables)>(), 0);
         foreach (var file in files)
         {
             using var content = new MemoryStream();
-            await file.CopyToAsync(content, stop);
+            await file.CopyToAsync(content, ct);
             foreach (var one in SheetFiles.In(content, file.FileName))
             {
                 if (!one.Content.Try(out var bytes, out var why) || !SheetReader.ReadAll(new MemoryStream(bytes)).Try(out var tables, out why))

@@ -199,9 +199,9 @@ internal static class ImportEndpoints
         WatchedFolder.Map(imports);
     }
 
-    private static async Task<Ok<IReadOnlyList<KindView>>> Kinds(ImportKinds kinds, IOffice office, CancellationToken stop)
+    private static async Task<Ok<IReadOnlyList<KindView>>> Kinds(ImportKinds kinds, IOffice office, CancellationToken ct)
     {
-        var noLoggers = await office.HasNoLoggers(stop);
+        var noLoggers = await office.HasNoLoggers(ct);
         return TypedResults.Ok<IReadOnlyList<KindView>>([
             .. kinds
                 .Mine.Where(kind => !(noLoggers && kind.NeedsLoggers))
@@ -209,7 +209,7 @@ internal static class ImportEndpoints
         ]);
     }
 
-    private static async Task<Ok<List<Unfinished>>> Left(RegistryDb db, CancellationToken stop)
+    private static async Task<Ok<List<Unfinished>>> Left(RegistryDb db, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
         return TypedResults.Ok(
@@ -219,16 +219,16 @@ internal static class ImportEndpoints
                 .ThenByDescending(b => b.Id)
                 .Take(MostUnfinished)
                 .Select(b => new Unfinished(b.Id, b.Kind, b.FileName, b.At, db.ImportParts.Where(part => part.ImportId == b.Id).Sum(part => part.Count)))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         );
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, ImportKinds kinds, RegistryDb db, CheckImport check, CancellationToken stop)
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, ImportKinds kinds, RegistryDb db, CheckImport check, CancellationToken ct)
     {
-        if (await ImportBatch.Mine(id, db, stop) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
+        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
             return Problems.NotFound();
         return TypedResults.Ok(
-            batch.WorkingUntil > db.Now ? await AtWork(batch, kind, db, stop) : View.Of(batch, kind, await check.Run(batch, kind, stop), [], [])
+            batch.WorkingUntil > db.Now ? await AtWork(batch, kind, db, ct) : View.Of(batch, kind, await check.Run(batch, kind, ct), [], [])
         );
     }
 
@@ -244,51 +244,51 @@ internal static class ImportEndpoints
         Sessions sessions,
         Policies policies,
         CheckImport check,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await ImportBatch.Mine(id, db, stop) is not { } batch || kinds.Allowed(batch.Kind) is not { } allowed)
+        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Allowed(batch.Kind) is not { } allowed)
             return Problems.NotFound();
         if (!allowed.Try(out var kind, out var no))
             return no.ToProblem(403);
-        if (kind is IAccountImport && await ConfirmIdentity.Owed(sessions, policies, db.Now, stop) is { } owed)
+        if (kind is IAccountImport && await ConfirmIdentity.Owed(sessions, policies, db.Now, ct) is { } owed)
             return owed;
-        using var turn = kind is IAccountImport ? await HashingLine.Enter(stop) : null;
+        using var turn = kind is IAccountImport ? await HashingLine.Enter(ct) : null;
         if (kind is IAccountImport && turn is null)
             return Problems.Make429();
-        if (!await ImportBatch.Claim(id, db, stop))
+        if (!await ImportBatch.Claim(id, db, ct))
             return ImportBatch.Busy.ToProblem();
         if (kind is IWholeImport whole)
-            return (await take.Whole(id, whole, stop)).Try(out var path, out no)
+            return (await take.Whole(id, whole, ct)).Try(out var path, out no)
                 ? TypedResults.Ok(
-                    View.Of((await ImportBatch.Mine(id, db, stop))!, kind, new(await kind.Columns(stop), [], 0, 0), [], []) with
+                    View.Of((await ImportBatch.Mine(id, db, ct))!, kind, new(await kind.Columns(ct), [], 0, 0), [], []) with
                     {
                         MadePath = path,
                     }
                 )
                 : no.ToProblem();
-        if (await Waiting(id, db, stop) > MostAtOnce || (kind is not IAccountImport && await take.IsAnotherRunning(kind, stop)))
+        if (await Waiting(id, db, ct) > MostAtOnce || (kind is not IAccountImport && await take.IsAnotherRunning(kind, ct)))
         {
             line.Add(id, db.Caller, (services, end) => services.GetRequiredService<TakeImport>().Run(id, judge == true, end));
-            return TypedResults.Ok(await AtWork(batch, kind, db, stop));
+            return TypedResults.Ok(await AtWork(batch, kind, db, ct));
         }
         List<PasswordSlip>? slips = [];
         if (kind is not IAccountImport accounts)
-            await take.Run(id, judge == true, stop);
-        else if (!(await take.WithAccounts(id, accounts, stop)).Try(out slips, out no))
+            await take.Run(id, judge == true, ct);
+        else if (!(await take.WithAccounts(id, accounts, ct)).Try(out slips, out no))
             return no.ToProblem();
-        var after = (await ImportBatch.Mine(id, db, stop))!;
-        return TypedResults.Ok(View.Of(after, kind, await check.Run(after, kind, stop), [], []) with { Slips = slips });
+        var after = (await ImportBatch.Mine(id, db, ct))!;
+        return TypedResults.Ok(View.Of(after, kind, await check.Run(after, kind, ct), [], []) with { Slips = slips });
     }
 
-    private static Task<int> Waiting(string id, RegistryDb db, CancellationToken stop) =>
-        db.ImportParts.Where(part => part.ImportId == id).SumAsync(part => part.Count, stop);
+    private static Task<int> Waiting(string id, RegistryDb db, CancellationToken ct) =>
+        db.ImportParts.Where(part => part.ImportId == id).SumAsync(part => part.Count, ct);
 
     // Rows that are in already left their part; both together are the whole list, as the page began with it.
-    private static async Task<View> AtWork(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken stop) =>
-        View.Of(batch, kind, new(await kind.Columns(stop), [], 0, 0), [], []) with
+    private static async Task<View> AtWork(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken ct) =>
+        View.Of(batch, kind, new(await kind.Columns(ct), [], 0, 0), [], []) with
         {
             Working = true,
-            Total = batch.Taken + await Waiting(batch.Id, db, stop),
+            Total = batch.Taken + await Waiting(batch.Id, db, ct),
         };
 }

@@ -39,14 +39,14 @@ internal sealed class ImportFile
     public static IQueryable<ImportFile> Many(RegistryDb db, string id) => db.Set<ImportFile>().Where(file => file.ImportId == id && file.Number > 0);
 
     /// <summary>The columns in which the rows of a batch stand. The kind learns which batch and file they are of.</summary>
-    public static async Task<IReadOnlyList<TemplateColumn>> Open(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken stop)
+    public static async Task<IReadOnlyList<TemplateColumn>> Open(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken ct)
     {
-        var columns = await kind.Columns(stop);
+        var columns = await kind.Columns(ct);
         (kind as IUndoingKind)?.ImportId = batch.Id;
         (kind as IUndoingKind)?.Reads(batch.FileName);
         if (kind is not IExportKind export)
             return columns;
-        var file = await db.Set<ImportFile>().AsNoTracking().SingleOrDefaultAsync(each => each.ImportId == batch.Id && each.Number == 0, stop);
+        var file = await db.Set<ImportFile>().AsNoTracking().SingleOrDefaultAsync(each => each.ImportId == batch.Id && each.Number == 0, ct);
         export.File = new(file?.FileId, batch.FileName);
         var (titles, byTitle) = (file?.Titles ?? [], columns.ToDictionary(column => column.Title));
         return [.. titles.Select(title => byTitle.GetValueOrDefault(title) ?? new(title, "")), .. columns.ExceptBy(titles, column => column.Title)];

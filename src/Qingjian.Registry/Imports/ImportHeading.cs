@@ -16,17 +16,17 @@ internal sealed class ImportHeading : IScoped
 internal static class HeadingMemory
 {
     /// <summary>Headings of a kind of table with their columns, of the caller's own bureau.</summary>
-    public static async Task<IReadOnlyDictionary<string, string>> Of(RegistryDb db, string kind, CancellationToken stop)
+    public static async Task<IReadOnlyDictionary<string, string>> Of(RegistryDb db, string kind, CancellationToken ct)
     {
         var own = Own(db);
-        return await db.Headings.AsNoTracking().Where(h => h.Division == own && h.Kind == kind).ToDictionaryAsync(h => h.Heading, h => h.Column, stop);
+        return await db.Headings.AsNoTracking().Where(h => h.Division == own && h.Kind == kind).ToDictionaryAsync(h => h.Heading, h => h.Column, ct);
     }
 
     /// <summary>Keeps what was chosen; a heading that is now left out is forgotten. Written with the commit of the upload.</summary>
-    public static async Task Keep(RegistryDb db, string kind, IReadOnlyList<Heading> headings, CancellationToken stop)
+    public static async Task Keep(RegistryDb db, string kind, IReadOnlyList<Heading> headings, CancellationToken ct)
     {
         var own = Own(db);
-        var known = await db.Headings.Where(h => h.Division == own && h.Kind == kind).ToDictionaryAsync(h => h.Heading, stop);
+        var known = await db.Headings.Where(h => h.Division == own && h.Kind == kind).ToDictionaryAsync(h => h.Heading, ct);
         foreach (var heading in headings.DistinctBy(h => h.Title))
         {
             var before = known.GetValueOrDefault(heading.Title);

@@ -18,14 +18,14 @@ internal sealed class ImportLayout : IScoped
             System.Security.Cryptography.SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', head.Cells.Select(Headings.Plain)).TrimEnd('\n')))
         );
 
-    public static Task<Dictionary<string, IReadOnlyList<HeadingChoice>>> All(RegistryDb db, string kind, CancellationToken stop) =>
-        Own(db, kind).AsNoTracking().ToDictionaryAsync(layout => layout.Digest, layout => layout.Choices, stop);
+    public static Task<Dictionary<string, IReadOnlyList<HeadingChoice>>> All(RegistryDb db, string kind, CancellationToken ct) =>
+        Own(db, kind).AsNoTracking().ToDictionaryAsync(layout => layout.Digest, layout => layout.Choices, ct);
 
     /// <summary>Adds to the pending changes that a layout is remembered. A unit is not: the next file with the same headings may have another.</summary>
-    public static async Task Keep(RegistryDb db, string kind, SheetLayout sheet, CancellationToken stop)
+    public static async Task Keep(RegistryDb db, string kind, SheetLayout sheet, CancellationToken ct)
     {
         List<HeadingChoice> choices = [.. sheet.Headings.Select(heading => new HeadingChoice(heading.At, heading.Column, Skip: heading.How == "skipped"))];
-        if (await Own(db, kind).SingleOrDefaultAsync(layout => layout.Digest == sheet.Digest, stop) is { } known)
+        if (await Own(db, kind).SingleOrDefaultAsync(layout => layout.Digest == sheet.Digest, ct) is { } known)
             (known.Choices, known.PersonId, known.At) = (choices, db.Caller.PersonId, db.Now);
         else
             db.Add(

@@ -33,8 +33,8 @@ internal sealed class ImportSheets(
         IReadOnlyList<TemplateColumn> columns,
         RegistryDb db,
         ISources sources,
-        CancellationToken stop
-    ) => new(kind, columns, await HeadingMemory.Of(db, kind.Key, stop), await ImportLayout.All(db, kind.Key, stop), () => sources.Owners(stop));
+        CancellationToken ct
+    ) => new(kind, columns, await HeadingMemory.Of(db, kind.Key, ct), await ImportLayout.All(db, kind.Key, ct), () => sources.Owners(ct));
 
     /// <summary>Reads one sheet, those with the same headings, and those whose reading needs nobody. Refused when no row looks like headings.</summary>
     public async Task<Outcome<ReadSheets>> Choose(IReadOnlyList<SheetTable> tables, string fileName, ChosenReading chosen)

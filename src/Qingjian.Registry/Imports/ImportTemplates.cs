@@ -5,14 +5,14 @@ namespace Qingjian.Registry.Imports;
 /// <summary>The template of a kind: empty, or with the faulty rows of a batch.</summary>
 internal static class ImportTemplates
 {
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Empty(string kind, ImportKinds kinds, CancellationToken stop)
+    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Empty(string kind, ImportKinds kinds, CancellationToken ct)
     {
         if (kinds.Allowed(kind) is not { } allowed)
             return Problems.NotFound();
         if (!allowed.Try(out var found, out var no))
             return no.ToProblem(403);
         var file = TemporaryFile.Open();
-        SheetTemplate.Write(file, found.Name, [.. (await found.Columns(stop)).Where(column => !column.Rare)]);
+        SheetTemplate.Write(file, found.Name, [.. (await found.Columns(ct)).Where(column => !column.Rare)]);
         file.Position = 0;
         return TypedResults.File(file, XlsxBook.MediaType, $"{found.Name}导入模板.xlsx");
     }
@@ -22,14 +22,14 @@ internal static class ImportTemplates
         ImportKinds kinds,
         RegistryDb db,
         CheckImport check,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await ImportBatch.Mine(id, db, stop) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
+        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
             return Problems.NotFound();
-        var columns = await check.Columns(batch, kind, stop);
+        var columns = await check.Columns(batch, kind, ct);
         var rows = new List<CheckedRow>();
-        await foreach (var row in check.Rows(batch, kind, columns, stop))
+        await foreach (var row in check.Rows(batch, kind, columns, ct))
             if (!row.IsGood)
                 rows.Add(row);
         var shown = columns

@@ -33,13 +33,13 @@ internal sealed class ImportTrace
     }
 
     /// <summary>How a row stood before an import; null when that did not change it.</summary>
-    public static Task<IKept?> Before(IKept row, DateTimeOffset imported, RegistryDb db, CancellationToken stop) =>
-        db.Before(row, imported, imported + Writing, stop);
+    public static Task<IKept?> Before(IKept row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
+        db.Before(row, imported, imported + Writing, ct);
 
     /// <summary>Whether a row was changed after an import, however soon: the state before the present one is then the import's own, or a later
     /// one.</summary>
-    public static async Task<bool> WasChanged(IKept row, DateTimeOffset imported, RegistryDb db, CancellationToken stop) =>
-        row.Since > imported + Writing || (row.Since > imported && (await db.Before(row, row.Since, row.Since, stop))?.Since >= imported);
+    public static async Task<bool> WasChanged(IKept row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
+        row.Since > imported + Writing || (row.Since > imported && (await db.Before(row, row.Since, row.Since, ct))?.Since >= imported);
 }
 
 /// <param name="Type">Stored name of its type.</param>

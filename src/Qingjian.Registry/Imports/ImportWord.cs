@@ -23,10 +23,10 @@ internal sealed class ImportWord : IScoped
 /// <summary>The words that the caller's own bureau has asked to remember for one kind of table.</summary>
 internal sealed class WordMemory(RegistryDb db, string kind, IReadOnlyList<TemplateColumn> columns, ILookup<(string, string, string), ImportWord> words)
 {
-    public static async Task<WordMemory> Of(RegistryDb db, string kind, IReadOnlyList<TemplateColumn> columns, CancellationToken stop)
+    public static async Task<WordMemory> Of(RegistryDb db, string kind, IReadOnlyList<TemplateColumn> columns, CancellationToken ct)
     {
         (var own, kind) = (db.Caller.DivisionCode, OwnKind(db, kind));
-        var words = await db.ImportWords.AsNoTracking().Where(word => word.Division == own && word.Kind == kind).ToListAsync(stop);
+        var words = await db.ImportWords.AsNoTracking().Where(word => word.Division == own && word.Kind == kind).ToListAsync(ct);
         return new(db, kind, columns, words.ToLookup(word => (word.Title, word.Typed, word.Options)));
     }
 

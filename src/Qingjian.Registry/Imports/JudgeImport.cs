@@ -12,36 +12,36 @@ internal static class JudgeImport
         imports.MapGet("/{kind}/suspects", Suspects).Requires(Duty.SignedIn).WithSummary("以前的版本可能存错的监测数据");
     }
 
-    private static async Task<Results<Ok<ImportJudging>, ProblemHttpResult>> Show(string id, RegistryDb db, ImportKinds kinds, CancellationToken stop) =>
-        await KindOf(id, db, kinds, stop) is { } kind ? TypedResults.Ok(await kind.Judging(id, stop)) : Problems.NotFound();
+    private static async Task<Results<Ok<ImportJudging>, ProblemHttpResult>> Show(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>
+        await KindOf(id, db, kinds, ct) is { } kind ? TypedResults.Ok(await kind.Judging(id, ct)) : Problems.NotFound();
 
-    private static async Task<Results<Ok<ImportJudging>, ProblemHttpResult>> Handle(string id, RegistryDb db, ImportKinds kinds, CancellationToken stop)
+    private static async Task<Results<Ok<ImportJudging>, ProblemHttpResult>> Handle(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct)
     {
-        if (await KindOf(id, db, kinds, stop) is not { } kind)
+        if (await KindOf(id, db, kinds, ct) is not { } kind)
             return Problems.NotFound();
         if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
-        if (!await kind.Holds(id, stop))
+        if (!await kind.Holds(id, ct))
             return Refusal.Of("import-untraced", "这次导入已经撤销，或者是以前的版本导入的。请重新导入原表，导入时选择判定。").ToProblem();
-        await kind.Judge(id, stop);
-        return TypedResults.Ok(await kind.Judging(id, stop));
+        await kind.Judge(id, ct);
+        return TypedResults.Ok(await kind.Judging(id, ct));
     }
 
     private static async Task<Results<Ok<IReadOnlyList<SuspectRows>>, ProblemHttpResult>> Suspects(
         string kind,
         RegistryDb db,
         ImportKinds kinds,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (kinds.Named(kind) is not IExportKind export)
             return Problems.NotFound();
         if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
-        var chosen = await db.Headings.AsNoTracking().Where(heading => heading.Kind == kind).ToListAsync(stop);
-        return TypedResults.Ok(await export.Suspects([.. chosen.Select(each => (each.Heading, each.Column))], stop));
+        var chosen = await db.Headings.AsNoTracking().Where(heading => heading.Kind == kind).ToListAsync(ct);
+        return TypedResults.Ok(await export.Suspects([.. chosen.Select(each => (each.Heading, each.Column))], ct));
     }
 
-    private static async Task<IExportKind?> KindOf(string id, RegistryDb db, ImportKinds kinds, CancellationToken stop) =>
-        await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, stop) is { } batch ? kinds.Named(batch.Kind) as IExportKind : null;
+    private static async Task<IExportKind?> KindOf(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>
+        await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch ? kinds.Named(batch.Kind) as IExportKind : null;
 }

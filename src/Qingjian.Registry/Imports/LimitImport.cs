@@ -25,7 +25,7 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
     public int Order => 40;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseAlso },
             new("排放口编号", "已登记的排放口。", Required: true, Example: "DW001", Width: 12) { Also = Owners.OutletAlso },
@@ -50,11 +50,11 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
             new("终止日期", "执行到哪一天；不填为长期。", Width: 12) { Also = ["结束日期", "截止日期"] },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(stop);
-        var factors = (await db.Factors.AsNoTracking().ToListAsync(stop)).ToLookup(f => f.OutletId);
-        var limits = (await db.Limits.AsNoTracking().ToListAsync(stop)).ToLookup(l => l.OutletId);
+        var owners = await sources.Owners(ct);
+        var factors = (await db.Factors.AsNoTracking().ToListAsync(ct)).ToLookup(f => f.OutletId);
+        var limits = (await db.Limits.AsNoTracking().ToListAsync(ct)).ToLookup(l => l.OutletId);
         var seen = new List<(string Outlet, OwnLimit Limit, string Row)>();
         return row => ValueTask.FromResult(Check(row));
 
@@ -123,7 +123,7 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
                     );
                 seen.Add((outlet.Id, limit, row.Place()));
             }
-            return cells.Close(Titles, () => Take(outlet!, limit, stop));
+            return cells.Close(Titles, () => Take(outlet!, limit, ct));
         }
     }
 
@@ -141,15 +141,15 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
         return (lower ?? upper?.Lower, upper?.Upper, unit.Length > 0 ? unit : upper?.Unit ?? "");
     }
 
-    private async Task<Act?> Take(SourceOutlet outlet, OwnLimit limit, CancellationToken stop)
+    private async Task<Act?> Take(SourceOutlet outlet, OwnLimit limit, CancellationToken ct)
     {
         db.Limits.Add(OutletActs.Make(limit, outlet.Id));
         // Rows taken together see each other's factors only here.
         var here = db.Factors.Local.Where(f => f.OutletId == outlet.Id).ToList();
-        if (!here.Exists(f => f.Code == limit.Code) && !await db.Factors.AnyAsync(f => f.OutletId == outlet.Id && f.Code == limit.Code, stop))
+        if (!here.Exists(f => f.Code == limit.Code) && !await db.Factors.AnyAsync(f => f.OutletId == outlet.Id && f.Code == limit.Code, ct))
         {
             var known = rules.Factor(limit.Code) ?? new(limit.Code, limit.Code, null, limit.Unit, 2);
-            var made = OutletActs.Make(known, outlet.Id, await db.Factors.CountAsync(f => f.OutletId == outlet.Id, stop) + here.Count);
+            var made = OutletActs.Make(known, outlet.Id, await db.Factors.CountAsync(f => f.OutletId == outlet.Id, ct) + here.Count);
             made.Automatic = true;
             db.Factors.Add(made);
         }
@@ -158,5 +158,5 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
             .Tell(new SourceChanged(outlet.EnterpriseId, outlet.Id, null));
     }
 
-    public Task Taken(CancellationToken stop) => stations.Refresh(stop);
+    public Task Taken(CancellationToken ct) => stations.Refresh(ct);
 }

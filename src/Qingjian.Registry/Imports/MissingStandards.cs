@@ -9,17 +9,17 @@ internal sealed class MissingStandards(RegistryDb db, ISourceRules rules) : IOpe
 {
     private const int MostNamed = 6;
 
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var named = await db.Standards.Where(each => each.Until == null).Select(each => each.StandardNo).Distinct().ToListAsync(stop);
+        var named = await db.Standards.Where(each => each.Until == null).Select(each => each.StandardNo).Distinct().ToListAsync(ct);
         var last = await db
             .Imports.Where(batch => batch.Kind == "outlets")
             .OrderByDescending(batch => batch.At)
             .ThenByDescending(batch => batch.Id)
             .Select(batch => batch.Id)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         if (last is not null)
-            await foreach (var part in ImportPart.Of(db, last, stop))
+            await foreach (var part in ImportPart.Of(db, last, ct))
                 named.AddRange(part.Rows.SelectMany(row => row.Cells).SelectMany(StandardNumber.In).Distinct());
         named = [.. named.DistinctBy(StandardNumber.Key).Order(StringComparer.Ordinal)];
         var known = rules.StandardsOn(db.Today).Select(each => StandardNumber.Key(each.StandardNo)).ToHashSet();

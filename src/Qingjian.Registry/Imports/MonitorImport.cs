@@ -33,7 +33,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
     public int Order => 30;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = Owners.EnterpriseAlso },
             new("设备标识MN", "与报文中的MN一致，24位（旧设备1到32位），全省唯一；按文本填写。", Required: true, Example: "010000A8900016F000169DC0", Width: 28)
@@ -53,10 +53,10 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
             new("型号", "型号。", Width: 16),
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(stop);
-        var known = await db.Monitors.IgnoreQueryFilters().Select(m => new { m.Mn, m.EnterpriseId }).ToListAsync(stop);
+        var owners = await sources.Owners(ct);
+        var known = await db.Monitors.IgnoreQueryFilters().Select(m => new { m.Mn, m.EnterpriseId }).ToListAsync(ct);
         var registered = known.ToLookup(m => m.Mn, m => m.EnterpriseId);
         var seen = new Dictionary<string, string>();
         var taken = new Dictionary<string, string>();
@@ -122,7 +122,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
                     From = cells.Day("绑定起始日期") ?? db.Today,
                 };
                 cells.Fills("绑定起始日期", binding.From, "没有填写，从今天起；此前的数据不归这个排放口。");
-                await MonitorActs.CheckBinding(binding, made, db, cells.Faults, stop);
+                await MonitorActs.CheckBinding(binding, made, db, cells.Faults, ct);
                 if (!taken.TryAdd(outlet.Id, row.Place()))
                     cells.Fault("排放口编号", $"{taken[outlet.Id]}已为该排放口登记了主用设备。");
             }
@@ -140,5 +140,5 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
         }
     }
 
-    public Task Taken(CancellationToken stop) => stations.Refresh(stop);
+    public Task Taken(CancellationToken ct) => stations.Refresh(ct);
 }

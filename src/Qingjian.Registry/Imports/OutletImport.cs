@@ -29,7 +29,7 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
     public int Order => 20;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
         var standards = rules.StandardsOn(db.Today);
         return Task.FromResult<IReadOnlyList<TemplateColumn>>([
@@ -64,9 +64,9 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
         ]);
     }
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(stop);
+        var owners = await sources.Owners(ct);
         var today = db.Today;
         var seen = new Dictionary<(string, string), string>();
         return row => ValueTask.FromResult(Check(row));

@@ -21,7 +21,7 @@ internal static class PastImports
     /// <param name="all">Those of colleagues too.</param>
     /// <param name="q">Words of the name of the file or of the kind.</param>
     /// <param name="page">From 1; a page has ten.</param>
-    public static async Task<Ok<List<ImportEndpoints.Past>>> Handle(bool? all, string? q, int? page, ImportKinds kinds, RegistryDb db, CancellationToken stop)
+    public static async Task<Ok<List<ImportEndpoints.Past>>> Handle(bool? all, string? q, int? page, ImportKinds kinds, RegistryDb db, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
         // An import that broke off has rows in use too, perhaps before it has counted any.
@@ -39,7 +39,7 @@ internal static class PastImports
             .Skip((Math.Clamp(page ?? 1, 1, int.MaxValue / PageSize) - 1) * PageSize)
             .Take(PageSize)
             .Select(b => new { Batch = b, Traced = db.Set<ChangeTrace>().Any(t => t.ImportId == b.Id) })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var ids = batches.ConvertAll(each => each.Batch.Id);
         var acts = await db.Set<AuditRow>()
             .Where(row => ids.Contains(row.ObjectId) && (row.Kind == "import.upload" || row.Kind == "import.take" || row.Kind == UndoTraces.ActKind))
@@ -57,7 +57,7 @@ internal static class PastImports
                 At = same.Max(row => row.At),
                 Position = same.Max(row => row.Position),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var past = new List<ImportEndpoints.Past>();
         foreach (var (batch, traced) in batches.Select(one => (one.Batch, one.Traced)))
             if (kinds.Named(batch.Kind) is { } kind)
@@ -65,8 +65,8 @@ internal static class PastImports
                 var own = acts.Where(act => act.ObjectId == batch.Id).OrderByDescending(act => act.Position).ToList();
                 var undo = own.Find(act => act.Kind == UndoTraces.ActKind);
                 var undone = batch.Undoing ? null : undo;
-                var stands = kind is IUndoingKind undoing ? await undoing.Holds(batch.Id, stop) || (kind is IExportKind && traced) : traced;
-                var judging = kind is IExportKind export ? await export.Judging(batch.Id, stop) : null;
+                var stands = kind is IUndoingKind undoing ? await undoing.Holds(batch.Id, ct) || (kind is IExportKind && traced) : traced;
+                var judging = kind is IExportKind export ? await export.Judging(batch.Id, ct) : null;
                 var by = (own.Find(act => act.Kind == "import.take") ?? own.Find(act => act.Kind == "import.upload"))?.PersonName;
                 past.Add(
                     new(batch.Id, kind.Name, batch.FileName, batch.Taken, batch.TakenAt ?? batch.At, stands, batch.Kind, by, undone?.At, undone?.PersonName)

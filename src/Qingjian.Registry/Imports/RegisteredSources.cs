@@ -20,14 +20,14 @@ internal sealed class RegisteredSources
         visible = [.. mine.Select(e => e.Id)];
     }
 
-    public static async Task<RegisteredSources> Read(RegistryDb db, CancellationToken stop)
+    public static async Task<RegisteredSources> Read(RegistryDb db, CancellationToken ct)
     {
-        var (mine, area) = (await db.Enterprises.AsNoTracking().ToListAsync(stop), db.Caller.Division);
+        var (mine, area) = (await db.Enterprises.AsNoTracking().ToListAsync(ct), db.Caller.Division);
         var foreign = await db
             .Enterprises.IgnoreQueryFilters()
             .AsNoTracking()
             .Where(e => e.CreditCode != null && !e.Division.StartsWith(area))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return new(mine, [.. mine.Where(e => e.CreditCode is not null), .. foreign]);
     }
 

@@ -32,9 +32,9 @@ internal sealed class ReportableSources(ISources sources, EntryLaw law) : IRepor
     public string Subject => "污染源";
     public IEnumerable<string> Fields => fields.Keys;
 
-    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken ct)
     {
-        foreach (var source in await sources.Wanted(only, stop))
+        foreach (var source in await sources.Wanted(only, ct))
             yield return new(new(source.Id, source.Division, source.Name, $"/sources/{source.Id}", Duty.EditSources, []), "", name => fields[name](source));
     }
 }

@@ -28,10 +28,10 @@ internal static class SettleImport
         ImportKinds kinds,
         RegistryDb db,
         CheckImport check,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await ImportBatch.Mine(id, db, stop) is not { } batch || kinds.Allowed(batch.Kind) is not { } allowed)
+        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Allowed(batch.Kind) is not { } allowed)
             return Problems.NotFound();
         if (!allowed.Try(out var kind, out var why))
             return why.ToProblem(403);
@@ -40,14 +40,14 @@ internal static class SettleImport
         if (request.Answers.Any(answer => answer is null || (answer.Chosen is { } chosen && !answer.Options.Contains(chosen))))
             return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。").ToProblem();
         // Rows that are being taken must not be written back.
-        if (!await ImportBatch.Claim(id, db, stop))
+        if (!await ImportBatch.Claim(id, db, ct))
             return ImportBatch.Busy.ToProblem();
         try
         {
-            await Apply(batch, kind, request.Answers, "选定", db, check, stop);
-            var found = await check.Run(batch, kind, stop);
-            found = await Remember(batch, kind, found, request.Remember, db, stop);
-            return TypedResults.Ok(ImportEndpoints.View.Of((await ImportBatch.Mine(id, db, stop))!, kind, found, [], []));
+            await Apply(batch, kind, request.Answers, "选定", db, check, ct);
+            var found = await check.Run(batch, kind, ct);
+            found = await Remember(batch, kind, found, request.Remember, db, ct);
+            return TypedResults.Ok(ImportEndpoints.View.Of((await ImportBatch.Mine(id, db, ct))!, kind, found, [], []));
         }
         finally
         {
@@ -56,12 +56,12 @@ internal static class SettleImport
     }
 
     /// <summary>Checks a batch that has just been uploaded, with the answers that the bureau has asked to remember.</summary>
-    public static async Task<CheckedImport> AsRemembered(ImportBatch batch, IImportKind kind, RegistryDb db, CheckImport check, CancellationToken stop)
+    public static async Task<CheckedImport> AsRemembered(ImportBatch batch, IImportKind kind, RegistryDb db, CheckImport check, CancellationToken ct)
     {
-        var found = await check.Run(batch, kind, stop);
+        var found = await check.Run(batch, kind, ct);
         for (var round = 0; round < MostRounds && found.Counts.OpenWords > 0; round++)
         {
-            var memory = await WordMemory.Of(db, kind.Key, found.Columns, stop);
+            var memory = await WordMemory.Of(db, kind.Key, found.Columns, ct);
             List<Answer> answers =
             [
                 .. found
@@ -69,10 +69,10 @@ internal static class SettleImport
                     .Select(doubt => new Answer(doubt.Column, doubt.Typed, doubt.Options, memory.Answer(doubt)))
                     .Where(answer => answer.Chosen is not null),
             ];
-            if (await Apply(batch, kind, answers, "沿用记住的", db, check, stop) is not { } version)
+            if (await Apply(batch, kind, answers, "沿用记住的", db, check, ct) is not { } version)
                 break;
             batch.Version = version;
-            found = await check.Run(batch, kind, stop);
+            found = await check.Run(batch, kind, ct);
         }
         return found;
     }
@@ -85,14 +85,14 @@ internal static class SettleImport
         string verb,
         RegistryDb db,
         CheckImport check,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (answers.Count == 0)
             return null;
         var byWord = answers.ToLookup(answer => (answer.Column, answer.Typed));
         var (changed, at) = (new Dictionary<int, List<CellDoubt>>(), 0);
-        await foreach (var row in check.Rows(batch, kind, await check.Columns(batch, kind, stop), stop))
+        await foreach (var row in check.Rows(batch, kind, await check.Columns(batch, kind, ct), ct))
         {
             foreach (var doubt in row.Doubts)
                 if (byWord[(doubt.Column, doubt.Typed)].LastOrDefault(answer => IsFor(answer, doubt, row.Row)) is { } given && given.Chosen != doubt.Chosen)
@@ -102,7 +102,7 @@ internal static class SettleImport
         if (changed.Count == 0)
             return null;
         at = 0;
-        await foreach (var part in ImportPart.Of(db, batch.Id, stop))
+        await foreach (var part in ImportPart.Of(db, batch.Id, ct))
         {
             var first = at;
             at += part.Rows.Count;
@@ -112,9 +112,9 @@ internal static class SettleImport
             part.Rows = [.. part.Rows.Select((row, place) => changed.GetValueOrDefault(first + place, []).Aggregate(row, Settled))];
             db.Entry(part).Property(p => p.Rows).IsModified = true;
         }
-        var kept = await db.Imports.SingleAsync(b => b.Id == batch.Id, stop);
+        var kept = await db.Imports.SingleAsync(b => b.Id == batch.Id, ct);
         db.Entry(kept).Property(b => b.Version).IsModified = true;
-        await db.Commit(new Act("import.settle", "import", batch.Id, $"导入{kind.Name}：{verb}{byWord.Count}种写法，涉及{changed.Count}行"), stop);
+        await db.Commit(new Act("import.settle", "import", batch.Id, $"导入{kind.Name}：{verb}{byWord.Count}种写法，涉及{changed.Count}行"), ct);
         db.ChangeTracker.Clear();
         return kept.Version;
     }
@@ -139,15 +139,15 @@ internal static class SettleImport
         CheckedImport found,
         bool? remember,
         RegistryDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var memory = await WordMemory.Of(db, kind.Key, found.Columns, stop);
+        var memory = await WordMemory.Of(db, kind.Key, found.Columns, ct);
         // That a column is not needed is said once, and always kept.
         foreach (var doubt in found.Doubts.Where(doubt => remember is not null || doubt.Column < 0))
             memory.Keep(doubt, Keeps(doubt) ? doubt.Chosen : null);
         if (db.ChangeTracker.HasChanges())
-            await db.Commit(new Act("import.remember", "import", batch.Id, $"{(remember != false ? "记住" : "不再记住")}导入{kind.Name}时选定的写法"), stop);
+            await db.Commit(new Act("import.remember", "import", batch.Id, $"{(remember != false ? "记住" : "不再记住")}导入{kind.Name}时选定的写法"), ct);
         return found with { Doubts = [.. found.Doubts.Select(doubt => doubt with { Remembered = Keeps(doubt) && doubt.Chosen is not null })] };
 
         bool Keeps(ImportDoubt doubt) => doubt.Column < 0 || (remember ?? doubt.Remembered);

@@ -26,15 +26,15 @@ internal static class ShowImportShapes
         ImportKinds kinds,
         RegistryDb db,
         CheckImport check,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await ImportBatch.Mine(id, db, stop) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
+        if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
             return Problems.NotFound();
-        var columns = await kind.Columns(stop);
+        var columns = await kind.Columns(ct);
         if (CornerTables.ShapeColumn(columns) < 0 && columns.All(column => column.Title != "经度"))
             return TypedResults.Ok(new View(batch.Division, [], 0, 0));
-        var rows = await check.Rows(batch, kind, columns, stop).Take(CheckImport.MostShown).ToListAsync(stop);
+        var rows = await check.Rows(batch, kind, columns, ct).Take(CheckImport.MostShown).ToListAsync(ct);
         var placed = rows.FindAll(row => row.Drawn is not null);
         var most = Math.Max(50, CornersOfAll / Math.Max(1, placed.Count));
         var shapes = placed.ConvertAll(row => Of(new(row.Row.Place(), row.Drawn!.Name, row.IsGood, null, null, null), row.Drawn.Geometry, most));

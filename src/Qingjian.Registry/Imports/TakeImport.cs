@@ -11,33 +11,33 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
     /// <summary>Waits until no other import of the kind runs. The rows are checked after that, so they meet what the other has stored.</summary>
-    public Task<Lease> WaitForTurn(IImportKind kind, CancellationToken stop) => leases.Take(NameLease(kind), stop);
+    public Task<Lease> WaitForTurn(IImportKind kind, CancellationToken ct) => leases.Take(NameLease(kind), ct);
 
-    public Task<bool> IsAnotherRunning(IImportKind kind, CancellationToken stop) => leases.IsHeld(NameLease(kind), stop);
+    public Task<bool> IsAnotherRunning(IImportKind kind, CancellationToken ct) => leases.IsHeld(NameLease(kind), ct);
 
     private static string NameLease(IImportKind kind) => $"import {kind.Key}";
 
     /// <summary>Takes what is good and keeps the rest for mending. The rows of a part go in together; where one spoils the others, each goes by itself, so
     /// what another person registers meanwhile costs one row, never the others.</summary>
-    public async Task Run(string id, bool judge, CancellationToken stop)
+    public async Task Run(string id, bool judge, CancellationToken ct)
     {
-        var batch = await db.Imports.AsNoTracking().SingleAsync(b => b.Id == id, stop);
+        var batch = await db.Imports.AsNoTracking().SingleAsync(b => b.Id == id, ct);
         var kind = kinds.Named(batch.Kind)!;
-        await using var turn = await WaitForTurn(kind, stop);
-        var columns = await ImportFile.Open(batch, kind, db, stop);
-        var check = (await kind.Begin(columns, batch.Changes, stop)).WithClashes().WithUnread();
+        await using var turn = await WaitForTurn(kind, ct);
+        var columns = await ImportFile.Open(batch, kind, db, ct);
+        var check = (await kind.Begin(columns, batch.Changes, ct)).WithClashes().WithUnread();
         var (taken, left) = (0, 0);
-        await foreach (var part in ImportPart.Of(db, id, stop))
+        await foreach (var part in ImportPart.Of(db, id, ct))
         {
-            var rest = await Some(kind, columns, id, check, part.Rows, stop);
+            var rest = await Some(kind, columns, id, check, part.Rows, ct);
             (taken, left) = (taken + part.Rows.Count - rest.Count, left + rest.Count);
-            await Keep(part, rest, stop);
+            await Keep(part, rest, ct);
             var until = db.Now + Patience;
-            await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), stop);
+            await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), ct);
             if (part.Count == ImportPart.Most)
                 live.Raise("imports");
         }
-        await End(id, kind, judge, $"收下{taken}行，退回{left}行", stop);
+        await End(id, kind, judge, $"收下{taken}行，退回{left}行", ct);
     }
 
     // Takes the good ones of some rows in together, and gives the others.
@@ -47,7 +47,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         string id,
         CheckRow check,
         IEnumerable<ImportRow> rows,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         List<CheckedRow> good = [];
@@ -57,7 +57,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
                 good.Add(one);
             else
                 rest.Add(one.HandedBack());
-        return [.. rest, .. await Good(kind, columns, id, good, stop)];
+        return [.. rest, .. await Good(kind, columns, id, good, ct)];
     }
 
     /// <summary>Takes rows that were found good in together.</summary>
@@ -67,43 +67,43 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         IReadOnlyList<TemplateColumn> columns,
         string id,
         List<CheckedRow> good,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         List<ImportRow> rest = [];
-        if (!await Commit(kind, columns, id, good, stop))
+        if (!await Commit(kind, columns, id, good, ct))
             foreach (var one in good)
-                if (!await Commit(kind, columns, id, [one], stop))
+                if (!await Commit(kind, columns, id, [one], ct))
                     rest.Add(one.Row);
         return rest;
     }
 
     /// <summary>Records that a batch was taken, and has its values judged where that is asked for.</summary>
-    public async Task End(string id, IImportKind kind, bool judge, string result, CancellationToken stop)
+    public async Task End(string id, IImportKind kind, bool judge, string result, CancellationToken ct)
     {
         if (judge && kind is IExportKind export)
-            await export.Judge(id, stop);
+            await export.Judge(id, ct);
         // Some kinds make their rows count only here, so a batch that is shown as taken must have passed it.
-        await kind.Taken(stop);
+        await kind.Taken(ct);
         db.ChangeTracker.Clear();
-        var kept = await db.Imports.SingleAsync(b => b.Id == id, stop);
+        var kept = await db.Imports.SingleAsync(b => b.Id == id, ct);
         (kept.TakenAt, kept.WorkingUntil) = (db.Now, null);
-        await db.Commit(new Act("import.take", "import", id, $"导入{kind.Name}：{result}"), stop);
+        await db.Commit(new Act("import.take", "import", id, $"导入{kind.Name}：{result}"), ct);
         live.Raise("sources");
         live.Raise("imports");
     }
 
     /// <summary>Takes all rows as one thing, or none while any has a fault.</summary>
     /// <returns>Console address of what was made.</returns>
-    public async Task<Outcome<string>> Whole(string id, IWholeImport kind, CancellationToken stop)
+    public async Task<Outcome<string>> Whole(string id, IWholeImport kind, CancellationToken ct)
     {
         try
         {
-            await using var turn = await WaitForTurn(kind, stop);
-            var batch = await db.Imports.SingleAsync(b => b.Id == id, stop);
-            var check = (await kind.Begin(await kind.Columns(stop), batch.Changes, stop)).WithUnread();
+            await using var turn = await WaitForTurn(kind, ct);
+            var batch = await db.Imports.SingleAsync(b => b.Id == id, ct);
+            var check = (await kind.Begin(await kind.Columns(ct), batch.Changes, ct)).WithUnread();
             var rows = 0;
-            await foreach (var part in ImportPart.Of(db, id, stop))
+            await foreach (var part in ImportPart.Of(db, id, ct))
             foreach (var row in part.Rows)
                 if (await check(row) is { Faults: [var fault, ..] })
                     return Refusal.Of("import-not-whole", $"{kind.Name}要整份收下。{row.Place()}：{fault.Message}请改好后重新上传整份表格。");
@@ -113,12 +113,12 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
                 return Refusal.Of("import-taken", "这份表格已经收下了。");
             Outcome<string> made;
             using (new ImportTracing(kind.Db, id))
-                made = await kind.Take(batch.FileName, stop);
+                made = await kind.Take(batch.FileName, ct);
             if (!made.Try(out var path, out var why))
                 return why;
             (batch.Taken, batch.TakenAt) = (rows, db.Now);
-            await db.Commit(new Act("import.take", "import", id, $"导入{kind.Name}：收下{rows}行"), stop);
-            await db.ImportParts.Where(part => part.ImportId == id).ExecuteDeleteAsync(stop);
+            await db.Commit(new Act("import.take", "import", id, $"导入{kind.Name}：收下{rows}行"), ct);
+            await db.ImportParts.Where(part => part.ImportId == id).ExecuteDeleteAsync(ct);
             return path;
         }
         finally
@@ -129,15 +129,15 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
 
     /// <summary>Takes the good rows of a list that opens accounts. The first passwords stand in the answer alone, so once they are in force nothing
     /// is cancelled.</summary>
-    public async Task<Outcome<List<PasswordSlip>>> WithAccounts(string id, IAccountImport kind, CancellationToken stop)
+    public async Task<Outcome<List<PasswordSlip>>> WithAccounts(string id, IAccountImport kind, CancellationToken ct)
     {
         try
         {
-            await using var turn = await WaitForTurn(kind, stop);
-            if (await db.ImportParts.AsNoTracking().SingleOrDefaultAsync(p => p.ImportId == id, stop) is not { } part)
+            await using var turn = await WaitForTurn(kind, ct);
+            if (await db.ImportParts.AsNoTracking().SingleOrDefaultAsync(p => p.ImportId == id, ct) is not { } part)
                 return Refusal.Of("import-taken", "这份名单已经导入或者放弃了。没有拿到口令条的，请到“账号与岗位”重发。");
             (kind.ImportId, kind.Rows) = (id, part.Rows);
-            if (!(await kind.Take(stop)).Try(out var done, out var why))
+            if (!(await kind.Take(ct)).Try(out var done, out var why))
                 return why;
             await Keep(part, done.Left, CancellationToken.None);
             db.ChangeTracker.Clear();
@@ -155,21 +155,21 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
     }
 
     // A part shrinks once its rows are in: a list that broke off goes on where it was.
-    private async Task Keep(ImportPart part, List<ImportRow> rest, CancellationToken stop)
+    private async Task Keep(ImportPart part, List<ImportRow> rest, CancellationToken ct)
     {
         if (rest.Count == part.Rows.Count && rest.TrueForAll(row => row.Clashes is null))
             return;
         var stored = db.ImportParts.Where(p => p.ImportId == part.ImportId && p.Number == part.Number);
         if (rest.Count == 0)
-            await stored.ExecuteDeleteAsync(stop);
+            await stored.ExecuteDeleteAsync(ct);
         else
         {
             IReadOnlyList<ImportRow> rows = [.. rest.OrderBy(row => row.Sheet).ThenBy(row => row.Number)];
-            await db.Encrypting(() => stored.ExecuteUpdateAsync(set => set.SetProperty(p => p.Rows, rows).SetProperty(p => p.Count, rows.Count), stop));
+            await db.Encrypting(() => stored.ExecuteUpdateAsync(set => set.SetProperty(p => p.Rows, rows).SetProperty(p => p.Count, rows.Count), ct));
         }
     }
 
-    private static async Task<bool> Commit(IImportKind kind, IReadOnlyList<TemplateColumn> columns, string id, List<CheckedRow> rows, CancellationToken stop)
+    private static async Task<bool> Commit(IImportKind kind, IReadOnlyList<TemplateColumn> columns, string id, List<CheckedRow> rows, CancellationToken ct)
     {
         if (rows.Count == 0)
             return true;
@@ -192,10 +192,10 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
                 acts.Add(new Act("import.rows", "import", id, $"导入{kind.Name}：自{rows[0].Row.Place()}起{together}行"));
             // The rows are counted in the transaction that stores them, so the count is true after a kill.
             if (acts.Count > 0)
-                await db.BeginAct(stop);
-            await db.Database.ExecuteSqlAsync($"UPDATE registry_import SET taken = taken + {rows.Count} WHERE id = {id}", stop);
+                await db.BeginAct(ct);
+            await db.Database.ExecuteSqlAsync($"UPDATE registry_import SET taken = taken + {rows.Count} WHERE id = {id}", ct);
             if (acts.Count > 0)
-                await db.CommitAll(acts, stop);
+                await db.CommitAll(acts, ct);
             return true;
         }
         catch (DbUpdateException)

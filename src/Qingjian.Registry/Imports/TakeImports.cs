@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Imports;
 internal sealed class TakeImports(IServiceScopeFactory scopes, HouseStore house, Node node, ILogger<TakeImports> log) : BackgroundService
 {
     /// <summary>Work on a batch, with the services of a scope in which its sender acts.</summary>
-    public delegate Task Work(IServiceProvider services, CancellationToken stop);
+    public delegate Task Work(IServiceProvider services, CancellationToken ct);
 
     private readonly Channel<(string Id, Caller Caller, Work Work)> waiting = Channel.CreateUnbounded<(string, Caller, Work)>();
 
@@ -19,12 +19,12 @@ internal sealed class TakeImports(IServiceScopeFactory scopes, HouseStore house,
     public string Program { get; } = $"{node.Name} {Path.GetFullPath(house.Folder)}";
 
     /// <summary>Gives back what this program had claimed when it ended. A start without such claims writes nothing.</summary>
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task StartAsync(CancellationToken ct)
     {
         const string own = "WHERE claimed_by = @p0 AND working_until IS NOT NULL";
-        if (await house.Any($"SELECT 1 FROM registry_import {own}", cancellationToken, Program))
-            await house.Execute($"UPDATE registry_import SET working_until = NULL {own}", cancellationToken, Program);
-        await base.StartAsync(cancellationToken);
+        if (await house.Any($"SELECT 1 FROM registry_import {own}", ct, Program))
+            await house.Execute($"UPDATE registry_import SET working_until = NULL {own}", ct, Program);
+        await base.StartAsync(ct);
     }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

@@ -38,18 +38,18 @@ internal static class UndoImport
         RegistryDb db,
         ImportKinds kinds,
         IEnumerable<UndoRule> rules,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, kinds, stop) is not var (_, kind))
+        if (await Find(id, db, kinds, ct) is not var (_, kind))
             return Problems.NotFound();
         if (NotHis(kind, db, kinds) is { } refused)
             return refused;
         var report = new UndoReport();
-        if (kind is IUndoingKind own && !await IsTraced(id, kind, db, stop))
-            await own.Undo(id, null, report, stop);
+        if (kind is IUndoingKind own && !await IsTraced(id, kind, db, ct))
+            await own.Undo(id, null, report, ct);
         else
-            await new UndoTraces(kind.Db, rules).Run(id, null, CheckImport.MostShown, null, report, stop);
+            await new UndoTraces(kind.Db, rules).Run(id, null, CheckImport.MostShown, null, report, ct);
         await kind.Db.Forget();
         return TypedResults.Ok(Undone.Of(report));
     }
@@ -65,38 +65,38 @@ internal static class UndoImport
         Sessions sessions,
         Policies policies,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, kinds, stop) is not var (batch, kind))
+        if (await Find(id, db, kinds, ct) is not var (batch, kind))
             return Problems.NotFound();
         if (NotHis(kind, db, kinds) is { } refused)
             return refused;
-        if (kind is IAccountImport && await ConfirmIdentity.Owed(sessions, policies, db.Now, stop) is { } owed)
+        if (kind is IAccountImport && await ConfirmIdentity.Owed(sessions, policies, db.Now, ct) is { } owed)
             return owed;
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (!await ImportBatch.Claim(id, db, stop))
+        if (!await ImportBatch.Claim(id, db, ct))
             return ImportBatch.Busy.ToProblem();
         var (report, undo) = (new UndoReport(), new UndoTraces(kind.Db, rules));
         try
         {
-            if (kind is IUndoingKind own && !await IsTraced(id, kind, db, stop))
+            if (kind is IUndoingKind own && !await IsTraced(id, kind, db, ct))
             {
-                if (!await own.Holds(id, stop))
+                if (!await own.Holds(id, ct))
                 {
                     await MarkUndoing(false);
                     return Nothing(report);
                 }
                 await MarkUndoing(true);
-                await own.Undo(id, Record, report, stop);
+                await own.Undo(id, Record, report, ct);
                 await MarkUndoing(false);
-                await ImportFile.Many(db, id).Where(file => file.Waits).ExecuteUpdateAsync(set => set.SetProperty(file => file.Waits, false), stop);
+                await ImportFile.Many(db, id).Where(file => file.Waits).ExecuteUpdateAsync(set => set.SetProperty(file => file.Waits, false), ct);
             }
             else
             {
                 await MarkUndoing(true);
-                await undo.Run(id, request.From, Math.Max(1, request.Most ?? int.MaxValue), Record, report, stop);
+                await undo.Run(id, request.From, Math.Max(1, request.Most ?? int.MaxValue), Record, report, ct);
                 await MarkUndoing(report.Next is not null);
                 if (!undo.Wrote && request.From is null && report.Next is null)
                     return Nothing(report);
@@ -119,14 +119,14 @@ internal static class UndoImport
             live.Raise("imports");
         }
 
-        Task MarkUndoing(bool undoing) => db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.Undoing, undoing), stop);
+        Task MarkUndoing(bool undoing) => db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.Undoing, undoing), ct);
 
         Act Record() => new(UndoTraces.ActKind, "import", id, $"撤销导入“{batch.FileName}”") { Reason = request.Reason.Trim() };
     }
 
     // Earlier versions traced the imports of measurements.
-    private static async Task<bool> IsTraced(string id, IImportKind kind, RegistryDb db, CancellationToken stop) =>
-        kind is IExportKind export && !await export.Holds(id, stop) && await db.Set<ChangeTrace>().AnyAsync(trace => trace.ImportId == id, stop);
+    private static async Task<bool> IsTraced(string id, IImportKind kind, RegistryDb db, CancellationToken ct) =>
+        kind is IExportKind export && !await export.Holds(id, ct) && await db.Set<ChangeTrace>().AnyAsync(trace => trace.ImportId == id, ct);
 
     private static ProblemHttpResult Nothing(UndoReport report) =>
         Refusal
@@ -136,8 +136,8 @@ internal static class UndoImport
             )
             .ToProblem();
 
-    private static async Task<(ImportBatch Batch, IImportKind Kind)?> Find(string id, RegistryDb db, ImportKinds kinds, CancellationToken stop) =>
-        await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, stop) is { } batch && kinds.Named(batch.Kind) is { } kind
+    private static async Task<(ImportBatch Batch, IImportKind Kind)?> Find(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>
+        await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch && kinds.Named(batch.Kind) is { } kind
             ? (batch, kind)
             : null;
 

@@ -18,12 +18,12 @@ internal sealed class UndoEnterprises(MoveSource move) : UndoRule
 
     public override string PathOf(ImportedRecord record) => $"/sources/{record.As<Enterprise>().Id}";
 
-    public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var record in records.Where(each => !each.Made))
         {
-            await move.Renamed((string)record.Entry.OriginalValues[nameof(Enterprise.Name)]!, record.As<Enterprise>(), stop);
-            await move.Corrected((string)record.Entry.OriginalValues[nameof(Enterprise.Division)]!, record.As<Enterprise>(), stop);
+            await move.Renamed((string)record.Entry.OriginalValues[nameof(Enterprise.Name)]!, record.As<Enterprise>(), ct);
+            await move.Corrected((string)record.Entry.OriginalValues[nameof(Enterprise.Division)]!, record.As<Enterprise>(), ct);
         }
     }
 }
@@ -57,10 +57,10 @@ internal sealed class UndoFactors(RegistryDb db) : UndoRule
 {
     public override string Table => "registry_factor";
 
-    public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override async Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var outlets = records.Select(record => record.As<Factor>().OutletId).Distinct().ToList();
-        var limits = await db.Limits.Where(limit => outlets.Contains(limit.OutletId)).ToListAsync(stop);
+        var limits = await db.Limits.Where(limit => outlets.Contains(limit.OutletId)).ToListAsync(ct);
         var needed = limits.Where(limit => db.Entry(limit).State != EntityState.Deleted).Select(limit => (limit.OutletId, limit.Code)).ToHashSet();
         foreach (var record in records.Where(each => each.Made && needed.Contains((each.As<Factor>().OutletId, each.As<Factor>().Code))))
             record.Entry.State = EntityState.Unchanged;

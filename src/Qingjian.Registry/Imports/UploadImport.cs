@@ -30,7 +30,7 @@ internal static class UploadImport
         ISources sources,
         FileStore store,
         CheckImport check,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (kinds.Allowed(kind) is not { } allowed)
@@ -43,12 +43,12 @@ internal static class UploadImport
             || (!string.IsNullOrWhiteSpace(mapping) && !ImportColumns.Choices(mapping).Try(out choices, out why))
         )
             return why.ToProblem();
-        var (columns, sent) = (await found.Columns(stop), ImportColumns.Sent(file, request));
+        var (columns, sent) = (await found.Columns(ct), ImportColumns.Sent(file, request));
         if (found is IExportKind && sent.Count > 1)
             return Refusal.Of("import-too-many", "几个监测数据文件请作为一批上传。").ToProblem();
-        var reader = await ImportSheets.For(found, columns, db, sources, stop);
+        var reader = await ImportSheets.For(found, columns, db, sources, ct);
         if (
-            !(await ImportColumns.Tables(sent, columns, stop)).Try(out var tables, out why)
+            !(await ImportColumns.Tables(sent, columns, ct)).Try(out var tables, out why)
             || !(await reader.Choose(tables, file.FileName, new(sheet, head, choices))).Try(out var sheets, out why)
             || !ImportTable.Read(sheets, found, columns, common).Try(out var table, out why)
         )
@@ -57,20 +57,20 @@ internal static class UploadImport
             return Refusal.Of("import-too-many", $"一次最多导入{ImportPart.Most}人，现为{table.Rows.Count}行。请按单位分成几个文件。").ToProblem();
         StoredFile? kept = null;
         await using var content = file.OpenReadStream();
-        if (found is IExportKind && !(await store.Keep(content, file.FileName, db.Caller.DivisionCode, null, stop)).Try(out kept, out why))
+        if (found is IExportKind && !(await store.Keep(content, file.FileName, db.Caller.DivisionCode, null, ct)).Try(out kept, out why))
             return why.ToProblem();
         if (choices is not null && remember != false)
         {
-            await ImportLayout.Keep(db, kind, sheets.First, stop);
+            await ImportLayout.Keep(db, kind, sheets.First, ct);
             if (found is not IExportKind)
-                await HeadingMemory.Keep(db, kind, sheets.First.Headings, stop);
+                await HeadingMemory.Keep(db, kind, sheets.First.Headings, ct);
         }
-        var batch = await Begin(found, SentName.Kept(file.FileName) + (sent.Count > 1 ? $"等{sent.Count}个文件" : ""), changes ?? false, table.Rows, db, stop);
+        var batch = await Begin(found, SentName.Kept(file.FileName) + (sent.Count > 1 ? $"等{sent.Count}个文件" : ""), changes ?? false, table.Rows, db, ct);
         if (kept is not null)
             db.Add(ImportFile.Only(batch, kept.Id, columns));
-        await db.Commit(new Act("import.upload", "import", batch.Id, $"上传{found.Name}导入表，{table.Rows.Count}行"), stop);
+        await db.Commit(new Act("import.upload", "import", batch.Id, $"上传{found.Name}导入表，{table.Rows.Count}行"), ct);
         db.ChangeTracker.Clear();
-        var checks = await SettleImport.AsRemembered(batch, found, db, check, stop);
+        var checks = await SettleImport.AsRemembered(batch, found, db, check, ct);
         List<string> strange = [.. sheets.Read.SelectMany(each => each.Headings).Where(h => h.Column is null).Select(h => h.Place).Distinct()];
         return TypedResults.Ok(ImportEndpoints.View.Of(batch, found, checks, strange, table.Left));
     }
@@ -82,14 +82,14 @@ internal static class UploadImport
         bool changes,
         IReadOnlyList<ImportRow> rows,
         RegistryDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (person, key) = (db.Caller.PersonId, kind.Key);
         // A page that still shows the former list must not open its accounts.
         if (kind is IAccountImport)
             db.RemoveRange(
-                await db.ImportParts.Where(part => db.Imports.Any(b => b.Id == part.ImportId && b.PersonId == person && b.Kind == key)).ToListAsync(stop)
+                await db.ImportParts.Where(part => db.Imports.Any(b => b.Id == part.ImportId && b.PersonId == person && b.Kind == key)).ToListAsync(ct)
             );
         var batch = new ImportBatch
         {

@@ -38,22 +38,22 @@ internal static class LabelActs
     // Labels say how the bureau looks at its sources; enterprises do not read them.
     private static IQueryable<Label> Rows(RegistryDb db) => db.Labels.AsNoTracking().Where(_ => db.Caller.EnterpriseId == null);
 
-    private static async Task<List<Row>> Dress(List<Label> labels, RegistryDb db, CancellationToken stop)
+    private static async Task<List<Row>> Dress(List<Label> labels, RegistryDb db, CancellationToken ct)
     {
         var ids = labels.ConvertAll(l => l.Id);
         var bearers = await db
             .Labelled.Where(l => l.Until == null && ids.Contains(l.LabelId) && db.Enterprises.Any(e => e.Id == l.EnterpriseId && e.MergedInto == null))
             .GroupBy(l => l.LabelId)
             .Select(g => new { g.Key, Count = g.Count() })
-            .ToDictionaryAsync(g => g.Key, g => g.Count, stop);
+            .ToDictionaryAsync(g => g.Key, g => g.Count, ct);
         return labels.ConvertAll(l => new Row(l.Id, l.Name, l.Note, l.Rule, bearers.GetValueOrDefault(l.Id), l.MadeBy, l.MadeAt, l.Version));
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Make(Form form, RegistryDb db, PutLabels put, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Make(Form form, RegistryDb db, PutLabels put, LiveSignals live, CancellationToken ct)
     {
-        if (await Fault(form, null, db, stop) is { } fault)
+        if (await Fault(form, null, db, ct) is { } fault)
             return fault.ToProblem();
-        if (await db.Labels.CountAsync(stop) >= Most)
+        if (await db.Labels.CountAsync(ct) >= Most)
             return Refusal.Of("label-many", $"标签已有{Most}个，请先删除不用的。").ToProblem();
         var label = new Label
         {
@@ -65,7 +65,7 @@ internal static class LabelActs
             MadeAt = db.Now,
         };
         db.Add(label);
-        await put.Put(label, new Act("label.make", "label", label.Id, $"新建标签“{label.Name}”"), stop);
+        await put.Put(label, new Act("label.make", "label", label.Id, $"新建标签“{label.Name}”"), ct);
         live.Raise("labels");
         return TypedResults.Ok(new Saved(label.Id, label.Version, []));
     }
@@ -76,12 +76,12 @@ internal static class LabelActs
         RegistryDb db,
         PutLabels put,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Labels.SingleOrDefaultAsync(l => l.Id == id, stop) is not { } label)
+        if (await db.Labels.SingleOrDefaultAsync(l => l.Id == id, ct) is not { } label)
             return Problems.NotFound();
-        if (await Fault(form, id, db, stop) is { } fault)
+        if (await Fault(form, id, db, ct) is { } fault)
             return fault.ToProblem();
         db.Expect(label, form.Version);
         var before = label.Name;
@@ -90,34 +90,34 @@ internal static class LabelActs
         if (before != label.Name)
         {
             // Conditions ask for a label by its name.
-            foreach (var other in await db.Labels.Where(l => l.Id != id).ToListAsync(stop))
+            foreach (var other in await db.Labels.Where(l => l.Id != id).ToListAsync(ct))
                 if (other.Rule.Tag?.Split(',', StringSplitOptions.TrimEntries) is { } tags && tags.Contains(before))
                     other.Rule = other.Rule with { Tag = string.Join(',', tags.Select(tag => tag == before ? label.Name : tag)) };
             act = act.Tell(new LabelRenamed(before, label.Name));
         }
-        await put.Put(label, act, stop);
+        await put.Put(label, act, ct);
         live.Raise("labels");
         return TypedResults.Ok(new Saved(id, label.Version, []));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, RegistryDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, RegistryDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Labels.SingleOrDefaultAsync(l => l.Id == id, stop) is not { } label)
+        if (await db.Labels.SingleOrDefaultAsync(l => l.Id == id, ct) is not { } label)
             return Problems.NotFound();
-        db.RemoveRange(await db.Labelled.Where(l => l.LabelId == id).ToListAsync(stop));
+        db.RemoveRange(await db.Labelled.Where(l => l.LabelId == id).ToListAsync(ct));
         db.Remove(label);
-        await db.Commit(new Act("label.remove", "label", id, $"删除标签“{label.Name}”"), stop);
+        await db.Commit(new Act("label.remove", "label", id, $"删除标签“{label.Name}”"), ct);
         live.Raise("labels");
         live.Raise("sources");
         return TypedResults.NoContent();
     }
 
-    private static async Task<Refusal?> Fault(Form form, string? self, RegistryDb db, CancellationToken stop) =>
+    private static async Task<Refusal?> Fault(Form form, string? self, RegistryDb db, CancellationToken ct) =>
         AskedFields.Fault(form) is { } fault ? fault
         : form.Name.Contains(',') ? Refusal.OfField("label-comma", "name", "标签名称中不能有逗号。")
         : form.Rule == new LabelRule() ? Refusal.OfField("label-empty", "rule", "请至少设置一个条件，否则所有污染源都会带上这个标签。")
         : form.Rule.Tag?.Split(',').Contains(form.Name.Trim()) == true ? Refusal.OfField("label-self", "rule", "条件中不能有这个标签自己。")
-        : await db.Labels.AnyAsync(l => l.Name == form.Name.Trim() && l.Id != self, stop)
+        : await db.Labels.AnyAsync(l => l.Name == form.Name.Trim() && l.Id != self, ct)
             ? Refusal.OfField("label-double", "name", $"已有标签“{form.Name.Trim()}”，请换一个名称。")
         : null;
 }

@@ -3,17 +3,17 @@ namespace Qingjian.Registry.Labels;
 /// <summary>Every word that sources can be chosen by: tags set by hand and, for the office, labels. The most used stand first.</summary>
 internal static class ListTags
 {
-    public static async Task<Ok<List<string>>> Handle(RegistryDb db, CancellationToken stop)
+    public static async Task<Ok<List<string>>> Handle(RegistryDb db, CancellationToken ct)
     {
         var alike = db.Enterprises.Where(e => e.MergedInto == null).GroupBy(e => e.Tags).Select(same => new { Tags = same.Key, Count = same.Count() });
-        var tags = (await alike.Shared(stop))
+        var tags = (await alike.Shared(ct))
             .SelectMany(same => same.Tags.Select(tag => (Tag: tag, same.Count)))
             .Append((Listings.KeyUnits.Tag, Count: 1))
             .GroupBy(each => each.Tag, each => each.Count)
             .OrderByDescending(tag => tag.Sum())
             .ThenBy(tag => tag.Key, StringComparer.Ordinal)
             .Select(tag => tag.Key);
-        var labels = db.Caller.EnterpriseId is null ? await db.Labels.OrderBy(l => l.Name).Select(l => l.Name).ToListAsync(stop) : [];
+        var labels = db.Caller.EnterpriseId is null ? await db.Labels.OrderBy(l => l.Name).Select(l => l.Name).ToListAsync(ct) : [];
         return TypedResults.Ok(tags.Concat(labels).Distinct().ToList());
     }
 }

@@ -6,24 +6,24 @@ namespace Qingjian.Registry.Labels;
 [Job("更新污染源标签")]
 internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals live) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         // Older ones first: a label can only ask for those that were there before it.
-        foreach (var label in await db.Labels.AsNoTracking().OrderBy(l => l.MadeAt).ToListAsync(stop))
-            await Put(label, null, stop);
+        foreach (var label in await db.Labels.AsNoTracking().OrderBy(l => l.MadeAt).ToListAsync(ct))
+            await Put(label, null, ct);
     }
 
     /// <param name="label">The label.</param>
     /// <param name="act">What somebody did to it, committed with what follows; null commits only when a source gained or lost it.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task Put(Label label, Act? act, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task Put(Label label, Act? act, CancellationToken ct)
     {
         // A label is the house's: whose post makes it, and how far that reaches, does not matter.
-        var meeting = await SourceFilter.Meeting(label.Rule, db, divisions).IgnoreQueryFilters().Select(e => e.Id).ToHashSetAsync(stop);
+        var meeting = await SourceFilter.Meeting(label.Rule, db, divisions).IgnoreQueryFilters().Select(e => e.Id).ToHashSetAsync(ct);
         var current = db.Labelled.Where(l => l.LabelId == label.Id && l.Until == null);
-        var bearing = await current.Select(l => l.EnterpriseId).ToListAsync(stop);
+        var bearing = await current.Select(l => l.EnterpriseId).ToListAsync(ct);
         var (today, lost) = (db.Today, bearing.FindAll(id => !meeting.Contains(id)));
-        var off = lost.Count == 0 ? [] : await current.Where(l => EF.Parameter(lost).Contains(l.EnterpriseId)).ToListAsync(stop);
+        var off = lost.Count == 0 ? [] : await current.Where(l => EF.Parameter(lost).Contains(l.EnterpriseId)).ToListAsync(ct);
         off.ForEach(each => each.Until = today);
         meeting.ExceptWith(bearing);
         foreach (var source in meeting)
@@ -38,7 +38,7 @@ internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals 
             );
         if (act is null && !db.ChangeTracker.HasChanges())
             return;
-        await db.Commit(act ?? new Act("label.put", "label", label.Id, $"标签“{label.Name}”：新增{meeting.Count}家，移除{off.Count}家"), stop);
+        await db.Commit(act ?? new Act("label.put", "label", label.Id, $"标签“{label.Name}”：新增{meeting.Count}家，移除{off.Count}家"), ct);
         live.Raise("sources");
     }
 }

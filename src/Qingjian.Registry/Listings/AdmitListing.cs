@@ -15,7 +15,7 @@ internal sealed class AdmitListing(ListLaw law, Grounds grounds) : ActOn<Listing
             return own;
         if (law.Find(thing.List) is not { } list)
             return Refusal.Of("listing-list", $"现行规定中已没有{thing.ListName}，请不予列入。");
-        return await grounds.Barring(list, thing.EnterpriseId!, work.Stop) is { } why
+        return await grounds.Barring(list, thing.EnterpriseId!, work.Cancellation) is { } why
             ? Refusal.Of("listing-ground", $"不符合{list.Name}的条件：{why}。")
             : null;
     }

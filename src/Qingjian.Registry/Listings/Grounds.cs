@@ -16,21 +16,21 @@ internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
         };
 
     /// <summary>Why an enterprise cannot be put on a list today; null when it can. Only the grounds also remove those who are on it.</summary>
-    public async Task<string?> Barring(SourceList list, string enterprise, CancellationToken stop)
+    public async Task<string?> Barring(SourceList list, string enterprise, CancellationToken ct)
     {
-        var grounds = await Against(list, [enterprise], db.Today, stop);
-        return grounds.GetValueOrDefault(enterprise) ?? await Conflict(list, enterprise, stop);
+        var grounds = await Against(list, [enterprise], db.Today, ct);
+        return grounds.GetValueOrDefault(enterprise) ?? await Conflict(list, enterprise, ct);
     }
 
-    private async Task<string?> Conflict(SourceList list, string enterprise, CancellationToken stop)
+    private async Task<string?> Conflict(SourceList list, string enterprise, CancellationToken ct)
     {
         var (today, opposite) = (db.Today, Opposite(list));
         var others = db.Listings.Where(l => l.EnterpriseId == enterprise && l.List == opposite && l.State == ListingState.Listed && l.Until >= today);
-        if (opposite is not null && await others.Select(l => l.ListName).FirstOrDefaultAsync(stop) is { } other)
+        if (opposite is not null && await others.Select(l => l.ListName).FirstOrDefaultAsync(ct) is { } other)
             return $"已在{other}中，须先移出";
         if (list.ExemptsVisit)
             foreach (var room in rooms)
-                if (await room.Of("open-problem", [enterprise], today, today, stop) is [var first, ..])
+                if (await room.Of("open-problem", [enterprise], today, today, ct) is [var first, ..])
                     return $"查出的问题还没有处理完（{first.What}）";
         return null;
     }
@@ -40,7 +40,7 @@ internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
         SourceList list,
         string enterprise,
         DateOnly today,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var all = new List<(ListGround, IReadOnlyList<Deed>)>();
@@ -48,7 +48,7 @@ internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
         {
             var deeds = new List<Deed>();
             foreach (var room in rooms)
-                deeds.AddRange(await room.Of(ground.Code, [enterprise], today.AddDays(-ground.Days), today, stop));
+                deeds.AddRange(await room.Of(ground.Code, [enterprise], today.AddDays(-ground.Days), today, ct));
             all.Add((ground, deeds));
         }
         return all;
@@ -59,13 +59,13 @@ internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
         SourceList list,
         IReadOnlyCollection<string> enterprises,
         DateOnly today,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var found = new Dictionary<string, string>();
         foreach (var ground in list.Grounds)
         foreach (var room in rooms)
-        foreach (var deed in await room.Of(ground.Code, enterprises, today.AddDays(-ground.Days), today, stop))
+        foreach (var deed in await room.Of(ground.Code, enterprises, today.AddDays(-ground.Days), today, ct))
             found.TryAdd(deed.EnterpriseId, $"{ground.Name}（{deed.What}）");
         return found;
     }

@@ -38,16 +38,16 @@ internal static class ListListings
 /// <summary>Answers other rooms about lists.</summary>
 internal sealed class ListingQuestions(RegistryDb db, ListLaw law) : IListings
 {
-    public async Task<string?> ExemptsFromVisit(string enterpriseId, CancellationToken stop)
+    public async Task<string?> ExemptsFromVisit(string enterpriseId, CancellationToken ct)
     {
         List<string> lists = [.. law.Now.Where(list => list.ExemptsVisit).Select(list => list.Code)];
         return await db
             .Listings.Where(l => l.EnterpriseId == enterpriseId && l.State == ListingState.Listed && lists.Contains(l.List))
             .Select(l => l.ListName)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
     }
 
-    public async Task<ILookup<string, ListEntry>> Today(CancellationToken stop)
+    public async Task<ILookup<string, ListEntry>> Today(CancellationToken ct)
     {
         var exempting = law.Now.Where(list => list.ExemptsVisit).Select(list => list.Code).ToHashSet();
         var entries = await db
@@ -58,7 +58,7 @@ internal sealed class ListingQuestions(RegistryDb db, ListLaw law) : IListings
                 l.List,
                 l.ListName,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return entries.ToLookup(l => l.EnterpriseId!, l => new ListEntry(l.List, l.ListName, exempting.Contains(l.List)));
     }
 }

@@ -39,7 +39,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
         : list.Yearly ? "监管科室或者监控中心"
         : "执法机构负责人";
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Firm, "已登记企业的全称；填了信用代码的可以不填。", Example: "演示水泥有限公司", Width: 32)
             {
@@ -69,10 +69,10 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             new(Until, "不按年度的名单才填；不填按规定的期限。", Example: "2028-06-30", Width: 12) { Also = ["有效期至", "到期时间", "到期日期", "截止时间"] },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (lists, owners) = (Lists, await sources.Owners(stop));
-        var stored = (await db.Listings.AsNoTracking().ToListAsync(stop)).ToLookup(each => (each.EnterpriseId, each.List));
+        var (lists, owners) = (Lists, await sources.Owners(ct));
+        var stored = (await db.Listings.AsNoTracking().ToListAsync(ct)).ToLookup(each => (each.EnterpriseId, each.List));
         // An export writes the category behind the list's name.
         List<(string Word, (SourceList? List, string? Category) Value)> names =
         [
@@ -123,7 +123,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                 return Skipped(cells);
             if (LeftTo(list, db.Caller) is { } others)
                 cells.Fault(List, $"{list.Name}请由{others}导入。{(list.Yearly ? "" : "要提请他审核的，请不填列入日期和截止日期。")}");
-            else if (term.Until >= db.Today && await grounds.Barring(list, owner.Id, stop) is { } ground)
+            else if (term.Until >= db.Today && await grounds.Barring(list, owner.Id, ct) is { } ground)
                 cells.Fault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
             else if (term.Until >= db.Today && Grounds.Opposite(list) is not null && !placed.Add(owner.Id))
                 cells.Fault(Firm, $"“{owner.Name}”不能同时列入正面清单和特殊监管名单，请删去一行。");
@@ -138,14 +138,14 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
                 return Skipped(cells);
             foreach (var category in fresh.Where(category => !seen.TryAdd((owner.Id, list.Code, category, null), row.Place())))
                 cells.Fault(Firm, $"“{owner.Name}”与{seen[(owner.Id, list.Code, category, null)]}重复。");
-            if (await grounds.Barring(list, owner.Id, stop) is { } ground)
+            if (await grounds.Barring(list, owner.Id, ct) is { } ground)
                 cells.Fault(Firm, $"“{owner.Name}”不符合{list.Name}的条件：{ground}。");
             cells.Fills(From, "待审核", "导入后由执法机构负责人审核，从审核通过当天起算。");
             return cells.Close(Same, () => Take(owner, list, fresh, null, reason));
         }
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("listings");
         return Task.CompletedTask;

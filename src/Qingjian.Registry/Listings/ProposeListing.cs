@@ -19,10 +19,10 @@ internal static class ProposeListing
         ListLaw law,
         Grounds grounds,
         Desk<Listing> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == request.EnterpriseId, stop) is not { } source)
+        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == request.EnterpriseId, ct) is not { } source)
             return Refusal.OfField("listing-source", "enterpriseId", "请选择管辖范围内的企业。").ToProblem();
         if (source.Merged() is { } merged)
             return merged.ToProblem();
@@ -33,7 +33,7 @@ internal static class ProposeListing
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         var category = list.CategoryOf(request.Category) ?? "";
-        await db.ClaimUnique(["listing", source.Id, list.Code, category], stop);
+        await db.ClaimUnique(["listing", source.Id, list.Code, category], ct);
         if (
             await db.Listings.AnyAsync(
                 l =>
@@ -41,11 +41,11 @@ internal static class ProposeListing
                     && l.List == list.Code
                     && l.Category == category
                     && (l.State == ListingState.Proposed || l.State == ListingState.Listed),
-                stop
+                ct
             )
         )
             return Refusal.OfField("listing-double", "enterpriseId", $"“{source.Name}”已在{list.Name}中，或者正在审核。").ToProblem();
-        if (await grounds.Barring(list, source.Id, stop) is { } why)
+        if (await grounds.Barring(list, source.Id, ct) is { } why)
             return Refusal.OfField("listing-ground", "enterpriseId", $"“{source.Name}”不符合{list.Name}的条件：{why}。").ToProblem();
         var listing = new Listing
         {
@@ -60,7 +60,7 @@ internal static class ProposeListing
             ProposedAt = db.Now,
             ProposedBy = db.Caller.PersonId,
         };
-        await desk.Commit(listing, desk.Begin(listing, "propose", $"提出列入{listing.ListName}", stop));
+        await desk.Commit(listing, desk.Begin(listing, "propose", $"提出列入{listing.ListName}", ct));
         return TypedResults.Ok(new Made(listing.Id));
     }
 }

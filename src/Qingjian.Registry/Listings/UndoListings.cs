@@ -8,7 +8,7 @@ internal sealed class UndoListings(RegistryDb db, ListLaw law) : UndoRule
 {
     public override string Table => "registry_listing";
 
-    public override Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var record in records)
             if (

@@ -9,13 +9,13 @@ internal sealed class WatchListings(RegistryDb db, ListLaw law, Grounds grounds,
     /// <summary>Why whoever was on a list for all its time left it.</summary>
     internal const string TimeOver = "期限届满";
 
-    public Task Run(CancellationToken stop) => Look(db.Listings, stop);
+    public Task Run(CancellationToken ct) => Look(db.Listings, ct);
 
     /// <summary>Looks at some entries at once.</summary>
-    public async Task Look(IQueryable<Listing> entries, CancellationToken stop)
+    public async Task Look(IQueryable<Listing> entries, CancellationToken ct)
     {
         var today = db.Today;
-        var listed = await entries.AsNoTracking().Where(l => l.State == ListingState.Listed).ToListAsync(stop);
+        var listed = await entries.AsNoTracking().Where(l => l.State == ListingState.Listed).ToListAsync(ct);
         var why = listed.Where(l => l.Until < today).ToDictionary(l => l.Id, _ => TimeOver);
         // The entry that lasts longest stays.
         foreach (var same in listed.Where(l => !why.ContainsKey(l.Id)).GroupBy(l => (l.EnterpriseId, l.List, l.Category, l.Year)))
@@ -25,11 +25,11 @@ internal sealed class WatchListings(RegistryDb db, ListLaw law, Grounds grounds,
         {
             if (law.Find(same.Key) is not { Grounds.Count: > 0 } list)
                 continue;
-            var against = await grounds.Against(list, [.. same.Select(l => l.EnterpriseId!).Distinct()], today, stop);
+            var against = await grounds.Against(list, [.. same.Select(l => l.EnterpriseId!).Distinct()], today, ct);
             foreach (var one in same)
                 if (against.TryGetValue(one.EnterpriseId!, out var ground))
                     why[one.Id] = ground;
         }
-        await desk.Each<ExpelListing, ExpelListing.Why>(why.Keys, listing => new(why[listing.Id]), stop);
+        await desk.Each<ExpelListing, ExpelListing.Why>(why.Keys, listing => new(why[listing.Id]), ct);
     }
 }

@@ -13,10 +13,10 @@ internal static class FindDoubles
     internal sealed record Double(string Why, IReadOnlyList<One> Sources);
 
     /// <summary>Registered sources of a county whose names differ from one at most in their legal form.</summary>
-    public static async Task<Ok<List<One>>> Alike(string name, string? division, RegistryDb db, Divisions divisions, CancellationToken stop)
+    public static async Task<Ok<List<One>>> Alike(string name, string? division, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         var core = FirmName.Core(name);
-        var alike = (await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).In(division).Select(e => new { e.Id, e.Name }).ToListAsync(stop))
+        var alike = (await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).In(division).Select(e => new { e.Id, e.Name }).ToListAsync(ct))
             .Where(e => core.Length > 1 && FirmName.Core(e.Name) == core)
             .Select(e => e.Id)
             .Take(5)
@@ -25,11 +25,11 @@ internal static class FindDoubles
             .Enterprises.AsNoTracking()
             .Where(e => alike.Contains(e.Id))
             .Select(e => new { Source = e, Outlets = db.Outlets.Count(o => o.EnterpriseId == e.Id) })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(found.ConvertAll(e => new One(e.Source.Id, e.Source.Name, e.Source.CreditCode, divisions.NameOf(e.Source.Division), e.Outlets)));
     }
 
-    public static async Task<Ok<List<Double>>> Handle([AsParameters] ListQuery query, RegistryDb db, Divisions divisions, CancellationToken stop)
+    public static async Task<Ok<List<Double>>> Handle([AsParameters] ListQuery query, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         var all = await db
             .Enterprises.AsNoTracking()
@@ -46,7 +46,7 @@ internal static class FindDoubles
                 e.Latitude,
                 Outlets = db.Outlets.Count(o => o.EnterpriseId == e.Id),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var named = all.GroupBy(e => (FirmName.Core(e.Name), e.Division[..6]))
             .Where(same => same.Count() > 1)
             .Select(same => ("名称只差组织形式", same.ToList()));

@@ -22,14 +22,14 @@ internal static class MergeSources
         MoveSource move,
         WatchListings lists,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, stop) is not { } doubled)
+        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } doubled)
             return Problems.NotFound();
-        if (id == request.IntoId || await db.Enterprises.SingleOrDefaultAsync(e => e.Id == request.IntoId, stop) is not { } kept)
+        if (id == request.IntoId || await db.Enterprises.SingleOrDefaultAsync(e => e.Id == request.IntoId, ct) is not { } kept)
             return Refusal.OfField("merge-into", "intoId", "请选择管辖范围内的另一家企业。").ToProblem();
         if (doubled.MergedInto is not null || kept.MergedInto is not null)
             return Refusal.OfField("merge-merged", "intoId", "已经合并过的档案不能再合并。").ToProblem();
@@ -37,33 +37,33 @@ internal static class MergeSources
             return Refusal
                 .OfField("merge-plants", "samePlant", "两份档案各有排污许可证，是同一单位的两个厂区，一般不应合并；确实是同一个厂区的，请勾选确认。")
                 .ToProblem();
-        var codes = await db.Outlets.Where(o => o.EnterpriseId == id).Select(o => o.Code).ToListAsync(stop);
-        if (await db.Outlets.Where(o => o.EnterpriseId == kept.Id && codes.Contains(o.Code)).Select(o => o.Code).FirstOrDefaultAsync(stop) is { } code)
+        var codes = await db.Outlets.Where(o => o.EnterpriseId == id).Select(o => o.Code).ToListAsync(ct);
+        if (await db.Outlets.Where(o => o.EnterpriseId == kept.Id && codes.Contains(o.Code)).Select(o => o.Code).FirstOrDefaultAsync(ct) is { } code)
             return Refusal.OfField("merge-outlet", "intoId", $"两份档案都有排放口{code}，请先改为不同的编号，再合并。").ToProblem();
 
         FillGaps(doubled, kept);
         var creditCode = kept.CreditCode ?? doubled.CreditCode;
-        if ((await SisterPlants.Of(creditCode, db, stop)).Exists(e => e.Id != id && e.Id != kept.Id && Plants.AreOne(e, kept)))
+        if ((await SisterPlants.Of(creditCode, db, ct)).Exists(e => e.Id != id && e.Id != kept.Id && Plants.AreOne(e, kept)))
             return Refusal.OfField("merge-third", "intoId", "合并后会与同一信用代码的另一个厂区重复，请先核对各厂区的名称、地址和排污许可证编号。").ToProblem();
-        await Parts(doubled, kept, db, stop);
+        await Parts(doubled, kept, db, ct);
         (doubled.State, doubled.MergedInto, doubled.CreditCode) = (EnterpriseState.Closed, kept.Id, null);
         // Labels are put anew by their conditions.
         await db.HandOver(
             id,
             kept.Id,
             ["registry_outlet", "registry_entry", "registry_listing", "registry_credit_rating", "registry_disclosure", "registry_labelled"],
-            stop
+            ct
         );
-        await Years(id, kept, db, stop);
-        await move.Run(doubled.Division, kept, stop);
+        await Years(id, kept, db, ct);
+        await move.Run(doubled.Division, kept, ct);
         // A plant stands once: the doubled file lets go of its code first.
         if (creditCode is not null)
-            await db.Enterprises.Where(e => e.Id == id).ExecuteUpdateAsync(set => set.SetProperty(e => e.CreditCode, (string?)null), stop);
+            await db.Enterprises.Where(e => e.Id == id).ExecuteUpdateAsync(set => set.SetProperty(e => e.CreditCode, (string?)null), ct);
         (kept.CreditCode, kept.CreditCodeUnknown) = (creditCode, creditCode is null && kept.CreditCodeUnknown);
         var act = new Act("source.merge", "source", kept.Id, $"并入“{doubled.Name}”的档案") { Reason = request.Reason.Trim() };
-        await db.Commit(act.Tell(new SourceChanged(kept.Id, null, null)).Tell(new SourcesMerged(kept.Id)), stop);
-        await lists.Look(db.Listings.Where(l => l.EnterpriseId == kept.Id), stop);
-        await stations.RefreshOf(kept.Id, stop);
+        await db.Commit(act.Tell(new SourceChanged(kept.Id, null, null)).Tell(new SourcesMerged(kept.Id)), ct);
+        await lists.Look(db.Listings.Where(l => l.EnterpriseId == kept.Id), ct);
+        await stations.RefreshOf(kept.Id, ct);
         live.Raise("sources");
         return TypedResults.NoContent();
     }
@@ -90,25 +90,25 @@ internal static class MergeSources
     }
 
     // Kept rows go over by the context, so that both files can be read as they stood before. Where both say the same thing, the file that stays is right.
-    private static async Task Parts(Enterprise doubled, Enterprise kept, RegistryDb db, CancellationToken stop)
+    private static async Task Parts(Enterprise doubled, Enterprise kept, RegistryDb db, CancellationToken ct)
     {
-        foreach (var outlet in await db.Outlets.Where(o => o.EnterpriseId == doubled.Id).ToListAsync(stop))
+        foreach (var outlet in await db.Outlets.Where(o => o.EnterpriseId == doubled.Id).ToListAsync(ct))
         {
             outlet.Division = kept.Division;
             db.Entry(outlet).Property(o => o.EnterpriseId).CurrentValue = kept.Id;
         }
-        foreach (var monitor in await db.Monitors.Where(m => m.EnterpriseId == doubled.Id).ToListAsync(stop))
+        foreach (var monitor in await db.Monitors.Where(m => m.EnterpriseId == doubled.Id).ToListAsync(ct))
             monitor.Division = kept.Division;
-        foreach (var listing in await db.Listings.Where(l => l.EnterpriseId == doubled.Id).ToListAsync(stop))
+        foreach (var listing in await db.Listings.Where(l => l.EnterpriseId == doubled.Id).ToListAsync(ct))
         {
             listing.Division = kept.Division;
             db.Entry(listing).Property(l => l.EnterpriseId).CurrentValue = kept.Id;
         }
-        var said = (await db.Entries.AsNoTracking().Where(e => e.EnterpriseId == kept.Id).ToListAsync(stop)).ToDictionary(
+        var said = (await db.Entries.AsNoTracking().Where(e => e.EnterpriseId == kept.Id).ToListAsync(ct)).ToDictionary(
             e => (e.Kind, e.Name, e.Origin),
             e => e.Answers
         );
-        foreach (var entry in await db.Entries.Where(e => e.EnterpriseId == doubled.Id).ToListAsync(stop))
+        foreach (var entry in await db.Entries.Where(e => e.EnterpriseId == doubled.Id).ToListAsync(ct))
         {
             if (said.TryGetValue((entry.Kind, entry.Name, entry.Origin), out var own) && own.Count == entry.Answers.Count && !own.Except(entry.Answers).Any())
             {
@@ -124,15 +124,15 @@ internal static class MergeSources
     }
 
     // One rating a year, and one day for each item of a yearly report: those of the file that stays are right.
-    private static async Task Years(string doubled, Enterprise kept, RegistryDb db, CancellationToken stop)
+    private static async Task Years(string doubled, Enterprise kept, RegistryDb db, CancellationToken ct)
     {
         await db
             .Ratings.Where(r => r.EnterpriseId == doubled && !db.Ratings.Any(own => own.EnterpriseId == kept.Id && own.Year == r.Year))
-            .ExecuteUpdateAsync(set => set.SetProperty(r => r.EnterpriseId, kept.Id).SetProperty(r => r.Division, kept.Division), stop);
+            .ExecuteUpdateAsync(set => set.SetProperty(r => r.EnterpriseId, kept.Id).SetProperty(r => r.Division, kept.Division), ct);
         await db
             .Disclosures.Where(d =>
                 d.EnterpriseId == doubled && !db.Disclosures.Any(own => own.EnterpriseId == kept.Id && own.Year == d.Year && own.Item == d.Item)
             )
-            .ExecuteUpdateAsync(set => set.SetProperty(d => d.EnterpriseId, kept.Id).SetProperty(d => d.Division, kept.Division), stop);
+            .ExecuteUpdateAsync(set => set.SetProperty(d => d.EnterpriseId, kept.Id).SetProperty(d => d.Division, kept.Division), ct);
     }
 }

@@ -25,13 +25,13 @@ internal static class ExportSource
         SourceDossier dossier,
         AuditTrail trail,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (paper, problem) = await dossier.Of(id, on, stop);
+        var (paper, problem) = await dossier.Of(id, on, ct);
         if (paper is null)
             return problem!;
-        await trail.Note(Exported(id, paper), stop);
+        await trail.Note(Exported(id, paper), ct);
         return TypedResults.File(PaperWriter.Write(paper, PaperLook.Report, clock.GetUtcNow()), Word, $"{paper.Title}.docx");
     }
 
@@ -44,16 +44,16 @@ internal static class ExportSource
         PdfConverter converter,
         AuditTrail trail,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (paper, problem) = await dossier.Of(id, on, stop);
+        var (paper, problem) = await dossier.Of(id, on, ct);
         if (paper is null)
             return problem!;
         var docx = PaperWriter.Write(paper, PaperLook.Report, clock.GetUtcNow());
-        if (!(await converter.Convert(docx, Convert.ToHexStringLower(SHA256.HashData(docx)), stop)).Try(out var pdf, out var why))
+        if (!(await converter.Convert(docx, Convert.ToHexStringLower(SHA256.HashData(docx)), ct)).Try(out var pdf, out var why))
             return why.ToProblem(StatusCodes.Status503ServiceUnavailable);
-        await trail.Note(Exported(id, paper), stop);
+        await trail.Note(Exported(id, paper), ct);
         return TypedResults.File(pdf, "application/pdf", $"{paper.Title}.pdf");
     }
 

@@ -59,17 +59,17 @@ internal static class ListIncomplete
         RegistryDb db,
         Divisions divisions,
         IRecordedParties records,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var offers = !query.Whole && db.Caller.May(Duty.KeepSources) ? await CompleteFromRecords.Offers(found.Select(one => one.Source), records, stop) : [];
+        var offers = !query.Whole && db.Caller.May(Duty.KeepSources) ? await CompleteFromRecords.Offers(found.Select(one => one.Source), records, ct) : [];
         return found.ConvertAll(one => Show(one, divisions) with { Recorded = offers.GetValueOrDefault(one.Id) });
     }
 
-    private static async Task<IQueryable<Lacking>> Found(ListQuery query, RegistryDb db, PaperLacks lacks, Divisions divisions, CancellationToken stop)
+    private static async Task<IQueryable<Lacking>> Found(ListQuery query, RegistryDb db, PaperLacks lacks, Divisions divisions, CancellationToken ct)
     {
         var asked = new SourceFilter().Of(query, db, divisions).Select(e => e.Id);
-        return PaperLacks.Incomplete(await lacks.All(stop)).Where(one => asked.Contains(one.Id));
+        return PaperLacks.Incomplete(await lacks.All(ct)).Where(one => asked.Contains(one.Id));
     }
 
     private static Row Show(Lacking one, Divisions divisions)

@@ -90,11 +90,11 @@ internal static class ListSources
         RegistryDb db,
         Divisions divisions,
         PastSources past,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         // Whoever only reports on sources asks by name and county: any other filter would answer what the rows leave out.
         !db.Caller.May(Duty.ReadSources) ? new Filter().Of(query, db, divisions).AsEnumerable()
-        : filter.On is { } day ? await past.Of(query, filter, day, stop)
+        : filter.On is { } day ? await past.Of(query, filter, day, ct)
         : filter.Of(query, db, divisions).AsEnumerable();
 
     private static async Task<List<Row>> Rows(
@@ -105,13 +105,13 @@ internal static class ListSources
         Divisions divisions,
         Conditions conditions,
         PastSources past,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         !db.Caller.May(Duty.ReadSources)
-            ? (await Dress(enterprises, db, law.Now, divisions, conditions, stop)).ConvertAll(row =>
+            ? (await Dress(enterprises, db, law.Now, divisions, conditions, ct)).ConvertAll(row =>
                 ToReportOn(row, Conditions.Of(row.State, row.Kind, law.Now))
             )
-        : filter.On is null ? await Dress(enterprises, db, law.Now, divisions, conditions, stop)
+        : filter.On is null ? await Dress(enterprises, db, law.Now, divisions, conditions, ct)
         : [.. enterprises.Select(past.Show)];
 
     private static Row ToReportOn(Row row, SourceCondition registered) =>
@@ -131,7 +131,7 @@ internal static class ListSources
         EntryTable kinds,
         Divisions divisions,
         Conditions conditions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var ids = enterprises.Select(e => e.Id).ToList();
@@ -145,23 +145,23 @@ internal static class ListSources
                     g.Key.Medium,
                     Count = g.Count(),
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(o => o.EnterpriseId);
         var monitors = await db
             .Monitors.Where(m => m.State != MonitorState.Retired && ids.Contains(m.EnterpriseId!))
             .GroupBy(m => m.EnterpriseId)
             .Select(g => new { g.Key, Count = g.Count() })
-            .ToDictionaryAsync(g => g.Key!, g => g.Count, stop);
-        var condition = await conditions.Of(ids, stop);
+            .ToDictionaryAsync(g => g.Key!, g => g.Count, ct);
+        var condition = await conditions.Of(ids, ct);
         var labels = (
             await db
                 .Labelled.Where(l => l.Until == null && ids.Contains(l.EnterpriseId))
                 .Join(db.Labels, l => l.LabelId, label => label.Id, (l, label) => new { l.EnterpriseId, label.Name })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(l => l.EnterpriseId, l => l.Name);
-        var keyUnits = await KeyUnits.Listed(db).Where(l => ids.Contains(l.EnterpriseId!)).Select(l => l.EnterpriseId).ToHashSetAsync(stop);
-        var risks = await db.Risks.AsNoTracking().Where(r => ids.Contains(r.Id)).ToDictionaryAsync(r => r.Id, r => r.Level, stop);
-        var credits = await SourceFilter.LastRatings(db).Where(r => ids.Contains(r.EnterpriseId!)).ToDictionaryAsync(r => r.EnterpriseId!, r => r.Level, stop);
+        var keyUnits = await KeyUnits.Listed(db).Where(l => ids.Contains(l.EnterpriseId!)).Select(l => l.EnterpriseId).ToHashSetAsync(ct);
+        var risks = await db.Risks.AsNoTracking().Where(r => ids.Contains(r.Id)).ToDictionaryAsync(r => r.Id, r => r.Level, ct);
+        var credits = await SourceFilter.LastRatings(db).Where(r => ids.Contains(r.EnterpriseId!)).ToDictionaryAsync(r => r.EnterpriseId!, r => r.Level, ct);
         return
         [
             .. enterprises.Select(e =>

@@ -50,7 +50,7 @@ internal static class MapColumns
         RegistryDb db,
         Divisions divisions,
         Conditions conditions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var sources = filter.Of(query, db, divisions);
@@ -65,11 +65,11 @@ internal static class MapColumns
             .Select(e => new Row(e.Id, e.Name, e.Longitude, e.Latitude, e.Division, e.State, e.Kind))
             .AsAsyncEnumerable()
             .Take(Most + 1)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (found.Count > Most)
             return Refusal.Of("too-many-for-map", "一张图一次最多显示 30 万家。请先在页面上方选择一个地区。").ToProblem();
 
-        var condition = await conditions.Of([.. found.Select(row => row.Id)], stop);
+        var condition = await conditions.Of([.. found.Select(row => row.Id)], ct);
         var codes = found.Select(row => row.Division).Distinct().ToList();
         var numbers = codes.Index().ToDictionary(each => each.Item, each => each.Index);
         var mostNamed = box is null && found.Count > AllNamed ? Listed : Most;

@@ -17,12 +17,12 @@ internal static class MapLayers
         string? division,
         IEnumerable<IMapLayer> layers,
         RegistryDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (layers.FirstOrDefault(each => each.Key == key && db.Caller.May(each.Duty)) is not { } layer)
             return Problems.NotFound();
-        var marks = await layer.Marks(stop);
+        var marks = await layer.Marks(ct);
         var ids = marks.Select(mark => mark.EnterpriseId).OfType<string>().Distinct().ToList();
         var sources = await db
             .Enterprises.AsNoTracking()
@@ -34,7 +34,7 @@ internal static class MapLayers
                 e.Longitude,
                 e.Latitude,
             })
-            .ToDictionaryAsync(e => e.Id, stop);
+            .ToDictionaryAsync(e => e.Id, ct);
         var (placed, without, area) = (new List<Mark>(), 0, DivisionScope.Prefix(division ?? ""));
         foreach (var mark in marks)
         {

@@ -46,7 +46,7 @@ internal static class MapSources
         RegistryDb db,
         Divisions divisions,
         Conditions conditions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // Only what is shown: whole rows of a province take ten times as long.
@@ -64,8 +64,8 @@ internal static class MapSources
                 e.State,
                 e.Kind,
             })
-            .ToListAsync(stop);
-        var condition = await conditions.Of([.. found.Select(e => e.Id)], stop);
+            .ToListAsync(ct);
+        var condition = await conditions.Of([.. found.Select(e => e.Id)], ct);
         var said = found
             .Select(source => (Source: source, Condition: condition(source.Id, source.State, source.Kind)))
             .OrderByDescending(each => each.Condition.Weight)

@@ -19,27 +19,27 @@ internal sealed class PastSources(RegistryDb db, EntryLaw law, Divisions divisio
     public ListSources.Row Show(Enterprise source) => show!(source);
 
     /// <summary>The sources that passed on that day, of all states.</summary>
-    public async Task<IReadOnlyList<Enterprise>> Of(ListQuery query, SourceFilter filter, DateOnly day, CancellationToken stop)
+    public async Task<IReadOnlyList<Enterprise>> Of(ListQuery query, SourceFilter filter, DateOnly day, CancellationToken ct)
     {
         var moment = BeijingTime.EndOf(day);
         // Labels are the bureau's own.
         var office = db.Caller.EnterpriseId is null;
-        var outlets = (await db.AsOf(db.Outlets, null, moment, stop)).Where(o => !o.Closed).ToLookup(o => o.EnterpriseId);
+        var outlets = (await db.AsOf(db.Outlets, null, moment, ct)).Where(o => !o.Closed).ToLookup(o => o.EnterpriseId);
         var loggers = (
             await db
                 .Bindings.Where(b => b.From <= day && (b.Until == null || b.Until >= day))
                 .Join(db.Monitors, b => b.MonitorId, m => m.Id, (b, m) => new { m.EnterpriseId, m.Mn })
                 .Distinct()
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(m => m.EnterpriseId, m => m.Mn);
         var labels = (
             await db
                 .Labelled.Where(l => l.From <= day && (l.Until == null || l.Until > day) && office)
                 .Join(db.Labels, l => l.LabelId, label => label.Id, (l, label) => new { l.EnterpriseId, label.Name })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(l => l.EnterpriseId, l => l.Name);
         // Of risk only the present level is kept, with the moment since when it has been so.
-        var risks = await db.Risks.Where(r => r.Since <= moment).ToDictionaryAsync(r => r.Id, r => (RiskLevel?)r.Level, stop);
+        var risks = await db.Risks.Where(r => r.Since <= moment).ToDictionaryAsync(r => r.Id, r => (RiskLevel?)r.Level, ct);
         var credits = (
             await db
                 .Ratings.Where(r => r.PublishedOn <= day)
@@ -49,14 +49,14 @@ internal sealed class PastSources(RegistryDb db, EntryLaw law, Divisions divisio
                     r.Year,
                     r.Level,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).GroupBy(r => r.EnterpriseId!).ToDictionary(same => same.Key, same => (CreditLevel?)same.MaxBy(r => r.Year)!.Level);
         var listed = await db
             .Listings.Where(l => l.List == filter.List && l.From <= day && (l.Until == null || l.Until >= day))
             .Select(l => l.EnterpriseId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
 
-        var keyUnits = await KeyUnits.Listed(db, day).Select(l => l.EnterpriseId).ToHashSetAsync(stop);
+        var keyUnits = await KeyUnits.Listed(db, day).Select(l => l.EnterpriseId).ToHashSetAsync(ct);
         var area = DivisionScope.Prefix(query.Division ?? "");
         var tags = filter.Tag?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
         var classes =
@@ -75,7 +75,7 @@ internal sealed class PastSources(RegistryDb db, EntryLaw law, Divisions divisio
                 risks.GetValueOrDefault(e.Id),
                 credits.GetValueOrDefault(e.Id)
             );
-        return [.. (await db.AsOf(db.Enterprises, null, moment, stop)).Where(Passes)];
+        return [.. (await db.AsOf(db.Enterprises, null, moment, ct)).Where(Passes)];
 
         bool Passes(Enterprise e) =>
             e.MergedInto is null

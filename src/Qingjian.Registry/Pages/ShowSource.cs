@@ -152,29 +152,29 @@ internal static class ShowSource
         Conditions conditions,
         EntryLaw kinds,
         ListLaw lists,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!await db.Enterprises.AnyAsync(e => e.Id == id, stop))
+        if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
             return Problems.NotFound();
         var day = on ?? db.Today;
         if (day > db.Today)
             return Refusal.OfField("source-future", "on", $"{day:yyyy年M月d日}还没有到，请选择今天以前的日期。").ToProblem();
-        if (await SourceRows.Read(db, id, on is null ? null : BeijingTime.EndOf(day), stop) is not { } file)
+        if (await SourceRows.Read(db, id, on is null ? null : BeijingTime.EndOf(day), ct) is not { } file)
             return Refusal.OfField("source-not-yet", "on", $"{day:yyyy年M月d日}还没有登记，请选择晚一些的日期。").ToProblem();
         var (e, outlets) = (file.Enterprise, file.Outlets);
         var exempting = lists.Now.Where(list => list.ExemptsVisit).Select(list => list.Code).ToList();
-        var monitors = await db.Monitors.AsNoTracking().Where(m => m.EnterpriseId == id).OrderBy(m => m.State).ThenBy(m => m.Mn).ToListAsync(stop);
+        var monitors = await db.Monitors.AsNoTracking().Where(m => m.EnterpriseId == id).OrderBy(m => m.State).ThenBy(m => m.Mn).ToListAsync(ct);
         var loggers = monitors.Select(m => m.Id).ToList();
-        var bindings = (await db.Bindings.AsNoTracking().Where(b => loggers.Contains(b.MonitorId)).ToListAsync(stop)).ToLookup(b => b.MonitorId);
+        var bindings = (await db.Bindings.AsNoTracking().Where(b => loggers.Contains(b.MonitorId)).ToListAsync(ct)).ToLookup(b => b.MonitorId);
         if (on is not null)
             monitors.RemoveAll(m => !bindings[m.Id].Any(b => b.From <= day && (b.Until is null || day <= b.Until)));
         var sisters =
             on is null && e.CreditCode is { } code
-                ? await db.Enterprises.AsNoTracking().Where(other => other.CreditCode == code && other.Id != id).OrderBy(other => other.Name).ToListAsync(stop)
+                ? await db.Enterprises.AsNoTracking().Where(other => other.CreditCode == code && other.Id != id).OrderBy(other => other.Name).ToListAsync(ct)
                 : [];
         var byId = outlets.ToDictionary(o => o.Id);
-        var condition = on is null ? (await conditions.Of([id], stop))(id, e.State, e.Kind) : Conditions.Of(e.State, e.Kind, kinds.Now);
+        var condition = on is null ? (await conditions.Of([id], ct))(id, e.State, e.Kind) : Conditions.Of(e.State, e.Kind, kinds.Now);
 
         var view = new View(
             e.Id,
@@ -260,18 +260,18 @@ internal static class ShowSource
                 .Where(l => on != null || l.State == Listings.ListingState.Listed)
                 .OrderBy(l => l.ListName)
                 .Select(l => new OnList(l.Id, l.ListName, l.Until, exempting.Contains(l.List)))
-                .ToListAsync(stop),
+                .ToListAsync(ct),
             await db
                 .Labelled.Where(l => db.Caller.EnterpriseId == null && l.EnterpriseId == id && l.From <= day && (l.Until == null || l.Until > day))
                 .Join(db.Labels, l => l.LabelId, label => label.Id, (l, label) => label.Name)
                 .OrderBy(name => name)
-                .ToListAsync(stop),
+                .ToListAsync(ct),
             e.MergedInto,
             e.LegalName,
             e.CreditCodeUnknown,
             sisters.ConvertAll(other => new Sister(other.Id, other.Name, other.PermitNo, divisions.NameOf(other.Division))),
-            on is null ? await new PaperLacks(db, kinds).Of(e, stop) : [],
-            [.. (await db.EarlierStates(e, stop)).Select(before => before.Name).Except([e.Name])]
+            on is null ? await new PaperLacks(db, kinds).Of(e, ct) : [],
+            [.. (await db.EarlierStates(e, ct)).Select(before => before.Name).Except([e.Name])]
         );
         return TypedResults.Ok(db.Caller.May(Duty.ReadSources) ? view : ToReportOn(view, Conditions.Of(e.State, e.Kind, kinds.Now)));
     }
@@ -296,13 +296,13 @@ internal static class ShowSource
         };
 
     // Personal data are masked inside the office too; who looks says why, and the trail keeps it.
-    private static async Task<Results<Ok<Contact>, ProblemHttpResult>> Unmask(string id, Asking request, RegistryDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Contact>, ProblemHttpResult>> Unmask(string id, Asking request, RegistryDb db, CancellationToken ct)
     {
-        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, stop) is not { } e)
+        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } e)
             return Problems.NotFound();
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请填写查看联系方式的事由。").ToProblem();
-        await db.Commit(new Act("source.contact", "source", id, "查看联系方式") { Reason = request.Reason.Trim() }, stop);
+        await db.Commit(new Act("source.contact", "source", id, "查看联系方式") { Reason = request.Reason.Trim() }, ct);
         return TypedResults.Ok(new Contact(e.ContactName, e.ContactPhone));
     }
 }

@@ -23,15 +23,15 @@ internal sealed class SourceDossier(
     /// <summary>The paper, or why the file cannot be shown.</summary>
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day; now when null.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<(PaperContent? Paper, ProblemHttpResult? Problem)> Of(string id, DateOnly? on, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<(PaperContent? Paper, ProblemHttpResult? Problem)> Of(string id, DateOnly? on, CancellationToken ct)
     {
-        var shown = (await ShowSource.Handle(id, on, db, divisions, rules, conditions, law, lists, stop)).Result;
+        var shown = (await ShowSource.Handle(id, on, db, divisions, rules, conditions, law, lists, ct)).Result;
         if (shown is not Ok<ShowSource.View> { Value: { } file })
             return (null, (ProblemHttpResult)shown);
-        var entries = ((Ok<List<ReadEntries.View>>)(await ReadEntries.Handle(id, on, db, law, files, bodies, stop)).Result).Value!;
-        var history = ((Ok<List<SourceHappening>>)(await SourceHistory.Handle(id, on, db, rooms, stop)).Result).Value!;
-        var agency = (await officers.OrganisationFor(file.Division, OrganisationKind.Bureau, stop))?.Name ?? "生态环境局";
+        var entries = ((Ok<List<ReadEntries.View>>)(await ReadEntries.Handle(id, on, db, law, files, bodies, ct)).Result).Value!;
+        var history = ((Ok<List<SourceHappening>>)(await SourceHistory.Handle(id, on, db, rooms, ct)).Result).Value!;
+        var agency = (await officers.OrganisationFor(file.Division, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
         var day = on ?? db.Today;
 
         (string Title, IReadOnlyList<Block> Blocks)[] parts =

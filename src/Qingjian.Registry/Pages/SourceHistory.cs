@@ -26,17 +26,17 @@ internal static class SourceHistory
         DateOnly? on,
         RegistryDb db,
         IEnumerable<ISourceHappenings> rooms,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, stop) is not { } enterprise)
+        if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } enterprise)
             return Problems.NotFound();
         DateTimeOffset? until = on is { } day ? BeijingTime.EndOf(day) : null;
-        var lines = await Changes(enterprise, until, db, stop);
+        var lines = await Changes(enterprise, until, db, ct);
         foreach (var room in rooms)
-            lines.AddRange(await room.Of(id, until, MostOfARoom, stop));
+            lines.AddRange(await room.Of(id, until, MostOfARoom, ct));
         List<string> types = [.. rooms.SelectMany(room => room.Stepwise).Concat(Stepwise).Where(kind => db.Caller.May(kind.Value)).Select(kind => kind.Key)];
-        foreach (var (step, kind, title, path) in await db.StepsOf(id, types, until, MostOfARoom, stop))
+        foreach (var (step, kind, title, path) in await db.StepsOf(id, types, until, MostOfARoom, ct))
         {
             var thing = title.Replace(enterprise.Name, "", StringComparison.Ordinal).Trim(' ', '：') is { Length: > 0 } own ? own : kind;
             var line = KeptLines.Shown(step.ObjectType, step.Kind, step.Title);
@@ -62,23 +62,23 @@ internal static class SourceHistory
         DateOnly? on,
         RegistryDb db,
         IEnumerable<ISourceHappenings> rooms,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!await db.Enterprises.AnyAsync(e => e.Id == id, stop))
+        if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
             return Problems.NotFound();
         List<string> types = [.. rooms.SelectMany(room => room.Matters).Where(matter => db.Caller.May(matter.Value)).Select(matter => matter.Key)];
-        return TypedResults.Ok(await db.OpenOf(id, types, on is { } day ? BeijingTime.EndOf(day) : null, stop));
+        return TypedResults.Ok(await db.OpenOf(id, types, on is { } day ? BeijingTime.EndOf(day) : null, ct));
     }
 
-    private static async Task<List<SourceHappening>> Changes(Enterprise enterprise, DateTimeOffset? until, RegistryDb db, CancellationToken stop)
+    private static async Task<List<SourceHappening>> Changes(Enterprise enterprise, DateTimeOffset? until, RegistryDb db, CancellationToken ct)
     {
         var id = enterprise.Id;
         var parts = await db
             .Outlets.Where(o => o.EnterpriseId == id)
             .Select(o => o.Id)
             .Concat(db.Monitors.Where(m => m.EnterpriseId == id).Select(m => m.Id))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         parts.Add(id);
         var rows = await db.Set<AuditRow>()
             .AsNoTracking()
@@ -89,7 +89,7 @@ internal static class SourceHistory
             )
             .OrderByDescending(r => r.Position)
             .Take(MostOfARoom)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var lines = rows.Select(r => new SourceHappening(
                 r.Position.ToString(CultureInfo.InvariantCulture),
                 "档案",

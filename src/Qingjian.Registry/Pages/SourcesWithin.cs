@@ -77,14 +77,14 @@ internal static class SourcesWithin
         RegistryDb db,
         Divisions divisions,
         Conditions conditions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (Reach.Read(asked.Within) is not { } reach)
             return NoReach.ToProblem();
         if (!asked.HasWind(out var wind))
             return NoWind.ToProblem();
-        var found = await Find(asked, reach, wind, query, filter, db, divisions, conditions, stop);
+        var found = await Find(asked, reach, wind, query, filter, db, divisions, conditions, ct);
         var counts = found.CountBy(row => row.Condition).ToDictionary();
         return TypedResults.Ok(Standing(found, asked).ToPage(query, counts));
     }
@@ -97,14 +97,14 @@ internal static class SourcesWithin
         RegistryDb db,
         Divisions divisions,
         Conditions conditions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (Reach.Read(asked.Within) is not { } reach)
             return NoReach.ToProblem();
         if (!asked.HasWind(out var wind))
             return NoWind.ToProblem();
-        var rows = Standing(await Find(asked, reach, wind, query, filter, db, divisions, conditions, stop), asked);
+        var rows = Standing(await Find(asked, reach, wind, query, filter, db, divisions, conditions, ct), asked);
         var scope = query.Scope is { } words ? $"{reach.Words}，{words}" : reach.Words;
         return await sheet.Answer(
             "范围内污染源",
@@ -112,7 +112,7 @@ internal static class SourcesWithin
             Columns,
             rows,
             new Act("source.export", "list", "sources", $"导出{reach.Words}的污染源{rows.Count}条"),
-            stop
+            ct
         );
     }
 
@@ -128,17 +128,17 @@ internal static class SourcesWithin
         RegistryDb db,
         Divisions divisions,
         Conditions conditions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var wanted = filter.Of(query, db, divisions);
         IReadOnlyDictionary<string, (Upstream.Mouth Mouth, Coordinates At)>? upstream = null;
         if (asked.River)
         {
-            var rivers = await RiverNetwork.Read(db, stop);
+            var rivers = await RiverNetwork.Read(db, ct);
             // Where no water is near, nobody lies upstream; the map says why.
             upstream = Upstream.Above(reach, rivers).Try(out var above, out _)
-                ? await Upstream.Of(above, rivers, db, stop)
+                ? await Upstream.Of(above, rivers, db, ct)
                 : new Dictionary<string, (Upstream.Mouth, Coordinates)>();
             // The works may lie farther off than their outlet.
             List<string> ids = [.. upstream.Keys];
@@ -159,11 +159,11 @@ internal static class SourcesWithin
                 e.Longitude,
                 e.Latitude,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var inside = near.Select(e => (Source: e, At: e is { Longitude: { } lon, Latitude: { } lat } ? new Coordinates(lon, lat) : upstream![e.Id].At))
             .Where(each => asked.River || reach.Holds(each.At))
             .ToList();
-        var condition = await conditions.Of([.. inside.Select(each => each.Source.Id)], stop);
+        var condition = await conditions.Of([.. inside.Select(each => each.Source.Id)], ct);
         return
         [
             .. inside

@@ -32,10 +32,10 @@ internal static class CertificateActs
         RegistryDb db,
         Divisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.People.SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
+        if (await db.People.SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
             return Problems.NotFound();
         var certificate = new Certificate
         {
@@ -46,7 +46,7 @@ internal static class CertificateActs
             Area = "",
         };
         List<Refusal> faults = [];
-        await Put(form, certificate, db, divisions, faults, stop);
+        await Put(form, certificate, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Certificates.Add(certificate);
@@ -60,7 +60,7 @@ internal static class CertificateActs
                     certificate.ValidTo,
                 }
             ),
-            stop
+            ct
         );
         live.Raise("people");
         return TypedResults.Ok(new Saved(certificate.Id, certificate.Version, []));
@@ -73,17 +73,17 @@ internal static class CertificateActs
         RegistryDb db,
         Divisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Certificates.SingleOrDefaultAsync(c => c.Id == certificateId && c.PersonId == id, stop) is not { } certificate)
+        if (await db.Certificates.SingleOrDefaultAsync(c => c.Id == certificateId && c.PersonId == id, ct) is not { } certificate)
             return Problems.NotFound();
         List<Refusal> faults = [];
         var stopped =
             (form.SuspendedFrom, form.RevokedOn) != (certificate.SuspendedFrom, certificate.RevokedOn) && (form.SuspendedFrom ?? form.RevokedOn) is not null;
         if (stopped && string.IsNullOrWhiteSpace(form.Reason))
             faults.Add("reason", "暂扣或者吊销执法证请填写原因。");
-        await Put(form, certificate, db, divisions, faults, stop);
+        await Put(form, certificate, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Entry(certificate).Property(c => c.Version).OriginalValue = form.Version;
@@ -92,12 +92,12 @@ internal static class CertificateActs
             form.RevokedOn is not null && stopped ? "吊销"
             : form.SuspendedFrom is not null && stopped ? "暂扣"
             : "修改";
-        await db.Commit(new Act("certificate.edit", "person", id, $"{what}执法证{certificate.Number}") { Reason = form.Reason?.Trim() }, stop);
+        await db.Commit(new Act("certificate.edit", "person", id, $"{what}执法证{certificate.Number}") { Reason = form.Reason?.Trim() }, ct);
         live.Raise("people");
         return TypedResults.Ok(new Saved(certificateId, certificate.Version, []));
     }
 
-    private static async Task Put(Form form, Certificate row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken stop)
+    private static async Task Put(Form form, Certificate row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)
     {
         form = AskedFields.ReadRequest(form, faults);
         row.Number = CodeText.Normalise(form.Number, out _);
@@ -116,7 +116,7 @@ internal static class CertificateActs
             form.SuspendedTo,
             form.RevokedOn
         );
-        if (await db.Certificates.IgnoreQueryFilters().AnyAsync(c => c.Number == row.Number && c.Id != row.Id, stop))
+        if (await db.Certificates.IgnoreQueryFilters().AnyAsync(c => c.Number == row.Number && c.Id != row.Id, ct))
             faults.Add("number", $"证号{row.Number}已经登记，请核对。");
     }
 }

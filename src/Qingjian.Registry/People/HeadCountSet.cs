@@ -24,22 +24,22 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var today = db.Today;
         var last = slice.To < today ? slice.To.Value : today;
         var first = slice.From ?? last;
         // The register lacks those who left before it was opened, and before its first certificate it knows of nobody.
-        var oldest = await db.Certificates.IgnoreQueryFilters().MinAsync(c => (DateOnly?)c.ValidFrom, stop);
-        first = new[] { first, await db.FirstDay(stop) ?? today, oldest ?? first }.Max();
-        var units = await workplaces.OfPeople(stop);
+        var oldest = await db.Certificates.IgnoreQueryFilters().MinAsync(c => (DateOnly?)c.ValidFrom, ct);
+        first = new[] { first, await db.FirstDay(ct) ?? today, oldest ?? first }.Max();
+        var units = await workplaces.OfPeople(ct);
         var people = db.People.AsNoTracking().In(slice.Division).Where(person => person.LeftOn == null || person.LeftOn >= first);
-        var held = (await db.Certificates.AsNoTracking().Where(c => people.Any(p => p.Id == c.PersonId)).ToListAsync(stop)).ToLookup(c => c.PersonId);
-        var lapses = await bars.Lapses(last, [.. held.Select(his => his.Key)], stop);
-        var lent = await bars.Lent(last, [.. held.Select(his => his.Key)], stop);
+        var held = (await db.Certificates.AsNoTracking().Where(c => people.Any(p => p.Id == c.PersonId)).ToListAsync(ct)).ToLookup(c => c.PersonId);
+        var lapses = await bars.Lapses(last, [.. held.Select(his => his.Key)], ct);
+        var lent = await bars.Lent(last, [.. held.Select(his => his.Key)], ct);
         return
         [
-            .. from person in await people.ToListAsync(stop)
+            .. from person in await people.ToListAsync(ct)
             let days = DaysOnPost([.. held[person.Id]], [.. lapses[person.Id], .. lent[person.Id]], first, person.LeftOn < last ? person.LeftOn!.Value : last)
             where days > 0
             let unit = units.GetValueOrDefault(person.Id) is { } place ? new Member(place.Id, place.Name) : Member.None

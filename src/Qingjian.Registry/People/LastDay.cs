@@ -11,16 +11,16 @@ internal static class LastDay
         + "，岗位、会话和令牌随之失效，未办完的事会提醒其负责人。手机里没有传回的记录请先传回或者导出。日期填错了，改正后岗位即恢复。";
 
     /// <summary>Before a last day that has passed is changed: the posts come back, but not the sessions and tokens that had ended with them.</summary>
-    public static async Task ForgetSessions(string personId, SignInDb db, CancellationToken stop)
+    public static async Task ForgetSessions(string personId, SignInDb db, CancellationToken ct)
     {
-        if (await RemoveSessions(personId, db, stop) is { } act)
-            await db.Commit(act, stop);
+        if (await RemoveSessions(personId, db, ct) is { } act)
+            await db.Commit(act, ct);
     }
 
     /// <summary>The same for a caller who commits; null when there are none.</summary>
-    public static async Task<Act?> RemoveSessions(string personId, SignInDb db, CancellationToken stop)
+    public static async Task<Act?> RemoveSessions(string personId, SignInDb db, CancellationToken ct)
     {
-        var ended = await db.Sessions.Where(session => db.Accounts.Any(a => a.Id == session.AccountId && a.PersonId == personId)).ToListAsync(stop);
+        var ended = await db.Sessions.Where(session => db.Accounts.Any(a => a.Id == session.AccountId && a.PersonId == personId)).ToListAsync(ct);
         if (ended.Count == 0)
             return null;
         db.Sessions.RemoveRange(ended);

@@ -15,30 +15,30 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var lines =
             box != InboxBox.Todo ? []
-            : db.Caller.May(Duty.ManagePeople) ? await Accounts(stop)
-            : db.Caller.May(Duty.DispatchTasks) || db.Caller.May(Duty.DecideCases) ? await Work(stop)
+            : db.Caller.May(Duty.ManagePeople) ? await Accounts(ct)
+            : db.Caller.May(Duty.DispatchTasks) || db.Caller.May(Duty.DecideCases) ? await Work(ct)
             : [];
         return new([.. lines.Take(most)], lines.Count);
     }
 
-    private async Task<List<InboxItem>> Accounts(CancellationToken stop)
+    private async Task<List<InboxItem>> Accounts(CancellationToken ct)
     {
         var (today, open) = (db.Today, AccountEndpoints.Mine(signIn).Where(account => !account.Disabled));
         var days = await signIn
             .Tenures.Where(person => person.LeftOn < today && open.Any(account => account.PersonId == person.Id))
             .Select(person => person.LeftOn!.Value)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (days.Count == 0)
             return [];
         var title = $"{days.Count}名已离岗人员的账号还没有停用";
         return [new(Kind, "leavers", title, "清理账号", "人员档案", BeijingTime.EndOf(days.Max()), null, "待处理", "/access-review")];
     }
 
-    private async Task<List<InboxItem>> Work(CancellationToken stop)
+    private async Task<List<InboxItem>> Work(CancellationToken ct)
     {
         var (today, serving) = (db.Today, signIn.Serving());
         var soon = today.AddDays(IOfficers.DaysOfNotice);
@@ -47,16 +47,16 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
                 person.LeftOn <= soon || (signIn.Accounts.Any(account => account.PersonId == person.Id) && !serving.Any(post => post.PersonId == person.Id))
             )
             .Select(person => person.Id)
-            .ToListAsync(stop);
-        var absences = await db.Absences.AsNoTracking().Where(each => each.From <= today && each.Until >= today).ToListAsync(stop);
+            .ToListAsync(ct);
+        var absences = await db.Absences.AsNoTracking().Where(each => each.From <= today && each.Until >= today).ToListAsync(ct);
         var away = absences
             .Where(each => !gone.Contains(each.PersonId))
             .GroupBy(each => each.PersonId)
             .ToDictionary(same => same.Key, same => same.Max(each => each.Until));
         gone.AddRange(away.Keys);
-        if (gone.Count == 0 || await db.WaitingFor(gone, stop) is not { Count: > 0 } turns)
+        if (gone.Count == 0 || await db.WaitingFor(gone, ct) is not { Count: > 0 } turns)
             return [];
-        var people = await db.People.IgnoreQueryFilters().AsNoTracking().Where(person => gone.Contains(person.Id)).ToDictionaryAsync(person => person.Id, stop);
+        var people = await db.People.IgnoreQueryFilters().AsNoTracking().Where(person => gone.Contains(person.Id)).ToDictionaryAsync(person => person.Id, ct);
         return
         [
             .. from turn in turns

@@ -74,10 +74,10 @@ internal static class ListPeople
         Divisions divisions,
         IOptions<RegistryOptions> options,
         IAssignmentBars bars,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var rows = await Rows(query, filter, db, divisions, options.Value, bars, stop);
+        var rows = await Rows(query, filter, db, divisions, options.Value, bars, ct);
         var counts = rows.GroupBy(r => r.State).ToDictionary(g => g.Key, g => g.Count());
         var shown = Sorted(rows.Where(r => query.State is null || r.State == query.State), query.Sort).ToList();
         return shown.ToPage(query, counts);
@@ -91,23 +91,23 @@ internal static class ListPeople
         Divisions divisions,
         RegistryOptions options,
         IAssignmentBars bars,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var day = filter.On ?? db.Today;
         DateTimeOffset? moment = filter.On is { } past ? BeijingTime.EndOf(past) : null;
         var area = DivisionScope.Prefix(query.Division ?? "");
-        var certificates = (await db.AsOf(db.Certificates, null, moment, stop)).ToLookup(c => c.PersonId);
-        var found = (await db.AsOf(db.People, null, moment, stop))
+        var certificates = (await db.AsOf(db.Certificates, null, moment, ct)).ToLookup(c => c.PersonId);
+        var found = (await db.AsOf(db.People, null, moment, ct))
             .Where(p =>
                 p.Division.StartsWith(area, StringComparison.Ordinal)
                 && (string.IsNullOrEmpty(filter.Organisation) || p.OrganisationId == filter.Organisation)
                 && query.Says([p.Name, p.Initials, .. certificates[p.Id].Select(c => c.Number)])
             )
             .ToList();
-        var untrained = await bars.Untrained(day, found.ConvertAll(p => p.Id), stop);
-        var organisations = await db.Organisations.AsNoTracking().ToDictionaryAsync(o => o.Id, o => o.ShortName, stop);
-        var away = await db.Absences.Where(a => a.From <= day && a.Until >= day).Select(a => a.PersonId).ToHashSetAsync(stop);
+        var untrained = await bars.Untrained(day, found.ConvertAll(p => p.Id), ct);
+        var organisations = await db.Organisations.AsNoTracking().ToDictionaryAsync(o => o.Id, o => o.ShortName, ct);
+        var away = await db.Absences.Where(a => a.From <= day && a.Until >= day).Select(a => a.PersonId).ToHashSetAsync(ct);
         return
         [
             .. found.Select(p =>

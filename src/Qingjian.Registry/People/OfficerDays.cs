@@ -9,21 +9,21 @@ internal sealed class OfficerDays(RegistryDb db, SignInDb signIn, IDivisions div
     public async Task<Func<string, string, DateOnly, Hindrance?>> Of(
         IReadOnlyCollection<string> personIds,
         IReadOnlyCollection<DateOnly> days,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         List<string> ids = [.. personIds];
-        var people = await db.People.IgnoreQueryFilters().AsNoTracking().Where(p => ids.Contains(p.Id)).ToDictionaryAsync(p => p.Id, stop);
-        var units = await db.Organisations.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(o => o.Id, stop);
-        var certificates = await db.Certificates.IgnoreQueryFilters().AsNoTracking().Where(c => ids.Contains(c.PersonId)).ToListAsync(stop);
-        var absences = await db.Absences.IgnoreQueryFilters().AsNoTracking().Where(a => ids.Contains(a.PersonId)).ToListAsync(stop);
-        var accounts = await signIn.Accounts.Where(a => ids.Contains(a.PersonId)).Select(a => new { a.PersonId, a.Disabled }).ToListAsync(stop);
-        var posts = await signIn.Posts.Where(p => ids.Contains(p.PersonId)).Select(p => new { p.PersonId, p.Until }).ToListAsync(stop);
+        var people = await db.People.IgnoreQueryFilters().AsNoTracking().Where(p => ids.Contains(p.Id)).ToDictionaryAsync(p => p.Id, ct);
+        var units = await db.Organisations.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(o => o.Id, ct);
+        var certificates = await db.Certificates.IgnoreQueryFilters().AsNoTracking().Where(c => ids.Contains(c.PersonId)).ToListAsync(ct);
+        var absences = await db.Absences.IgnoreQueryFilters().AsNoTracking().Where(a => ids.Contains(a.PersonId)).ToListAsync(ct);
+        var accounts = await signIn.Accounts.Where(a => ids.Contains(a.PersonId)).Select(a => new { a.PersonId, a.Disabled }).ToListAsync(ct);
+        var posts = await signIn.Posts.Where(p => ids.Contains(p.PersonId)).Select(p => new { p.PersonId, p.Until }).ToListAsync(ct);
         var (held, away) = (certificates.ToLookup(c => c.PersonId), absences.ToLookup(a => a.PersonId));
         var (disabled, postEnds) = (accounts.ToLookup(a => a.PersonId, a => a.Disabled), posts.ToLookup(p => p.PersonId, p => p.Until));
         var barred = new Dictionary<DateOnly, IReadOnlyDictionary<string, string>>();
         foreach (var day in days.Distinct())
-            barred[day] = await bars.On(day, ids, stop);
+            barred[day] = await bars.On(day, ids, ct);
         return Why;
 
         Hindrance? Why(string id, string division, DateOnly day)

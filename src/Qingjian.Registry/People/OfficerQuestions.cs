@@ -9,12 +9,12 @@ internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivision
 {
     private const string Barred = "officer-barred";
 
-    public async Task<Outcome<Officer>> MayEnforceAt(string personId, DateTimeOffset instant, string division, CancellationToken stop)
+    public async Task<Outcome<Officer>> MayEnforceAt(string personId, DateTimeOffset instant, string division, CancellationToken ct)
     {
-        if (await Seen(db.People, division).SingleOrDefaultAsync(p => p.Id == personId, stop) is not { } person)
+        if (await Seen(db.People, division).SingleOrDefaultAsync(p => p.Id == personId, ct) is not { } person)
             return Refusal.Of("officer-unknown", "没有找到该执法人员，或其不在您的管辖范围内，请重新选择。");
-        var organisation = await Seen(db.Organisations, division).SingleAsync(o => o.Id == person.OrganisationId, stop);
-        var certificates = await Seen(db.Certificates, division).Where(c => c.PersonId == personId).ToListAsync(stop);
+        var organisation = await Seen(db.Organisations, division).SingleAsync(o => o.Id == person.OrganisationId, ct);
+        var certificates = await Seen(db.Certificates, division).Where(c => c.PersonId == personId).ToListAsync(ct);
         return EnforcementStanding.Decide(
             person,
             organisation,
@@ -26,41 +26,41 @@ internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivision
         );
     }
 
-    public async Task<IReadOnlyList<Officer>> Qualified(string division, DateTimeOffset instant, CancellationToken stop)
+    public async Task<IReadOnlyList<Officer>> Qualified(string division, DateTimeOffset instant, CancellationToken ct)
     {
         var found = new List<Officer>();
-        foreach (var (_, standing) in await Standing(division, instant, stop))
+        foreach (var (_, standing) in await Standing(division, instant, ct))
             if (standing.Try(out var officer, out _))
                 found.Add(officer);
         return found;
     }
 
-    public async Task<IReadOnlyList<UnfitPerson>> Unfit(string division, DateTimeOffset instant, CancellationToken stop)
+    public async Task<IReadOnlyList<UnfitPerson>> Unfit(string division, DateTimeOffset instant, CancellationToken ct)
     {
         var unfit = new List<UnfitPerson>();
-        foreach (var (person, standing) in await Standing(division, instant, stop))
+        foreach (var (person, standing) in await Standing(division, instant, ct))
             if (!standing.Try(out _, out var why))
                 unfit.Add(new(person.Id, person.Name, why.Message) { Barred = why.Code == Barred });
         return unfit;
     }
 
     // Everybody on post that day, by name, with what he may do in the division.
-    private async Task<List<(Person Person, Outcome<Officer> Standing)>> Standing(string division, DateTimeOffset instant, CancellationToken stop)
+    private async Task<List<(Person Person, Outcome<Officer> Standing)>> Standing(string division, DateTimeOffset instant, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(instant);
-        var away = await Seen(db.Absences, division).Where(a => a.From <= day && a.Until >= day).Select(a => a.PersonId).ToHashSetAsync(stop);
+        var away = await Seen(db.Absences, division).Where(a => a.From <= day && a.Until >= day).Select(a => a.PersonId).ToHashSetAsync(ct);
         // Nobody would see a task that went to him.
         var locked = await signIn
             .Accounts.Where(a => a.Disabled && !signIn.Accounts.Any(other => other.PersonId == a.PersonId && !other.Disabled))
             .Select(a => a.PersonId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         var postless = await signIn
             .Posts.Where(p => !signIn.Posts.Any(other => other.PersonId == p.PersonId && (other.Until == null || other.Until >= day)))
             .Select(p => p.PersonId)
-            .ToHashSetAsync(stop);
-        var people = await Seen(db.People, division).Where(p => p.LeftOn == null || p.LeftOn >= day).OrderBy(p => p.Name).ToListAsync(stop);
-        var organisations = await Seen(db.Organisations, division).ToDictionaryAsync(o => o.Id, stop);
-        var certificates = (await Seen(db.Certificates, division).ToListAsync(stop)).ToLookup(c => c.PersonId);
+            .ToHashSetAsync(ct);
+        var people = await Seen(db.People, division).Where(p => p.LeftOn == null || p.LeftOn >= day).OrderBy(p => p.Name).ToListAsync(ct);
+        var organisations = await Seen(db.Organisations, division).ToDictionaryAsync(o => o.Id, ct);
+        var certificates = (await Seen(db.Certificates, division).ToListAsync(ct)).ToLookup(c => c.PersonId);
         List<(Person Person, Outcome<Officer> Standing)> all =
         [
             .. from person in people
@@ -81,15 +81,15 @@ internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivision
                 )
             ),
         ];
-        var barred = await bars.On(day, [.. all.Where(each => each.Standing.Try(out _, out _)).Select(each => each.Person.Id)], stop);
+        var barred = await bars.On(day, [.. all.Where(each => each.Standing.Try(out _, out _)).Select(each => each.Person.Id)], ct);
         return all.ConvertAll(each => barred.TryGetValue(each.Person.Id, out var why) ? each with { Standing = Refusal.Of(Barred, why) } : each);
     }
 
-    public async Task<PersonCard?> Person(string personId, CancellationToken stop)
+    public async Task<PersonCard?> Person(string personId, CancellationToken ct)
     {
-        if (await db.People.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(p => p.Id == personId, stop) is not { } person)
+        if (await db.People.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(p => p.Id == personId, ct) is not { } person)
             return null;
-        var organisation = await db.Organisations.IgnoreQueryFilters().AsNoTracking().SingleAsync(o => o.Id == person.OrganisationId, stop);
+        var organisation = await db.Organisations.IgnoreQueryFilters().AsNoTracking().SingleAsync(o => o.Id == person.OrganisationId, ct);
         return new(person.Id, person.Name, Card(organisation), person.JobTitle)
         {
             LegalStanding = person.LegalStanding,
@@ -98,35 +98,35 @@ internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivision
         };
     }
 
-    public Task<string?> PhoneOf(string personId, CancellationToken stop) =>
-        db.People.IgnoreQueryFilters().Where(p => p.Id == personId).Select(p => p.Phone).SingleOrDefaultAsync<string?>(stop);
+    public Task<string?> PhoneOf(string personId, CancellationToken ct) =>
+        db.People.IgnoreQueryFilters().Where(p => p.Id == personId).Select(p => p.Phone).SingleOrDefaultAsync<string?>(ct);
 
     // Whoever may act in a division may ask who of the county's and of the upper agencies may enforce there.
     private IQueryable<T> Seen<T>(IQueryable<T> rows, string division)
         where T : class => (division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? rows.IgnoreQueryFilters() : rows).AsNoTracking();
 
     // Organisations stand in papers and on public pages: which bureau covers a place is no secret of an area.
-    public async Task<OrganisationCard?> Organisation(string organisationId, CancellationToken stop) =>
-        await db.Organisations.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(o => o.Id == organisationId, stop) is { } found ? Card(found) : null;
+    public async Task<OrganisationCard?> Organisation(string organisationId, CancellationToken ct) =>
+        await db.Organisations.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(o => o.Id == organisationId, ct) is { } found ? Card(found) : null;
 
-    public async Task<IReadOnlyList<OrganisationCard>> Bureaux(CancellationToken stop) =>
+    public async Task<IReadOnlyList<OrganisationCard>> Bureaux(CancellationToken ct) =>
         [
             .. (
-                await db.Organisations.AsNoTracking().Where(o => o.Kind == OrganisationKind.Bureau && !o.Closed).OrderBy(o => o.Division).ToListAsync(stop)
+                await db.Organisations.AsNoTracking().Where(o => o.Kind == OrganisationKind.Bureau && !o.Closed).OrderBy(o => o.Division).ToListAsync(ct)
             ).Select(Card),
         ];
 
-    public async Task<IReadOnlyList<OrganisationCard>> Agencies(CancellationToken stop) =>
+    public async Task<IReadOnlyList<OrganisationCard>> Agencies(CancellationToken ct) =>
         (
             await db
                 .Organisations.IgnoreQueryFilters()
                 .AsNoTracking()
                 .Where(o => !o.Closed && (o.Kind == OrganisationKind.Bureau || o.Kind == OrganisationKind.Branch))
                 .OrderBy(o => o.Division)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ConvertAll(Card);
 
-    public async Task<IReadOnlyList<PersonCard>> Colleagues(string division, CancellationToken stop)
+    public async Task<IReadOnlyList<PersonCard>> Colleagues(string division, CancellationToken ct)
     {
         var (city, today) = (division[..4], db.Today);
         var found = await (
@@ -135,13 +135,13 @@ internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivision
             where unit.Division.StartsWith(city) && (person.LeftOn == null || person.LeftOn >= today)
             orderby unit.Division, unit.Name, person.Name
             select new { person, unit }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return found.ConvertAll(each => new PersonCard(each.person.Id, each.person.Name, Card(each.unit), each.person.JobTitle));
     }
 
-    public async Task<OrganisationCard?> OrganisationFor(string division, OrganisationKind kind, CancellationToken stop)
+    public async Task<OrganisationCard?> OrganisationFor(string division, OrganisationKind kind, CancellationToken ct)
     {
-        var all = await db.Organisations.IgnoreQueryFilters().AsNoTracking().Where(o => o.Kind == kind && !o.Closed).ToListAsync(stop);
+        var all = await db.Organisations.IgnoreQueryFilters().AsNoTracking().Where(o => o.Kind == kind && !o.Closed).ToListAsync(ct);
         return all.Where(o => division.StartsWith(DivisionScope.Prefix(o.Division), StringComparison.Ordinal))
             .OrderByDescending(o => DivisionScope.Prefix(o.Division).Length)
             .ThenBy(o => o.Name, StringComparer.Ordinal)

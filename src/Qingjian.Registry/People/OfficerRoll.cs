@@ -5,13 +5,13 @@ namespace Qingjian.Registry.People;
 /// <summary>持证: whoever would be let enforce, by the same rule that lets him, unless he is lent out or overdue for post training.</summary>
 internal sealed class OfficerRoll(RegistryDb db, IDivisions divisions, IAssignmentBars bars, IOptions<RegistryOptions> options) : IOfficerRoll
 {
-    public async Task<IReadOnlyList<Officer>> On(DateOnly day, CancellationToken stop)
+    public async Task<IReadOnlyList<Officer>> On(DateOnly day, CancellationToken ct)
     {
-        var organisations = await db.Organisations.AsNoTracking().ToDictionaryAsync(o => o.Id, stop);
-        var certificates = (await db.Certificates.AsNoTracking().ToListAsync(stop)).ToLookup(c => c.PersonId);
-        var people = await db.People.AsNoTracking().Where(p => p.LeftOn == null || p.LeftOn >= day).OrderBy(p => p.Name).ThenBy(p => p.Id).ToListAsync(stop);
+        var organisations = await db.Organisations.AsNoTracking().ToDictionaryAsync(o => o.Id, ct);
+        var certificates = (await db.Certificates.AsNoTracking().ToListAsync(ct)).ToLookup(c => c.PersonId);
+        var people = await db.People.AsNoTracking().Where(p => p.LeftOn == null || p.LeftOn >= day).OrderBy(p => p.Name).ThenBy(p => p.Id).ToListAsync(ct);
         var ids = people.ConvertAll(person => person.Id);
-        var (untrained, lent) = (await bars.Untrained(day, ids, stop), await bars.Lent(day, ids, stop));
+        var (untrained, lent) = (await bars.Untrained(day, ids, ct), await bars.Lent(day, ids, ct));
         people.RemoveAll(person => lent[person.Id].Any(away => day <= away.To));
         return
         [

@@ -12,17 +12,17 @@ internal sealed class Officials(RegistryDb registry, SignInDb db) : IOfficials
         .. Enum.GetValues<Role>().Where(role => role != Role.SuperiorReader && Duties.Of(role).Contains(Duty.ReadCases)),
     ];
 
-    public async Task<IReadOnlyList<Agency>> Agencies(CancellationToken stop)
+    public async Task<IReadOnlyList<Agency>> Agencies(CancellationToken ct)
     {
         var all = await registry
             .Organisations.IgnoreQueryFilters()
             .AsNoTracking()
             .Where(each => !each.Closed && (each.Kind == OrganisationKind.Bureau || each.Kind == OrganisationKind.Branch))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. all.OrderBy(each => each.Division, StringComparer.Ordinal).Select(each => OfficerQuestions.Card(each).AsAgency())];
     }
 
-    public async Task<IReadOnlyList<Caller>> Posts(CancellationToken stop)
+    public async Task<IReadOnlyList<Caller>> Posts(CancellationToken ct)
     {
         var held =
             from post in db.HeldOn(db.Today)
@@ -30,17 +30,17 @@ internal sealed class Officials(RegistryDb registry, SignInDb db) : IOfficials
             where !account.Disabled && Staff.Contains(post.Role)
             orderby post.PersonId, post.Id, account.Id
             select new { account, post };
-        return (await held.AsNoTracking().ToListAsync(stop)).ConvertAll(each => Sessions.CallerOf(each.account, each.post, null));
+        return (await held.AsNoTracking().ToListAsync(ct)).ConvertAll(each => Sessions.CallerOf(each.account, each.post, null));
     }
 
-    public async Task<bool> HasStaff(string organisationId, CancellationToken stop)
+    public async Task<bool> HasStaff(string organisationId, CancellationToken ct)
     {
         var named = registry.Organisations.IgnoreQueryFilters().Where(each => each.Id == organisationId);
-        var division = await named.Select(each => each.Division).FirstOrDefaultAsync(stop);
+        var division = await named.Select(each => each.Division).FirstOrDefaultAsync(ct);
         var posts = db.Serving().Where(post => post.EnterpriseId == null && (post.OrganisationId == organisationId || post.Division == division));
-        return (await posts.Select(post => post.Role).Distinct().ToListAsync(stop)).Exists(role => Duties.Of(role).Contains(Duty.ReadOrders));
+        return (await posts.Select(post => post.Role).Distinct().ToListAsync(ct)).Exists(role => Duties.Of(role).Contains(Duty.ReadOrders));
     }
 
-    public Task<bool> HasAccount(string enterpriseId, CancellationToken stop) =>
-        db.Serving().AnyAsync(post => post.EnterpriseId == enterpriseId && post.Role == Role.Enterprise, stop);
+    public Task<bool> HasAccount(string enterpriseId, CancellationToken ct) =>
+        db.Serving().AnyAsync(post => post.EnterpriseId == enterpriseId && post.Role == Role.Enterprise, ct);
 }

@@ -107,14 +107,14 @@ internal static class OrganisationActs
 
     private static IQueryable<Organisation> Found(RegistryDb db) => db.Organisations.AsNoTracking();
 
-    private static async Task<List<Row>> Rows(IReadOnlyList<Organisation> organisations, RegistryDb db, Divisions divisions, CancellationToken stop)
+    private static async Task<List<Row>> Rows(IReadOnlyList<Organisation> organisations, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         var people = await db
             .People.Where(p => p.LeftOn == null)
             .GroupBy(p => p.OrganisationId)
             .Select(g => new { g.Key, Count = g.Count() })
-            .ToDictionaryAsync(g => g.Key, g => g.Count, stop);
-        var names = await db.Organisations.AsNoTracking().ToDictionaryAsync(o => o.Id, o => o.ShortName, stop);
+            .ToDictionaryAsync(g => g.Key, g => g.Count, ct);
+        var names = await db.Organisations.AsNoTracking().ToDictionaryAsync(o => o.Id, o => o.ShortName, ct);
         return
         [
             .. organisations.Select(o => new Row(
@@ -147,7 +147,7 @@ internal static class OrganisationActs
         RegistryDb db,
         Divisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var row = new Organisation
@@ -158,11 +158,11 @@ internal static class OrganisationActs
             ShortName = "",
         };
         List<Refusal> faults = [];
-        await Put(form, row, db, divisions, faults, stop);
+        await Put(form, row, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Organisations.Add(row);
-        await db.Commit(new Act("organisation.register", "organisation", row.Id, $"登记机构{row.Name}"), stop);
+        await db.Commit(new Act("organisation.register", "organisation", row.Id, $"登记机构{row.Name}"), ct);
         live.Raise("people");
         live.Raise("place");
         return TypedResults.Ok(new Saved(row.Id, row.Version, []));
@@ -174,28 +174,28 @@ internal static class OrganisationActs
         RegistryDb db,
         Divisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Organisations.SingleOrDefaultAsync(o => o.Id == id, stop) is not { } row)
+        if (await db.Organisations.SingleOrDefaultAsync(o => o.Id == id, ct) is not { } row)
             return Problems.NotFound();
         List<Refusal> faults = [];
         var before = row.Division;
-        await Put(form, row, db, divisions, faults, stop);
+        await Put(form, row, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Entry(row).Property(o => o.Version).OriginalValue = form.Version;
         db.Entry(row).State = EntityState.Modified;
         if (row.Division != before)
-            foreach (var person in await db.People.Where(p => p.OrganisationId == id).ToListAsync(stop))
+            foreach (var person in await db.People.Where(p => p.OrganisationId == id).ToListAsync(ct))
                 person.Division = row.Division;
-        await db.Commit(new Act("organisation.edit", "organisation", id, $"修改机构{row.Name}"), stop);
+        await db.Commit(new Act("organisation.edit", "organisation", id, $"修改机构{row.Name}"), ct);
         live.Raise("people");
         live.Raise("place");
         return TypedResults.Ok(new Saved(id, row.Version, []));
     }
 
-    private static async Task Put(Form form, Organisation row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken stop)
+    private static async Task Put(Form form, Organisation row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)
     {
         form = AskedFields.ReadRequest(form, faults);
         (row.Name, row.ShortName, row.DocumentPrefix) = (form.Name, form.ShortName, form.DocumentPrefix ?? "");
@@ -209,7 +209,7 @@ internal static class OrganisationActs
         else if (known && !DivisionScope.Prefix(row.Division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             faults.Add("division", $"{divisions.NameOf(row.Division)}不在您的管辖范围内。");
         row.ParentId = string.IsNullOrEmpty(form.ParentId) ? null : form.ParentId;
-        if (row.ParentId is { } parent && (parent == row.Id || !await db.Organisations.AnyAsync(o => o.Id == parent, stop)))
+        if (row.ParentId is { } parent && (parent == row.Id || !await db.Organisations.AnyAsync(o => o.Id == parent, ct)))
             faults.Add("parentId", "请选择管辖范围内的上级机构。");
         row.CreditCode = null;
         if (!string.IsNullOrWhiteSpace(form.CreditCode))

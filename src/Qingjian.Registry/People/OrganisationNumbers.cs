@@ -18,12 +18,12 @@ internal static class OrganisationNumbers
         numbers.MapPut("/", Enter).Requires(Duty.ManagePeople).WithSummary("登记机关今年已用的文号");
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string id, RegistryDb db, NumberBook book, CancellationToken stop)
+    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string id, RegistryDb db, NumberBook book, CancellationToken ct)
     {
-        if (await Find(id, db, stop) is not { } agency)
+        if (await Find(id, db, ct) is not { } agency)
             return Problems.NotFound();
-        var (series, year) = (await book.Of(db, agency, stop), db.Today.Year);
-        return TypedResults.Ok(new Answer(year, await NumberBook.IsChecked(db, agency.Division, stop), series, await book.Unmatched(series, year, stop)));
+        var (series, year) = (await book.Of(db, agency, ct), db.Today.Year);
+        return TypedResults.Ok(new Answer(year, await NumberBook.IsChecked(db, agency.Division, ct), series, await book.Unmatched(series, year, ct)));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Enter(
@@ -32,24 +32,24 @@ internal static class OrganisationNumbers
         RegistryDb db,
         NumberBook book,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, stop) is not { } agency)
+        if (await Find(id, db, ct) is not { } agency)
             return Problems.NotFound();
         if (agency.DocumentPrefix.Length == 0)
             return Refusal.Of("no-prefix", $"{agency.Name}还没有文书字头。请先填写并保存，再登记已用的文号。").ToProblem();
-        if (await book.Enter(db, agency, request.Series, stop) is { } why)
+        if (await book.Enter(db, agency, request.Series, ct) is { } why)
             return why.ToProblem();
-        await db.Commit(new Act("organisation.numbers", "organisation", id, $"登记{agency.Name}今年已用的文号").Enter("config", request), stop);
+        await db.Commit(new Act("organisation.numbers", "organisation", id, $"登记{agency.Name}今年已用的文号").Enter("config", request), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
 
-    private static async Task<Agency?> Find(string id, RegistryDb db, CancellationToken stop) =>
+    private static async Task<Agency?> Find(string id, RegistryDb db, CancellationToken ct) =>
         await db
             .Organisations.AsNoTracking()
-            .SingleOrDefaultAsync(o => o.Id == id && (o.Kind == OrganisationKind.Bureau || o.Kind == OrganisationKind.Branch), stop)
+            .SingleOrDefaultAsync(o => o.Id == id && (o.Kind == OrganisationKind.Bureau || o.Kind == OrganisationKind.Branch), ct)
             is { } found
             ? OfficerQuestions.Card(found).AsAgency()
             : null;

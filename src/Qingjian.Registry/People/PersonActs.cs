@@ -39,7 +39,7 @@ internal static class PersonActs
         people.MapDelete("/{id}/absences/{absenceId}", RemoveAbsence).Requires(Duty.ManagePeople).WithSummary("删除请假或外出记录");
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(Form form, RegistryDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(Form form, RegistryDb db, LiveSignals live, CancellationToken ct)
     {
         List<Refusal> faults = [];
         var person = new Person
@@ -49,11 +49,11 @@ internal static class PersonActs
             OrganisationId = form.OrganisationId,
             Division = "",
         };
-        await Put(form, person, db, faults, stop);
+        await Put(form, person, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.People.Add(person);
-        await db.Commit(new Act("person.register", "person", person.Id, $"登记人员{person.Name}"), stop);
+        await db.Commit(new Act("person.register", "person", person.Id, $"登记人员{person.Name}"), ct);
         live.Raise("people");
         return TypedResults.Ok(new Saved(person.Id, person.Version, []));
     }
@@ -64,36 +64,36 @@ internal static class PersonActs
         RegistryDb db,
         SignInDb signIn,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.People.SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
+        if (await db.People.SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
             return Problems.NotFound();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
-        var (before, was, name) = (await Facts(person, db, stop), person.LeftOn, person.Name);
-        await Put(form, person, db, faults, stop);
+        var (before, was, name) = (await Facts(person, db, ct), person.LeftOn, person.Name);
+        await Put(form, person, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
-        if (name != person.Name && Accounts.IsNamesake(db.Caller, id, person.Name) && await signIn.Accounts.AnyAsync(each => each.PersonId == id, stop))
+        if (name != person.Name && Accounts.IsNamesake(db.Caller, id, person.Name) && await signIn.Accounts.AnyAsync(each => each.PersonId == id, ct))
             return Accounts.OwnName("name").ToProblem();
         if (form.LeftOn is { } last && last != was)
         {
-            if (LastAdministrator.Refuse(await LastAdministrator.Lasting(signIn, stop), post => post.PersonId == id) is { } why)
+            if (LastAdministrator.Refuse(await LastAdministrator.Lasting(signIn, ct), post => post.PersonId == id) is { } why)
                 return Refusal.OfField(why.Code, "leftOn", why.Message).ToProblem();
             notes.Add(new("leftOn", LastDay.Effect(last, db.Today)));
         }
         if (was < db.Today && form.LeftOn != was)
-            await LastDay.ForgetSessions(id, signIn, stop);
+            await LastDay.ForgetSessions(id, signIn, ct);
         db.Entry(person).Property(p => p.Version).OriginalValue = form.Version;
         db.Entry(person).State = EntityState.Modified;
         var changes = before
-            .Zip(await Facts(person, db, stop))
+            .Zip(await Facts(person, db, ct))
             .Where(pair => pair.First != pair.Second)
             .Select(pair => $"，{pair.First.Name}由{pair.First.Value}改为{pair.Second.Value}");
         var act = new Act("person.edit", "person", id, $"修改人员{person.Name}{string.Concat(changes)}");
-        await db.Commit(name == person.Name ? act : act.Tell(new PersonRenamed(id, name, person.Name)), stop);
-        await RenameAccounts(person, signIn, stop);
+        await db.Commit(name == person.Name ? act : act.Tell(new PersonRenamed(id, name, person.Name)), ct);
+        await RenameAccounts(person, signIn, ct);
         live.Raise("people");
         return TypedResults.Ok(new Saved(id, person.Version, notes));
     }
@@ -103,10 +103,10 @@ internal static class PersonActs
         AbsenceForm form,
         RegistryDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.People.SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
+        if (await db.People.SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
             return Problems.NotFound();
         List<Refusal> faults = [];
         var reason = AskedFields.ReadRequest(form, faults).Reason;
@@ -125,7 +125,7 @@ internal static class PersonActs
         db.Absences.Add(absence);
         await db.Commit(
             new Act("person.absence", "person", id, $"登记{person.Name}{form.From:yyyy-MM-dd}至{form.Until:yyyy-MM-dd}不在岗") { Reason = reason },
-            stop
+            ct
         );
         live.Raise("people");
         return TypedResults.Ok(new Saved(absence.Id, person.Version, []));
@@ -136,38 +136,38 @@ internal static class PersonActs
         string absenceId,
         RegistryDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Absences.SingleOrDefaultAsync(a => a.Id == absenceId && a.PersonId == id, stop) is not { } absence)
+        if (await db.Absences.SingleOrDefaultAsync(a => a.Id == absenceId && a.PersonId == id, ct) is not { } absence)
             return Problems.NotFound();
         db.Absences.Remove(absence);
-        await db.Commit(new Act("person.absence-removed", "person", id, $"撤销{absence.From:yyyy-MM-dd}起的不在岗登记"), stop);
+        await db.Commit(new Act("person.absence-removed", "person", id, $"撤销{absence.From:yyyy-MM-dd}起的不在岗登记"), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
 
     // Time lines and papers name him as his account does.
-    private static async Task RenameAccounts(Person person, SignInDb db, CancellationToken stop)
+    private static async Task RenameAccounts(Person person, SignInDb db, CancellationToken ct)
     {
-        foreach (var account in await db.Accounts.Where(a => a.PersonId == person.Id && a.DisplayName != person.Name).ToListAsync(stop))
+        foreach (var account in await db.Accounts.Where(a => a.PersonId == person.Id && a.DisplayName != person.Name).ToListAsync(ct))
         {
             account.DisplayName = person.Name;
-            await db.Commit(new Act("account.rename", "account", account.Id, $"账号 {account.UserName} 的姓名随档案改为{person.Name}"), stop);
+            await db.Commit(new Act("account.rename", "account", account.Id, $"账号 {account.UserName} 的姓名随档案改为{person.Name}"), ct);
         }
     }
 
     // What a change is told by; not the telephone, which is shown for a purpose only.
-    private static async Task<(string Name, string Value)[]> Facts(Person person, RegistryDb db, CancellationToken stop) =>
+    private static async Task<(string Name, string Value)[]> Facts(Person person, RegistryDb db, CancellationToken ct) =>
         [
             ("姓名", person.Name),
-            ("单位", await db.Organisations.Where(o => o.Id == person.OrganisationId).Select(o => o.ShortName).FirstOrDefaultAsync(stop) ?? "其他单位"),
+            ("单位", await db.Organisations.Where(o => o.Id == person.OrganisationId).Select(o => o.ShortName).FirstOrDefaultAsync(ct) ?? "其他单位"),
             ("职务", person.JobTitle.Length > 0 ? person.JobTitle : "无"),
             ("法制审核资格", person.LegalStanding is { } standing ? $"{standing.InChinese()} {person.LegalProof}".TrimEnd() : "未登记"),
             ("离岗日期", person.LeftOn is { } day ? $"{day:yyyy-MM-dd}" : "无"),
         ];
 
-    private static async Task Put(Form form, Person person, RegistryDb db, List<Refusal> faults, CancellationToken stop)
+    private static async Task Put(Form form, Person person, RegistryDb db, List<Refusal> faults, CancellationToken ct)
     {
         form = AskedFields.ReadRequest(form, faults);
         person.Name = form.Name;
@@ -181,7 +181,7 @@ internal static class PersonActs
             if (person.LegalProof is "")
                 faults.Add("legalProof", "请填写证书编号或者从业证明。");
         }
-        if (await db.Organisations.SingleOrDefaultAsync(o => o.Id == form.OrganisationId && !o.Closed, stop) is { } organisation)
+        if (await db.Organisations.SingleOrDefaultAsync(o => o.Id == form.OrganisationId && !o.Closed, ct) is { } organisation)
             (person.OrganisationId, person.Division) = (organisation.Id, organisation.Division);
         else if (form.OrganisationId.Length > 0)
             faults.Add("organisationId", "请选择管辖范围内的单位。");

@@ -7,20 +7,20 @@ internal sealed class Personnel(RegistryDb db) : IPersonnel
 {
     private DateOnly Today => db.Today;
 
-    public async Task<IReadOnlyList<Employee>> Present(CancellationToken stop)
+    public async Task<IReadOnlyList<Employee>> Present(CancellationToken ct)
     {
         var today = Today;
-        return await Read(db.People.Where(p => p.LeftOn == null || p.LeftOn >= today), stop);
+        return await Read(db.People.Where(p => p.LeftOn == null || p.LeftOn >= today), ct);
     }
 
-    public async Task<Employee?> Find(string personId, CancellationToken stop) => (await Read(db.People.Where(p => p.Id == personId), stop)).SingleOrDefault();
+    public async Task<Employee?> Find(string personId, CancellationToken ct) => (await Read(db.People.Where(p => p.Id == personId), ct)).SingleOrDefault();
 
-    public async Task<IReadOnlyList<Employer>> Employers(CancellationToken stop) =>
-        (await db.Organisations.AsNoTracking().Where(o => !o.Closed).OrderBy(o => o.Division).ThenBy(o => o.Name).ToListAsync(stop)).ConvertAll(
+    public async Task<IReadOnlyList<Employer>> Employers(CancellationToken ct) =>
+        (await db.Organisations.AsNoTracking().Where(o => !o.Closed).OrderBy(o => o.Division).ThenBy(o => o.Name).ToListAsync(ct)).ConvertAll(
             o => new Employer(OfficerQuestions.Card(o), o.ParentId)
         );
 
-    public async Task<IReadOnlyList<CertificateHolder>> Holders(IReadOnlyCollection<string> personIds, CancellationToken stop)
+    public async Task<IReadOnlyList<CertificateHolder>> Holders(IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
         var (ids, today) = (personIds.ToList(), Today);
         var units = db.People.Where(p => EF.Parameter(ids).Contains(p.Id)).Select(p => p.OrganisationId);
@@ -36,7 +36,7 @@ internal sealed class Personnel(RegistryDb db) : IPersonnel
                 certificate.ValidFrom,
                 certificate.ValidTo,
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return
         [
             .. from each in held
@@ -46,7 +46,7 @@ internal sealed class Personnel(RegistryDb db) : IPersonnel
         ];
     }
 
-    private async Task<List<Employee>> Read(IQueryable<Person> people, CancellationToken stop)
+    private async Task<List<Employee>> Read(IQueryable<Person> people, CancellationToken ct)
     {
         var found = await (
             from person in people
@@ -61,8 +61,8 @@ internal sealed class Personnel(RegistryDb db) : IPersonnel
                 unit.ShortName,
                 person.LeftOn,
             }
-        ).ToListAsync(stop);
-        var certificates = await db.Certificates.AsNoTracking().Where(c => people.Any(p => p.Id == c.PersonId)).ToListAsync(stop);
+        ).ToListAsync(ct);
+        var certificates = await db.Certificates.AsNoTracking().Where(c => people.Any(p => p.Id == c.PersonId)).ToListAsync(ct);
         var certified = certificates.Where(c => c.StateOn(Today, 0) == CertificateState.Valid).Select(c => c.PersonId).ToHashSet();
         return found.ConvertAll(p => new Employee(p.Id, p.Name, p.Division, p.OrganisationId, p.ShortName, certified.Contains(p.Id), p.LeftOn < Today));
     }

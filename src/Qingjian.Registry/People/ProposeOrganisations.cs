@@ -21,11 +21,11 @@ internal static class ProposeOrganisations
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapGet("/api/organisations/proposals", Handle).Requires(Duty.ManagePeople).WithTags("people").WithSummary("一个区划通常设有、还没有登记的机构");
 
-    private static async Task<Ok<List<Proposal>>> Handle(string? division, RegistryDb db, IDivisions divisions, CancellationToken stop)
+    private static async Task<Ok<List<Proposal>>> Handle(string? division, RegistryDb db, IDivisions divisions, CancellationToken ct)
     {
         if (divisions.Find(division ?? "") is not { } place)
             return TypedResults.Ok<List<Proposal>>([]);
-        var registered = await db.Organisations.AsNoTracking().Where(o => !o.Closed).ToListAsync(stop);
+        var registered = await db.Organisations.AsNoTracking().Where(o => !o.Closed).ToListAsync(ct);
         var bureau = registered.Find(o => o.Kind == OrganisationKind.Bureau && o.Division == place.Code)?.Name;
         return TypedResults.Ok(
             Usual(place, bureau, divisions).Where(one => !registered.Exists(o => o.Kind == one.Kind && o.Division == one.Division)).ToList()

@@ -54,23 +54,23 @@ internal static class ShowPerson
         Divisions divisions,
         IOptions<RegistryOptions> options,
         IAssignmentBars bars,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
+        if (await db.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
             return Problems.NotFound();
         var day = db.Today;
-        var organisation = await db.Organisations.AsNoTracking().SingleOrDefaultAsync(o => o.Id == person.OrganisationId, stop);
-        var certificates = await db.Certificates.AsNoTracking().Where(c => c.PersonId == id).OrderByDescending(c => c.ValidTo).ToListAsync(stop);
-        var absences = await db.Absences.AsNoTracking().Where(a => a.PersonId == id).OrderByDescending(a => a.From).Take(50).ToListAsync(stop);
+        var organisation = await db.Organisations.AsNoTracking().SingleOrDefaultAsync(o => o.Id == person.OrganisationId, ct);
+        var certificates = await db.Certificates.AsNoTracking().Where(c => c.PersonId == id).OrderByDescending(c => c.ValidTo).ToListAsync(ct);
+        var absences = await db.Absences.AsNoTracking().Where(a => a.PersonId == id).OrderByDescending(a => a.From).Take(50).ToListAsync(ct);
         var warning = options.Value.CertificateWarningDays;
-        var untrained = (await bars.Untrained(day, [id], stop)).Contains(id);
+        var untrained = (await bars.Untrained(day, [id], ct)).Contains(id);
         var history = await db.Set<AuditRow>()
             .AsNoTracking()
             .Where(r => r.ObjectType == "person" && r.ObjectId == id && r.Result == "done")
             .OrderByDescending(r => r.Position)
             .Take(100)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             new View(
                 person.Id,

@@ -7,10 +7,10 @@ internal sealed class Workplaces(RegistryDb db) : IWorkplaces
 {
     private Dictionary<string, Workplace>? known;
 
-    public async Task<IReadOnlyDictionary<string, Workplace>> OfPeople(CancellationToken stop) =>
+    public async Task<IReadOnlyDictionary<string, Workplace>> OfPeople(CancellationToken ct) =>
         known ??= await (
             from person in db.People.IgnoreQueryFilters()
             join unit in db.Organisations on person.OrganisationId equals unit.Id
             select new { person.Id, Place = new Workplace(unit.Id, unit.ShortName, unit.Division) }
-        ).ToDictionaryAsync(each => each.Id, each => each.Place, stop);
+        ).ToDictionaryAsync(each => each.Id, each => each.Place, ct);
 }

@@ -20,9 +20,9 @@ internal static class BaseMaps
             .WithSummary("取一块底图瓦片");
     }
 
-    private static async Task<Ok<List<View>>> List(SettingsDesk desk, IOptions<MapOptions> options, CancellationToken stop)
+    private static async Task<Ok<List<View>>> List(SettingsDesk desk, IOptions<MapOptions> options, CancellationToken ct)
     {
-        var edition = (await desk.StateOf(MapOptions.Setting, stop)).Version;
+        var edition = (await desk.StateOf(MapOptions.Setting, ct)).Version;
         return TypedResults.Ok(
             options
                 .Value.Base.Select(
@@ -40,7 +40,7 @@ internal static class BaseMaps
     /// <param name="options">The settings.</param>
     /// <param name="tiles">Fetches.</param>
     /// <param name="http">The answer may be kept for a day.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     [OutOfTurn]
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Tile(
         int number,
@@ -51,14 +51,14 @@ internal static class BaseMaps
         IOptions<MapOptions> options,
         FetchTiles tiles,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var map = options.Value.Base.ElementAtOrDefault(number);
         var address = part == 0 ? map?.Address : map?.Names;
         if (map is null || string.IsNullOrEmpty(address) || level < map.FirstLevel || level > map.LastLevel || row < 0 || column < 0)
             return Problems.NotFound();
-        var tile = await tiles.Of(map, address, level, column, row, stop);
+        var tile = await tiles.Of(map, address, level, column, row, ct);
         if (tile.Picture is null)
             return tile.Failed ? Refusal.Of("base-map-silent", $"{map.Name}：{tile.Why}").ToProblem(502) : Problems.NotFound();
         http.Response.Headers.CacheControl = "private, max-age=86400";

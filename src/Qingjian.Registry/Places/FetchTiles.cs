@@ -66,7 +66,7 @@ internal sealed class FetchTiles : IDisposable
         public DateTimeOffset LoggedAt { get; set; }
     }
 
-    public async Task<Tile> Of(BaseMapOptions map, string address, int level, int column, int row, CancellationToken stop)
+    public async Task<Tile> Of(BaseMapOptions map, string address, int level, int column, int row, CancellationToken ct)
     {
         var asked = Filled(map, address, level, column, row);
         var cached = cache.Get<Cached>(asked);
@@ -76,13 +76,13 @@ internal sealed class FetchTiles : IDisposable
         lock (layer)
             if (layer.LastFailure is { } failure && clock.GetUtcNow() < layer.PausedUntil)
                 return cached?.Tile ?? failure;
-        var tile = await underWay.GetOrAdd(asked, _ => new(() => Fetch(map, layer, asked))).Value.WaitAsync(stop);
+        var tile = await underWay.GetOrAdd(asked, _ => new(() => Fetch(map, layer, asked))).Value.WaitAsync(ct);
         return tile.Failed && cached is not null ? cached.Tile : tile;
     }
 
     /// <summary>Asks the service itself, whether it is left alone or not.</summary>
-    public Task<Tile> Now(BaseMapOptions map, string address, int level, int column, int row, CancellationToken stop) =>
-        Ask(map, new(Filled(map, address, level, column, row)), stop);
+    public Task<Tile> Now(BaseMapOptions map, string address, int level, int column, int row, CancellationToken ct) =>
+        Ask(map, new(Filled(map, address, level, column, row)), ct);
 
     /// <summary>Why the last call of this process for a layer of the map failed; null when none did.</summary>
     public string? FaultOf(BaseMapOptions map) =>
@@ -126,16 +126,16 @@ internal sealed class FetchTiles : IDisposable
         }
     }
 
-    private async Task<Tile> Ask(BaseMapOptions map, Uri address, CancellationToken stop)
+    private async Task<Tile> Ask(BaseMapOptions map, Uri address, CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(options.Value.Patience);
         try
         {
             using var answer = await (map.Guarded ? guarded : http).GetAsync(address, limit.Token);
             return TileAnswer.Read(answer.StatusCode, await answer.Content.ReadAsByteArrayAsync(limit.Token), address, map.Key);
         }
-        catch (Exception fault) when (fault is HttpRequestException || fault is OperationCanceledException && !stop.IsCancellationRequested)
+        catch (Exception fault) when (fault is HttpRequestException || fault is OperationCanceledException && !ct.IsCancellationRequested)
         {
             return Tile.Failure(
                 fault.InnerException is RefusedAddressException foreign

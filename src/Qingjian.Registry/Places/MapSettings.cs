@@ -59,9 +59,9 @@ internal static class MapSettings
         settings.MapPost("/map/try", Try).Requires(Duty.ManageSettings).WithSummary("试取一张底图");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<MapOptions> options, FetchTiles tiles, CancellationToken stop)
+    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<MapOptions> options, FetchTiles tiles, CancellationToken ct)
     {
-        var state = await desk.StateOf(MapOptions.Setting, stop);
+        var state = await desk.StateOf(MapOptions.Setting, ct);
         var maps = options.Value.Base;
         if (maps is not [var map, ..])
             return TypedResults.Ok(new View(state, BaseMapKind.None, [], false, "", null, []));
@@ -77,17 +77,17 @@ internal static class MapSettings
         IOptions<MapOptions> options,
         FetchTiles tiles,
         Platform.Audit.AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await desk.Barred(MapOptions.Setting, choice.Version, stop) is { } barred)
+        if (await desk.Barred(MapOptions.Setting, choice.Version, ct) is { } barred)
             return barred;
         if (!MapsOf(choice, options.Value).Try(out var maps, out var why))
             return why.ToProblem();
         if (maps.Count == 0)
             return Refusal.OfField("base-map-none", "kind", "请先选择一种底图。").ToProblem();
-        await trail.Note(new Platform.Storage.Act("setting.try", "setting", MapOptions.Setting.Id, $"试取底图：{Said(maps)}"), stop);
-        return (await FirstTile(maps[0], tiles, stop)).ToAnswer();
+        await trail.Note(new Platform.Storage.Act("setting.try", "setting", MapOptions.Setting.Id, $"试取底图：{Said(maps)}"), ct);
+        return (await FirstTile(maps[0], tiles, ct)).ToAnswer();
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(
@@ -95,21 +95,21 @@ internal static class MapSettings
         SettingsDesk desk,
         IOptions<MapOptions> options,
         FetchTiles tiles,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await desk.Barred(MapOptions.Setting, choice.Version, stop) is { } barred)
+        if (await desk.Barred(MapOptions.Setting, choice.Version, ct) is { } barred)
             return barred;
         if (!MapsOf(choice, options.Value).Try(out var maps, out var why))
             return why.ToProblem();
-        if (maps.Count > 0 && !choice.Untried && !(await FirstTile(maps[0], tiles, stop)).Try(out _, out why))
+        if (maps.Count > 0 && !choice.Untried && !(await FirstTile(maps[0], tiles, ct)).Try(out _, out why))
             return why.ToProblem();
         var change = new SettingChange(choice.Version, Said(maps));
         // All of it is encrypted: people paste addresses with the key inside.
         foreach (var (at, map) in maps.Index())
         foreach (var property in typeof(BaseMapOptions).GetProperties())
             change.Secrets[$"Map:Base:{at}:{property.Name}"] = FormattableString.Invariant($"{property.GetValue(map)}");
-        return await desk.Save(MapOptions.Setting, change, stop);
+        return await desk.Save(MapOptions.Setting, change, ct);
     }
 
     private static string Said(List<BaseMapOptions> maps) => maps is [var map, ..] ? $"{map.Name}（{new Uri(map.Address).Authority}）" : "不用底图";
@@ -190,14 +190,14 @@ internal static class MapSettings
     }
 
     // The tile of the middle of China, at the first level: so coarse that a service of one city has it too.
-    private static async Task<Outcome<Tried>> FirstTile(BaseMapOptions map, FetchTiles tiles, CancellationToken stop)
+    private static async Task<Outcome<Tried>> FirstTile(BaseMapOptions map, FetchTiles tiles, CancellationToken ct)
     {
         const double east = (106 + 180) / 360d,
             southInMercator = 0.396,
             southInDegrees = (90 - 35) / 360d;
         var level = map.Guarded ? map.FirstLevel : 3;
         var (column, row) = ((int)(east * (1 << level)), (int)((map.Projection == BaseMapOptions.Degrees ? southInDegrees : southInMercator) * (1 << level)));
-        var tile = await tiles.Now(map, map.Address, level, column, row, stop);
+        var tile = await tiles.Now(map, map.Address, level, column, row, ct);
         return tile.Picture is { } picture
             ? new Tried($"data:{tile.Type};base64,{Convert.ToBase64String(picture)}")
             : Refusal.Of("base-map-untried", $"没有取到底图：{tile.Why}");

@@ -26,10 +26,10 @@ internal static class PlaceEndpoints
 
     // Three levels at most below the root: a city shows its townships, a province or the nation stops at counties.
     // With `own` a post that reaches further than the installation is shown the installation's division alone.
-    private static async Task<Ok<List<Node>>> Tree(bool? own, Divisions divisions, CallerContext caller, IHome home, CancellationToken stop)
+    private static async Task<Ok<List<Node>>> Tree(bool? own, Divisions divisions, CallerContext caller, IHome home, CancellationToken ct)
     {
         var scope = caller.Current.Division;
-        if (own == true && await home.Division(stop) is { } code && DivisionScope.Prefix(code).StartsWith(scope, StringComparison.Ordinal))
+        if (own == true && await home.Division(ct) is { } code && DivisionScope.Prefix(code).StartsWith(scope, StringComparison.Ordinal))
             scope = DivisionScope.Prefix(code);
         if (scope.Length == 0)
             return TypedResults.Ok(divisions.Below(null).Select(p => Branch(p, divisions, withTownships: false)).ToList());

@@ -13,10 +13,10 @@ internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct
 
     protected override bool Daily => true;
 
-    protected override Task<List<string>> Find(string[]? changed, CancellationToken stop) =>
-        Among(db.Enterprises.Where(e => e.State != EnterpriseState.Closed).Select(e => e.Id), changed, stop);
+    protected override Task<List<string>> Find(string[]? changed, CancellationToken ct) =>
+        Among(db.Enterprises.Where(e => e.State != EnterpriseState.Closed).Select(e => e.Id), changed, ct);
 
-    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
         var table = law.Now;
         var today = db.Today;
@@ -25,17 +25,17 @@ internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct
         {
             var found = new List<Deed>();
             foreach (var room in rooms)
-                found.AddRange(await room.Of(rule.Conduct!, ids, today.AddDays(-rule.Days), today, stop));
+                found.AddRange(await room.Of(rule.Conduct!, ids, today.AddDays(-rule.Days), today, ct));
             deeds[rule] = found.ToLookup(deed => deed.EnterpriseId);
         }
         List<string> kinds = [.. table.Rules.Select(rule => rule.Entry).OfType<string>().Distinct()];
-        var entries = (await db.Entries.AsNoTracking().Where(e => ids.Contains(e.EnterpriseId!) && kinds.Contains(e.Kind)).ToListAsync(stop))
+        var entries = (await db.Entries.AsNoTracking().Where(e => ids.Contains(e.EnterpriseId!) && kinds.Contains(e.Kind)).ToListAsync(ct))
             .OrderBy(e => e.Name, StringComparer.Ordinal)
             .ToLookup(e => e.EnterpriseId!);
-        var keyUnits = await KeyUnits.Of(db).Where(e => ids.Contains(e.Id)).Select(e => e.Id).ToHashSetAsync(stop);
-        var known = await db.Risks.AsNoTracking().Where(r => ids.Contains(r.Id)).ToDictionaryAsync(r => r.Id, stop);
+        var keyUnits = await KeyUnits.Of(db).Where(e => ids.Contains(e.Id)).Select(e => e.Id).ToHashSetAsync(ct);
+        var known = await db.Risks.AsNoTracking().Where(r => ids.Contains(r.Id)).ToDictionaryAsync(r => r.Id, ct);
         var changed = 0;
-        foreach (var source in await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).ToListAsync(stop))
+        foreach (var source in await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).ToListAsync(ct))
         {
             List<RiskPart> parts = [.. table.Rules.Select(rule => Part(rule, source)).OfType<RiskPart>()];
             if (known.TryGetValue(source.Id, out var before) && before.Parts.SequenceEqual(parts))
@@ -50,7 +50,7 @@ internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct
         }
         if (changed == 0)
             return;
-        await db.Commit(new Act("risk.count", "list", "sources", $"重新计算风险等级，{changed}家有变化"), stop);
+        await db.Commit(new Act("risk.count", "list", "sources", $"重新计算风险等级，{changed}家有变化"), ct);
         live.Raise("sources");
 
         RiskPart? Part(RiskRule rule, Enterprise source)

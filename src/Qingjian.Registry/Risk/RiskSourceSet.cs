@@ -22,11 +22,11 @@ internal sealed class RiskSourceSet(RegistryDb db, IEntries entries) : IStoredDa
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var (today, held) = (db.Today, EntryQuestions.HeldOn(db, slice.Division, db.Today));
         // The grade is an answer of the entry whose origin counts, which the database cannot tell.
-        var grades = (fields.Has(nameof(Row.Grade)) ? await entries.Of("risk", slice.Division, null, today, stop) : [])
+        var grades = (fields.Has(nameof(Row.Grade)) ? await entries.Of("risk", slice.Division, null, today, ct) : [])
             .DistinctBy(entry => entry.EnterpriseId)
             .ToDictionary(entry => entry.EnterpriseId, entry => entry.Answers.GetValueOrDefault("level"));
         return await db
@@ -38,6 +38,6 @@ internal sealed class RiskSourceSet(RegistryDb db, IEntries entries) : IStoredDa
                 e.Division,
                 Filed = held.Any(entry => entry.EnterpriseId == e.Id && entry.Kind == "emergency-plan"),
             })
-            .ToCounted(fields, e => new Row(e.Name, $"/sources/{e.Id}", e.Division, grades.GetValueOrDefault(e.Id), e.Filed) { EnterpriseId = e.Id }, stop);
+            .ToCounted(fields, e => new Row(e.Name, $"/sources/{e.Id}", e.Division, grades.GetValueOrDefault(e.Id), e.Filed) { EnterpriseId = e.Id }, ct);
     }
 }

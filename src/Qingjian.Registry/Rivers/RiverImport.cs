@@ -21,7 +21,7 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
     public int Order => 80;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Code, "每段一个编码，从一处汇合到下一处。", Required: true, Example: "DS-02", Width: 16)
             {
@@ -36,9 +36,9 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
             new(Credit, "公开数据请写明制作者和许可；整份清单相同的，可以统一填写。", Width: 30) { Also = ["来源", "数据出处", "source", "attribution"] },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var known = await db.RiverReaches.AsNoTracking().ToDictionaryAsync(row => row.Code, stop);
+        var known = await db.RiverReaches.AsNoTracking().ToDictionaryAsync(row => row.Code, ct);
         var seen = new Dictionary<string, string>();
         return row => ValueTask.FromResult(Check(row));
 
@@ -77,11 +77,11 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
             ];
             if (differences.Count > 0 && !changes)
                 cells.Fault(Code, $"河段{code}已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
-            return cells.Close(Titles, () => Change(before.Id, made, stop)) with { Changes = differences };
+            return cells.Close(Titles, () => Change(before.Id, made, ct)) with { Changes = differences };
         }
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("rivers");
         return Task.CompletedTask;
@@ -103,9 +103,9 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
         return Task.FromResult<Act?>(null);
     }
 
-    private async Task<Act?> Change(string id, RiverReach made, CancellationToken stop)
+    private async Task<Act?> Change(string id, RiverReach made, CancellationToken ct)
     {
-        var row = await db.RiverReaches.SingleAsync(each => each.Id == id, stop);
+        var row = await db.RiverReaches.SingleAsync(each => each.Id == id, ct);
         (row.Water, row.Next, row.Line, row.Credit) = (made.Water, made.Next, made.Line, made.Credit);
         return null;
     }

@@ -36,7 +36,7 @@ internal sealed class RiverNetwork
         into = reaches.Values.Where(reach => reach.Row.Next is not null).ToLookup(reach => reach.Row.Next!);
     }
 
-    public static async Task<RiverNetwork> Read(RegistryDb db, CancellationToken stop) => new(await db.RiverReaches.AsNoTracking().ToListAsync(stop));
+    public static async Task<RiverNetwork> Read(RegistryDb db, CancellationToken ct) => new(await db.RiverReaches.AsNoTracking().ToListAsync(ct));
 
     /// <summary>A place on the water.</summary>
     /// <param name="Code">Its reach.</param>

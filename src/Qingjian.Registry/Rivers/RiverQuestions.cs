@@ -7,9 +7,9 @@ internal sealed class RiverQuestions(RegistryDb db) : IRivers
 {
     private RiverNetwork? read;
 
-    public async Task<WaterAbove?> Above(Coordinates place, double metres, CancellationToken stop)
+    public async Task<WaterAbove?> Above(Coordinates place, double metres, CancellationToken ct)
     {
-        var rivers = read ??= await RiverNetwork.Read(db, stop);
+        var rivers = read ??= await RiverNetwork.Read(db, ct);
         if (rivers.Find(place) is not { } spot)
             return null;
         var above = rivers.Above(spot, metres);
@@ -20,9 +20,9 @@ internal sealed class RiverQuestions(RegistryDb db) : IRivers
         );
     }
 
-    public async Task<IReadOnlyDictionary<string, PlaceOnRiver>> Along(IReadOnlyDictionary<string, Coordinates> places, CancellationToken stop)
+    public async Task<IReadOnlyDictionary<string, PlaceOnRiver>> Along(IReadOnlyDictionary<string, Coordinates> places, CancellationToken ct)
     {
-        var (rivers, found) = (read ??= await RiverNetwork.Read(db, stop), new Dictionary<string, PlaceOnRiver>());
+        var (rivers, found) = (read ??= await RiverNetwork.Read(db, ct), new Dictionary<string, PlaceOnRiver>());
         foreach (var (key, place) in places)
             if (rivers.Find(place) is { } spot)
                 found[key] = new(rivers.WaterOf(spot), rivers.ToEnd(spot));

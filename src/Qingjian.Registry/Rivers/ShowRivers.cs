@@ -16,9 +16,9 @@ internal static class ShowRivers
     );
 
     /// <param name="within">A ring of the map, see <see cref="Places.Reach"/>; null for no place.</param>
-    public static async Task<Ok<Rivers>> Handle(string? within, RegistryDb db, CancellationToken stop)
+    public static async Task<Ok<Rivers>> Handle(string? within, RegistryDb db, CancellationToken ct)
     {
-        var rows = await db.RiverReaches.AsNoTracking().OrderBy(row => row.Code).ToListAsync(stop);
+        var rows = await db.RiverReaches.AsNoTracking().OrderBy(row => row.Code).ToListAsync(ct);
         IReadOnlyDictionary<string, RiverNetwork.Stretch>? above = null;
         Refusal? why = null;
         if (Places.Reach.Read(within) is { } reach)

@@ -21,7 +21,7 @@ internal static class Upstream
         IReadOnlyDictionary<string, RiverNetwork.Stretch> above,
         RiverNetwork rivers,
         RegistryDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var outlets = await db
@@ -35,7 +35,7 @@ internal static class Upstream
                 Latitude = each.Outlet.Latitude ?? each.Source.Latitude,
             })
             .Where(each => each.Latitude != null)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // An outfall into a river is its own outlet.
         outlets.AddRange(
             await db
@@ -47,7 +47,7 @@ internal static class Upstream
                     e.Longitude,
                     e.Latitude,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         );
         return outlets
             .Select(outlet => (outlet.Owner, outlet.Name, At: new Coordinates(outlet.Longitude!.Value, outlet.Latitude!.Value)))

@@ -7,7 +7,7 @@ internal sealed class FindPeople(RegistryDb db) : ISourceSearch
 {
     public int Order => 30;
 
-    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken stop)
+    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
     {
         if (!db.Caller.May(Duty.ReadPeople) || text.Length < 2)
             return [];
@@ -30,9 +30,9 @@ internal sealed class FindPeople(RegistryDb db) : ISourceSearch
             }
         )
             .Take(most)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var offices = FindSources.PhoneOf(text) is { } digits
-            ? await db.Organisations.AsNoTracking().Where(o => o.Phone.Replace("-", "").EndsWith(digits)).OrderBy(o => o.Name).Take(most).ToListAsync(stop)
+            ? await db.Organisations.AsNoTracking().Where(o => o.Phone.Replace("-", "").EndsWith(digits)).OrderBy(o => o.Name).Take(most).ToListAsync(ct)
             : [];
         return
         [

@@ -11,7 +11,7 @@ internal static class SearchEndpoint
 
     public static void Map(IEndpointRouteBuilder app) => app.MapGet("/api/search", Handle).Requires(Duty.SignedIn).WithTags("search").WithSummary("全局搜索");
 
-    private static async Task<Ok<List<SearchHit>>> Handle(string? q, bool? matters, int? most, IEnumerable<ISourceSearch> rooms, CancellationToken stop)
+    private static async Task<Ok<List<SearchHit>>> Handle(string? q, bool? matters, int? most, IEnumerable<ISourceSearch> rooms, CancellationToken ct)
     {
         var text = Typed.Text(q);
         if (text.Length > LongestText)
@@ -20,7 +20,7 @@ internal static class SearchEndpoint
         if (text.Length == 0)
             return TypedResults.Ok(hits);
         foreach (var room in rooms.Where(r => matters != false || !r.FindsMatters).OrderBy(r => r.Order))
-            hits.AddRange(await room.Find(text, Math.Clamp(most ?? UsualOfARoom, 1, MostOfARoom), stop));
+            hits.AddRange(await room.Find(text, Math.Clamp(most ?? UsualOfARoom, 1, MostOfARoom), ct));
         return TypedResults.Ok(hits);
     }
 }

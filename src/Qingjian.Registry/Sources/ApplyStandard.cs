@@ -23,13 +23,13 @@ internal static class ApplyStandard
         RegistryDb db,
         DutiesCheck checks,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var ids = request.OutletIds.Distinct().ToList();
         if (ids.Count is 0 or > Most)
             return Refusal.OfField("standard-outlets", "outletIds", $"请选择1至{Most}个排放口。").ToProblem();
-        var outlets = await db.Outlets.Where(o => ids.Contains(o.Id)).OrderBy(o => o.Id).ToListAsync(stop);
+        var outlets = await db.Outlets.Where(o => ids.Contains(o.Id)).OrderBy(o => o.Id).ToListAsync(ct);
         if (outlets.Count < ids.Count)
             return Problems.NotFound();
         if (outlets.Exists(o => o.Medium != outlets[0].Medium))
@@ -40,7 +40,7 @@ internal static class ApplyStandard
         if (faults.GroupByField().FirstOrDefault() is { Key: { } field, Value: [var fault, ..] })
             return Refusal.OfField("standard-unfit", field[(field.IndexOf('.', StringComparison.Ordinal) + 1)..], fault).ToProblem();
 
-        var held = (await db.Standards.Where(s => ids.Contains(s.OutletId) && s.StandardNo == standard.StandardNo).ToListAsync(stop))
+        var held = (await db.Standards.Where(s => ids.Contains(s.OutletId) && s.StandardNo == standard.StandardNo).ToListAsync(ct))
             .Where(s => s.Until is null || s.Until >= standard.From)
             .ToLookup(s => s.OutletId);
         if (outlets.Find(o => held[o.Id].Any(s => s.Category != standard.Category || s.Units != standard.Units || s.Until is not null)) is { } other)
@@ -70,7 +70,7 @@ internal static class ApplyStandard
         }
         if (acts.Count == 0)
             return Refusal.OfField("standard-held", "from", "所选排放口在这一天已经执行这个标准；其中没有限值的因子，请在档案里登记许可限值。").ToProblem();
-        await db.CommitAll(acts, stop);
+        await db.CommitAll(acts, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Applied(acts.Count));
     }

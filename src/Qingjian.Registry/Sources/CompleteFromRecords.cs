@@ -21,11 +21,11 @@ internal static class CompleteFromRecords
         sources.MapPost("/incomplete/from-records", Handle).Requires(Duty.KeepSources).WithSummary("按已封存的检查笔录补全地址和法定代表人");
 
     /// <summary>By source, from its latest record that has anything to give.</summary>
-    public static async Task<Dictionary<string, Offer>> Offers(IEnumerable<Enterprise> sources, IRecordedParties records, CancellationToken stop)
+    public static async Task<Dictionary<string, Offer>> Offers(IEnumerable<Enterprise> sources, IRecordedParties records, CancellationToken ct)
     {
         var lacking = sources.Where(source => source.Address.Length == 0 || source.LegalRepresentative.Length == 0).ToDictionary(source => source.Id);
         Dictionary<string, Offer> offers = [];
-        foreach (var party in await records.Of([.. lacking.Keys], stop))
+        foreach (var party in await records.Of([.. lacking.Keys], ct))
         {
             var source = lacking[party.EnterpriseId];
             // The officers found another company there.
@@ -58,13 +58,13 @@ internal static class CompleteFromRecords
         RegistryDb db,
         IRecordedParties records,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.Ids.Count is 0 or > Most)
             return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Most} 家企业。").ToProblem();
-        var sources = await db.Enterprises.Where(source => request.Ids.Contains(source.Id) && source.MergedInto == null).ToListAsync(stop);
-        var offers = await Offers(sources, records, stop);
+        var sources = await db.Enterprises.Where(source => request.Ids.Contains(source.Id) && source.MergedInto == null).ToListAsync(ct);
+        var offers = await Offers(sources, records, ct);
         if (offers.Count == 0)
             return Refusal.Of("nothing-recorded", "所选企业的笔录里没有档案缺少的地址或者法定代表人，可能已经补全。请刷新列表。").ToProblem();
         foreach (var source in sources.Where(source => offers.ContainsKey(source.Id)))
@@ -72,7 +72,7 @@ internal static class CompleteFromRecords
             var offer = offers[source.Id];
             (source.Address, source.LegalRepresentative) = (offer.Address ?? source.Address, offer.LegalRepresentative ?? source.LegalRepresentative);
             var act = new Act("source.edit", "source", source.Id, $"按笔录{offer.Record}补全企业{source.Name}");
-            await db.Commit(act.Tell(new SourceChanged(source.Id, null, null)), stop);
+            await db.Commit(act.Tell(new SourceChanged(source.Id, null, null)), ct);
         }
         live.Raise("sources");
         return TypedResults.Ok(new Answer(offers.Count));

@@ -21,10 +21,10 @@ internal sealed class Conditions(IEnumerable<ISourceConditions> rooms, EntryLaw 
             _ => kinds.HasOutlets(kind) ? Operating : Registered,
         };
 
-    public async Task<Func<string, EnterpriseState, string, SourceCondition>> Of(IReadOnlyCollection<string> ids, CancellationToken stop)
+    public async Task<Func<string, EnterpriseState, string, SourceCondition>> Of(IReadOnlyCollection<string> ids, CancellationToken ct)
     {
-        var worst = await rooms.Worst(ids, stop);
-        var (kinds, silent) = (law.Now, await office.HasNoLoggers(stop) ? Operating : Unknown);
+        var worst = await rooms.Worst(ids, ct);
+        var (kinds, silent) = (law.Now, await office.HasNoLoggers(ct) ? Operating : Unknown);
         return (id, state, kind) => state == EnterpriseState.Operating && kinds.HasOutlets(kind) ? worst.GetValueOrDefault(id, silent) : Of(state, kind, kinds);
     }
 }

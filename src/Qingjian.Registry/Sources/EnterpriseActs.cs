@@ -22,18 +22,18 @@ internal static class EnterpriseActs
         RegistryDb db,
         EnterpriseCheck checks,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request, db.Caller.Division, faults, notes);
-        form = await Doubles(form, null, db, faults, notes, stop);
+        form = await Doubles(form, null, db, faults, notes, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         var made = Make(form, db.Now);
         db.Enterprises.Add(made);
-        await db.Commit(new Act("source.register", "source", made.Id, $"登记企业{made.Name}").Tell(new SourceChanged(made.Id, null, null)), stop);
+        await db.Commit(new Act("source.register", "source", made.Id, $"登记企业{made.Name}").Tell(new SourceChanged(made.Id, null, null)), ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
     }
@@ -46,24 +46,24 @@ internal static class EnterpriseActs
         MoveSource move,
         StationSnapshot stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, stop) is not { } row)
+        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row)
             return Problems.NotFound();
         if (row.Merged() is { } merged)
             return merged.ToProblem();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request with { Kind = request.Kind ?? row.Kind }, db.Caller.Division, faults, notes, stored: row);
-        form = await Doubles(form with { LegalName = form.LegalName ?? row.LegalName }, row, db, faults, notes, stop);
+        form = await Doubles(form with { LegalName = form.LegalName ?? row.LegalName }, row, db, faults, notes, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Entry(row).Property(e => e.Version).OriginalValue = request.Version;
         var title = TitleOf(row, form);
-        await Change(row, form, db, move, stop);
-        await db.Commit(new Act("source.edit", "source", id, title).Tell(new SourceChanged(id, null, null)), stop);
-        await stations.RefreshOf(id, stop);
+        await Change(row, form, db, move, ct);
+        await db.Commit(new Act("source.edit", "source", id, title).Tell(new SourceChanged(id, null, null)), ct);
+        await stations.RefreshOf(id, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, notes));
     }
@@ -81,12 +81,12 @@ internal static class EnterpriseActs
     }
 
     /// <summary>Puts a checked form into a registered enterprise; the caller commits.</summary>
-    internal static async Task Change(Enterprise row, EnterpriseForm form, RegistryDb db, MoveSource move, CancellationToken stop)
+    internal static async Task Change(Enterprise row, EnterpriseForm form, RegistryDb db, MoveSource move, CancellationToken ct)
     {
         var (from, name) = (row.Division, row.Name);
         Put(form, row);
-        await move.Renamed(name, row, stop);
-        await move.Corrected(from, row, stop);
+        await move.Renamed(name, row, ct);
+        await move.Corrected(from, row, ct);
         db.Entry(row).State = EntityState.Modified;
     }
 
@@ -97,17 +97,17 @@ internal static class EnterpriseActs
         RegistryDb db,
         List<Refusal> faults,
         List<FormNote> notes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var self = stored?.Id;
         if (form.CreditCode is { } code)
         {
-            var others = (await SisterPlants.Of(code, db, stop)).FindAll(e => e.Id != self);
+            var others = (await SisterPlants.Of(code, db, ct)).FindAll(e => e.Id != self);
             return SisterPlants.Check(form, others, db.Caller.Division, stored?.CreditCode != code, faults, notes);
         }
         if (
-            (await db.Enterprises.Where(e => e.Id != self).Select(e => e.Name).ToListAsync(stop)).Exists(name =>
+            (await db.Enterprises.Where(e => e.Id != self).Select(e => e.Name).ToListAsync(ct)).Exists(name =>
                 Typed.NameKey(name) == Typed.NameKey(form.Name)
             )
         )

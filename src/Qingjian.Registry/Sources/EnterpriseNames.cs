@@ -6,10 +6,10 @@ internal sealed class EnterpriseNames(RegistryDb db) : IEnterpriseNames
     // The one search asks for each of its lists.
     private readonly Dictionary<string, List<string>> renamed = [];
 
-    public Task<string?> Of(string enterpriseId, CancellationToken stop) =>
-        db.Enterprises.Where(e => e.Id == enterpriseId).Select(e => (string?)e.Name).FirstOrDefaultAsync(stop);
+    public Task<string?> Of(string enterpriseId, CancellationToken ct) =>
+        db.Enterprises.Where(e => e.Id == enterpriseId).Select(e => (string?)e.Name).FirstOrDefaultAsync(ct);
 
-    public async Task<IReadOnlyList<string>> RenamedTo(string text, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> RenamedTo(string text, CancellationToken ct)
     {
         if (!db.Caller.May(Duty.ReadSources))
             return [];
@@ -17,6 +17,6 @@ internal sealed class EnterpriseNames(RegistryDb db) : IEnterpriseNames
             return known;
         var pattern = Listing.Contains(text.ToLowerInvariant());
         var found = db.Enterprises.Where(e => e.AlsoFoundBy != "" && !EF.Functions.Like(e.AlsoFoundBy, pattern, "\\"));
-        return renamed[text] = await found.Saying(new ListQuery(text), e => e.Name).Select(e => e.Id).ToListAsync(stop);
+        return renamed[text] = await found.Saying(new ListQuery(text), e => e.Name).Select(e => e.Id).ToListAsync(ct);
     }
 }

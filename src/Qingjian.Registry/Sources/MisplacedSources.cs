@@ -22,7 +22,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
         "区划待核对的企业",
         Duty.ReadSources,
         ("source.misplaced-export", "list", "sources"),
-        (ListQuery query, MisplacedSources misplaced, CancellationToken stop) => misplaced.All(query, stop)
+        (ListQuery query, MisplacedSources misplaced, CancellationToken ct) => misplaced.All(query, ct)
     )
     {
         County = row => row.Division,
@@ -41,7 +41,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
     }
 
     /// <summary>Those of the caller's area, by name.</summary>
-    public async Task<List<Row>> All(ListQuery query, CancellationToken stop)
+    public async Task<List<Row>> All(ListQuery query, CancellationToken ct)
     {
         var placed = await db
             .Enterprises.In(query.Division)
@@ -57,7 +57,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
                 Longitude = each.Longitude!.Value,
                 Latitude = each.Latitude!.Value,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. from source in placed
@@ -81,27 +81,27 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
         MoveSource move,
         StationSnapshot stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.Ids.Count is 0 or > Most)
             return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Most} 家企业。").ToProblem();
-        var rows = (await misplaced.All(new(), stop)).FindAll(row => request.Ids.Contains(row.Id));
+        var rows = (await misplaced.All(new(), ct)).FindAll(row => request.Ids.Contains(row.Id));
         if (rows.Count == 0)
             return Refusal.Of("none-misplaced", "所选企业已经不用核对，请刷新列表。").ToProblem();
         if (!request.Keep && rows.Find(row => !DivisionPaths.Holds(db.Caller.DivisionCode, row.Found)) is { } foreign)
             return Refusal.Of("beyond-area", $"{foreign.Name}的坐标在{foreign.FoundName}，不在您的管辖范围内，请交上一级办理。").ToProblem();
         foreach (var row in rows)
         {
-            var source = await db.Enterprises.SingleAsync(each => each.Id == row.Id, stop);
+            var source = await db.Enterprises.SingleAsync(each => each.Id == row.Id, ct);
             if (request.Keep)
                 source.Note = $"{source.Note}\n{Confirmed}".Trim();
             else
                 source.Division = row.Found;
-            await move.Corrected(row.Division, source, stop);
+            await move.Corrected(row.Division, source, ct);
             var said = request.Keep ? $"核实企业{row.Name}仍属{row.DivisionName}" : $"按坐标把企业{row.Name}由{row.DivisionName}改到{row.FoundName}";
-            await db.Commit(new Act("source.edit", "source", row.Id, said).Tell(new SourceChanged(row.Id, null, null)), stop);
-            await stations.RefreshOf(row.Id, stop);
+            await db.Commit(new Act("source.edit", "source", row.Id, said).Tell(new SourceChanged(row.Id, null, null)), ct);
+            await stations.RefreshOf(row.Id, ct);
         }
         live.Raise("sources");
         return TypedResults.NoContent();

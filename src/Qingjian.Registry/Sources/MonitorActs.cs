@@ -31,17 +31,17 @@ internal static class MonitorActs
         SecretBox secrets,
         StationSnapshot stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, stop) is not { } owner)
+        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } owner)
             return Problems.NotFound();
         if (owner.Merged() is { } merged)
             return merged.ToProblem();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = MonitorCheck.Check(request.Monitor, isNew: true, faults, notes);
-        await Doubles(form, null, stations, db, faults, stop);
+        await Doubles(form, null, stations, db, faults, ct);
         Binding? binding = null;
         var made = Make(form, owner.Id, owner.Division, secrets, faults.Count == 0);
         if (request.OutletId is { } outletId)
@@ -53,7 +53,7 @@ internal static class MonitorActs
                 OutletId = outletId,
                 From = request.From ?? db.Today,
             };
-            await CheckBinding(binding, made, db, faults, stop);
+            await CheckBinding(binding, made, db, faults, ct);
         }
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
@@ -65,9 +65,9 @@ internal static class MonitorActs
             new Act("monitor.register", "monitor", made.Id, $"登记数采仪{made.Mn}")
                 .Tell(new MonitorRegistered(made.Id, made.Mn))
                 .Tell(new SourceChanged(id, binding?.OutletId, made.Id)),
-            stop
+            ct
         );
-        await stations.RefreshOf(id, stop);
+        await stations.RefreshOf(id, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
     }
@@ -80,18 +80,18 @@ internal static class MonitorActs
         SecretBox secrets,
         StationSnapshot stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, stop) is not { } row)
+        if (await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, ct) is not { } row)
             return Problems.NotFound();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = MonitorCheck.Check(request, isNew: false, faults, notes);
-        await Doubles(form, id, stations, db, faults, stop);
+        await Doubles(form, id, stations, db, faults, ct);
         if (form.SuccessorId == id)
             faults.Add("successorId", "设备不能由自己接替。");
-        else if (form.SuccessorId is { } successor && !await db.Monitors.AnyAsync(m => m.Id == successor && m.EnterpriseId == row.EnterpriseId, stop))
+        else if (form.SuccessorId is { } successor && !await db.Monitors.AnyAsync(m => m.Id == successor && m.EnterpriseId == row.EnterpriseId, ct))
             faults.Add("successorId", "接替设备须是同一企业已登记的设备。");
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
@@ -103,10 +103,10 @@ internal static class MonitorActs
         var lastDay = row.State == MonitorState.Active ? null : form.LastDay;
         if (lastDay is { } last)
         {
-            var bindings = await db.Bindings.Where(b => b.MonitorId == id).ToListAsync(stop);
+            var bindings = await db.Bindings.Where(b => b.MonitorId == id).ToListAsync(ct);
             var latest = bindings.Exists(b => b.Until is null) ? null : bindings.Max(b => b.Until);
             foreach (var binding in bindings.FindAll(b => b.Until == latest || b.Until > last))
-                await EndOn(last, binding, row, "lastDay", db, faults, notes, stop);
+                await EndOn(last, binding, row, "lastDay", db, faults, notes, ct);
             if (faults.Join() is { } unended)
                 return unended.ToProblem();
         }
@@ -116,8 +116,8 @@ internal static class MonitorActs
         var act = new Act("monitor.edit", "monitor", id, $"修改数采仪{row.Mn}{ended}").Tell(new SourceChanged(row.EnterpriseId!, null, id));
         if (registered)
             act.Tell(new MonitorRegistered(id, row.Mn));
-        await db.Commit(act, stop);
-        await stations.RefreshOf(row.EnterpriseId!, stop);
+        await db.Commit(act, ct);
+        await stations.RefreshOf(row.EnterpriseId!, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, notes));
     }
@@ -128,10 +128,10 @@ internal static class MonitorActs
         RegistryDb db,
         StationSnapshot stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, stop) is not { } monitor)
+        if (await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, ct) is not { } monitor)
             return Problems.NotFound();
         List<Refusal> faults = [];
         var binding = new Binding
@@ -144,7 +144,7 @@ internal static class MonitorActs
             From = request.From,
             Until = request.Until,
         };
-        await CheckBinding(binding, monitor, db, faults, stop);
+        await CheckBinding(binding, monitor, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;
@@ -154,9 +154,9 @@ internal static class MonitorActs
             new Act("monitor.bind", "monitor", id, $"数采仪{monitor.Mn}自{binding.From:yyyy-MM-dd}起绑定排放口").Tell(
                 new SourceChanged(monitor.EnterpriseId!, binding.OutletId, id)
             ),
-            stop
+            ct
         );
-        await stations.RefreshOf(monitor.EnterpriseId!, stop);
+        await stations.RefreshOf(monitor.EnterpriseId!, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(binding.Id, monitor.Version, []));
     }
@@ -168,17 +168,17 @@ internal static class MonitorActs
         RegistryDb db,
         StationSnapshot stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var monitor = await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, stop);
-        if (monitor is null || await db.Bindings.SingleOrDefaultAsync(b => b.Id == bindingId && b.MonitorId == id, stop) is not { } binding)
+        var monitor = await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, ct);
+        if (monitor is null || await db.Bindings.SingleOrDefaultAsync(b => b.Id == bindingId && b.MonitorId == id, ct) is not { } binding)
             return Problems.NotFound();
         if (request.Until < binding.From)
             return Refusal.OfField("binding-days", "until", "终止日期早于绑定起始日期，请核对。").ToProblem();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
-        await EndOn(request.Until, binding, monitor, "until", db, faults, notes, stop);
+        await EndOn(request.Until, binding, monitor, "until", db, faults, notes, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;
@@ -187,9 +187,9 @@ internal static class MonitorActs
             new Act("monitor.unbind", "monitor", id, $"数采仪{monitor.Mn}于{request.Until:yyyy-MM-dd}终止绑定").Tell(
                 new SourceChanged(monitor.EnterpriseId!, binding.OutletId, id)
             ),
-            stop
+            ct
         );
-        await stations.RefreshOf(monitor.EnterpriseId!, stop);
+        await stations.RefreshOf(monitor.EnterpriseId!, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(bindingId, monitor.Version, notes));
     }
@@ -203,7 +203,7 @@ internal static class MonitorActs
         RegistryDb db,
         List<Refusal> faults,
         List<FormNote> notes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (last < binding.From)
@@ -211,26 +211,26 @@ internal static class MonitorActs
             faults.Add(field, $"日期早于绑定起始日期（{binding.From:yyyy-MM-dd}），请核对。");
             return;
         }
-        var later = await db.Bindings.Where(b => b.OutletId == binding.OutletId && b.Record == binding.Record && b.From > binding.From).ToListAsync(stop);
+        var later = await db.Bindings.Where(b => b.OutletId == binding.OutletId && b.Record == binding.Record && b.From > binding.From).ToListAsync(ct);
         var next = later.Where(b => b.MonitorId == monitor.SuccessorId && b.Codes.SequenceEqual(binding.Codes)).MinBy(b => b.From);
         var before = binding.Until;
         binding.Until = last;
         // A binding that the same logger has left for another one is not the successor's.
-        var movedOn = await db.Bindings.AnyAsync(b => b.MonitorId == monitor.Id && b.From > last, stop);
-        var successor = movedOn || last == DateOnly.MaxValue ? null : await db.Monitors.SingleOrDefaultAsync(m => m.Id == monitor.SuccessorId, stop);
+        var movedOn = await db.Bindings.AnyAsync(b => b.MonitorId == monitor.Id && b.From > last, ct);
+        var successor = movedOn || last == DateOnly.MaxValue ? null : await db.Monitors.SingleOrDefaultAsync(m => m.Id == monitor.SuccessorId, ct);
         if (last > before)
-            await CheckBinding(binding, monitor, db, faults, stop, field, [successor is null ? null : next?.Id]);
+            await CheckBinding(binding, monitor, db, faults, ct, field, [successor is null ? null : next?.Id]);
         if (successor is null || (next is null && later.Count > 0))
         {
             if (binding.Record && later.Count == 0)
                 notes.Add(new(field, "此后没有设备接替这项绑定，不再判定，也不会有断线督办；仍需监测的，请绑定新设备。"));
             return;
         }
-        var spares = await db.Bindings.Where(b => b.MonitorId == successor.Id && b.OutletId == binding.OutletId && !b.Record).ToListAsync(stop);
+        var spares = await db.Bindings.Where(b => b.MonitorId == successor.Id && b.OutletId == binding.OutletId && !b.Record).ToListAsync(ct);
         var formerSpare = spares.Find(b => b.From == before && b.Until == before && b.Codes.SequenceEqual(binding.Codes));
         var taken = next ?? Like(binding, successor, binding.Record);
         taken.From = last.AddDays(1);
-        await CheckBinding(taken, successor, db, faults, stop, field, [binding.Id, formerSpare?.Id]);
+        await CheckBinding(taken, successor, db, faults, ct, field, [binding.Id, formerSpare?.Id]);
         if (faults.Count > 0)
             return;
         if (next is null)
@@ -241,7 +241,7 @@ internal static class MonitorActs
         var spare = Like(binding, successor, ofRecord: false);
         List<Refusal> clashes = [];
         (spare.From, spare.Until) = (last, last);
-        await CheckBinding(spare, successor, db, clashes, stop, field, [taken.Id, formerSpare?.Id]);
+        await CheckBinding(spare, successor, db, clashes, ct, field, [taken.Id, formerSpare?.Id]);
         if (binding.Record && clashes.Count == 0)
             db.Bindings.Add(spare);
         notes.Add(new(field, $"数采仪{successor.Mn}自{taken.From:yyyy-MM-dd}起接替，已收到的小时值随即补判。"));
@@ -258,16 +258,16 @@ internal static class MonitorActs
         };
 
     /// <summary>An MN stands once, over all areas.</summary>
-    internal static async Task Doubles(MonitorForm form, string? self, IStations stations, RegistryDb db, List<Refusal> faults, CancellationToken stop)
+    internal static async Task Doubles(MonitorForm form, string? self, IStations stations, RegistryDb db, List<Refusal> faults, CancellationToken ct)
     {
         if (stations.Find(form.Mn) is { EnterpriseId: Station.NoEnterprise })
             faults.Add("mn", $"MN {form.Mn}已登记在环境质量监测点位，同一MN不能重复登记。");
-        if (!await db.Monitors.IgnoreQueryFilters().AnyAsync(m => m.Mn == form.Mn && m.Id != self, stop))
+        if (!await db.Monitors.IgnoreQueryFilters().AnyAsync(m => m.Mn == form.Mn && m.Id != self, ct))
             return;
         var seen = await db
             .Monitors.Where(m => m.Mn == form.Mn)
             .Join(db.Enterprises, m => m.EnterpriseId, e => e.Id, (m, e) => e.Name)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         faults.Add("mn", seen is null ? $"MN {form.Mn}已由其他地区登记，请核对设备。" : $"MN {form.Mn}已登记在“{seen}”，同一MN不能重复登记。");
     }
 
@@ -277,12 +277,12 @@ internal static class MonitorActs
         Monitor monitor,
         RegistryDb db,
         List<Refusal> faults,
-        CancellationToken stop,
+        CancellationToken ct,
         string field = "from",
         List<string?>? exceptIds = null
     )
     {
-        if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == binding.OutletId && o.EnterpriseId == monitor.EnterpriseId, stop) is not { } outlet)
+        if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == binding.OutletId && o.EnterpriseId == monitor.EnterpriseId, ct) is not { } outlet)
         {
             faults.Add("outletId", "请选择该企业的排放口。");
             return;
@@ -295,7 +295,7 @@ internal static class MonitorActs
             .Bindings.IgnoreQueryFilters()
             .AsNoTracking()
             .Where(b => (b.OutletId == binding.OutletId && b.Record || b.MonitorId == binding.MonitorId) && b.Id != binding.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var other in others.Where(o => o.From <= (binding.Until ?? DateOnly.MaxValue) && binding.From <= (o.Until ?? DateOnly.MaxValue)))
         {
             var shares = other.Codes.Count == 0 || binding.Codes.Count == 0 || other.Codes.Intersect(binding.Codes).Any();

@@ -27,37 +27,37 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
         (row.SealedKeyBefore, row.KeySince) = (null, null);
     }
 
-    public async Task<bool> Want(Station station, bool atOnce, CancellationToken stop)
+    public async Task<bool> Want(Station station, bool atOnce, CancellationToken ct)
     {
-        if (await Find(station, stop) is not { } row || !Is(row.SealedKey, station.Key.Span))
+        if (await Find(station, ct) is not { } row || !Is(row.SealedKey, station.Key.Span))
             return false;
         (row.KeyWantedBy, row.KeyTries) = (db.Caller.Name, atOnce ? 0 : row.KeyTries);
-        return await Commit(row, "monitor.key.want", $"要求更换数采仪{row.Mn}的密钥", stop);
+        return await Commit(row, "monitor.key.want", $"要求更换数采仪{row.Mn}的密钥", ct);
     }
 
-    public async Task<bool> Cancel(Station station, CancellationToken stop)
+    public async Task<bool> Cancel(Station station, CancellationToken ct)
     {
-        if (await Find(station, stop) is not { KeyWantedBy: not null } row)
+        if (await Find(station, ct) is not { KeyWantedBy: not null } row)
             return false;
         row.KeyWantedBy = null;
-        return await Commit(row, "monitor.key.cancel", $"取消更换数采仪{row.Mn}的密钥", stop);
+        return await Commit(row, "monitor.key.cancel", $"取消更换数采仪{row.Mn}的密钥", ct);
     }
 
-    public async Task<bool> StateSharing(Station station, bool isShared, CancellationToken stop)
+    public async Task<bool> StateSharing(Station station, bool isShared, CancellationToken ct)
     {
-        if (await Find(station, stop) is not { } row)
+        if (await Find(station, ct) is not { } row)
             return false;
         row.KeyShared = isShared;
-        return await Commit(row, "monitor.key.sharing", $"确认数采仪{row.Mn}的密钥{(isShared ? "与其他平台共用" : "仅本平台使用")}", stop);
+        return await Commit(row, "monitor.key.sharing", $"确认数采仪{row.Mn}的密钥{(isShared ? "与其他平台共用" : "仅本平台使用")}", ct);
     }
 
-    public async Task<bool> Offer(Station station, ReadOnlyMemory<byte> key, CancellationToken stop)
+    public async Task<bool> Offer(Station station, ReadOnlyMemory<byte> key, CancellationToken ct)
     {
-        if (await Find(station, stop) is not { } row)
+        if (await Find(station, ct) is not { } row)
             return false;
         if (!Is(row.SealedKey, station.Key.Span) || !Is(row.SealedKeyNext, station.KeyNext.Span) || row.KeySentAt != station.KeySentAt)
         {
-            await stations.RefreshOf(station.EnterpriseId, stop);
+            await stations.RefreshOf(station.EnterpriseId, ct);
             return false;
         }
         if (!Is(row.SealedKeyNext, key.Span))
@@ -66,25 +66,25 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
             row.SealedKeyNext = secrets.Seal(Convert.ToHexString(key.Span));
         }
         (row.KeySentAt, row.KeyTries) = (db.Now, row.KeyTries + 1);
-        return await Commit(row, "monitor.key.offer", $"保存将要下发给数采仪{row.Mn}的新密钥", stop);
+        return await Commit(row, "monitor.key.offer", $"保存将要下发给数采仪{row.Mn}的新密钥", ct);
     }
 
-    public async Task<bool> Confirm(Station station, ReadOnlyMemory<byte> key, CancellationToken stop)
+    public async Task<bool> Confirm(Station station, ReadOnlyMemory<byte> key, CancellationToken ct)
     {
-        if (await Find(station, stop) is not { SealedKeyNext: { } next } row || !Is(next, key.Span))
+        if (await Find(station, ct) is not { SealedKeyNext: { } next } row || !Is(next, key.Span))
             return false;
         row.SealedKeyNext = null;
         Use(row, next);
-        return await Commit(row, "monitor.key.confirm", $"数采仪{row.Mn}启用新密钥", stop);
+        return await Commit(row, "monitor.key.confirm", $"数采仪{row.Mn}启用新密钥", ct);
     }
 
-    public async Task<bool> RetireKeyBefore(Station station, CancellationToken stop)
+    public async Task<bool> RetireKeyBefore(Station station, CancellationToken ct)
     {
-        if (await Find(station, stop) is not { SealedKeyBefore: { } before } row || !Is(row.SealedKey, station.Key.Span))
+        if (await Find(station, ct) is not { SealedKeyBefore: { } before } row || !Is(row.SealedKey, station.Key.Span))
             return false;
         Retire(row, before);
         row.SealedKeyBefore = null;
-        return await Commit(row, "monitor.key.retire", $"数采仪{row.Mn}已用新密钥上报，停用上一把密钥", stop);
+        return await Commit(row, "monitor.key.retire", $"数采仪{row.Mn}已用新密钥上报，停用上一把密钥", ct);
     }
 
     // The key before stays good until the logger has changed over.
@@ -120,14 +120,14 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
         }
     }
 
-    private Task<Monitor?> Find(Station station, CancellationToken stop) => db.Monitors.SingleOrDefaultAsync(row => row.Id == station.MonitorId, stop);
+    private Task<Monitor?> Find(Station station, CancellationToken ct) => db.Monitors.SingleOrDefaultAsync(row => row.Id == station.MonitorId, ct);
 
-    private async Task<bool> Commit(Monitor row, string kind, string title, CancellationToken stop)
+    private async Task<bool> Commit(Monitor row, string kind, string title, CancellationToken ct)
     {
         try
         {
             db.Entry(row).State = EntityState.Modified;
-            await db.Commit(new Act(kind, "monitor", row.Id, title), stop);
+            await db.Commit(new Act(kind, "monitor", row.Id, title), ct);
         }
         catch (DbUpdateConcurrencyException)
         {

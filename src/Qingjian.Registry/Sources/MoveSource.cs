@@ -12,7 +12,7 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
     );
 
     /// <summary>After its file was changed, or a change was taken back.</summary>
-    public async Task Corrected(string from, Enterprise source, CancellationToken stop)
+    public async Task Corrected(string from, Enterprise source, CancellationToken ct)
     {
         if (from == source.Division)
             return;
@@ -24,42 +24,42 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
         await Move(db.Ratings);
         // Within a county its bureau still sees the rest, and a list that only adds townships stays quick.
         if (from[..6] != source.Division[..6])
-            await Run(from, source, stop);
+            await Run(from, source, ct);
 
         // By the context, so that the file can be read as it stood before.
         async Task Move<T>(IQueryable<T> parts)
             where T : class, IScoped, IOfEnterprise
         {
-            foreach (var part in await parts.Where(part => part.EnterpriseId == source.Id).ToListAsync(stop))
+            foreach (var part in await parts.Where(part => part.EnterpriseId == source.Id).ToListAsync(ct))
                 db.Entry(part).Property(nameof(IScoped.Division)).CurrentValue = source.Division;
         }
     }
 
     /// <summary>Its posts, and the accounts that are named after it, take its new name.</summary>
-    public async Task Renamed(string from, Enterprise source, CancellationToken stop)
+    public async Task Renamed(string from, Enterprise source, CancellationToken ct)
     {
         if (from == source.Name)
             return;
-        await db.BeginAct(stop);
+        await db.BeginAct(ct);
         await db.Database.ExecuteSqlAsync(
             $"UPDATE registry_post SET organisation_name = {source.Name} WHERE enterprise_id = {source.Id} AND organisation_name = {from}",
-            stop
+            ct
         );
         await db.Database.ExecuteSqlAsync(
             $"""
             UPDATE registry_account SET display_name = {source.Name}
             WHERE display_name = {from} AND person_id IN (SELECT person_id FROM registry_post WHERE enterprise_id = {source.Id})
             """,
-            stop
+            ct
         );
     }
 
     /// <summary>Called once the file names its new area, and everything names the file.</summary>
-    public async Task Run(string from, Enterprise source, CancellationToken stop)
+    public async Task Run(string from, Enterprise source, CancellationToken ct)
     {
         if (from == source.Division)
             return;
-        await db.BeginAct(stop);
+        await db.BeginAct(ct);
         foreach (var room in rooms.Append(Own))
         {
             foreach (var table in room.Plain.Concat(room.Living))
@@ -72,13 +72,13 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
         var (name, within) = (divisions.NameOf(both), $"{DivisionScope.Prefix(both)}%");
         await db.Database.ExecuteSqlAsync(
             $"UPDATE registry_post SET division = {both}, division_name = {name} WHERE enterprise_id = {source.Id} AND division LIKE {within}",
-            stop
+            ct
         );
 
         Task Move(string table, string rows)
         {
             var update = $"UPDATE {table} SET division = {{0}} WHERE division <> {{0}} AND {rows}";
-            return db.Database.ExecuteSqlRawAsync(update, [source.Division, source.Id], stop);
+            return db.Database.ExecuteSqlRawAsync(update, [source.Division, source.Id], ct);
         }
     }
 

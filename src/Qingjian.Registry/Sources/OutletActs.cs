@@ -21,22 +21,22 @@ internal static class OutletActs
         RegistryDb db,
         OutletCheck checks,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, stop) is not { } owner)
+        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } owner)
             return Problems.NotFound();
         if (owner.Merged() is { } merged)
             return merged.ToProblem();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request, owner.Division, db.Today, faults, notes);
-        await Doubles(form, id, null, db, faults, stop);
+        await Doubles(form, id, null, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         var made = Make(form, owner.Id, owner.Division);
         db.Outlets.Add(made);
-        await db.Commit(new Act("outlet.register", "outlet", made.Id, $"登记排放口{made.Code} {made.Name}").Tell(new SourceChanged(id, made.Id, null)), stop);
+        await db.Commit(new Act("outlet.register", "outlet", made.Id, $"登记排放口{made.Code} {made.Name}").Tell(new SourceChanged(id, made.Id, null)), ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
     }
@@ -48,24 +48,24 @@ internal static class OutletActs
         OutletCheck checks,
         StationSnapshot stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == id, stop) is not { } row)
+        if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == id, ct) is not { } row)
             return Problems.NotFound();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         if (request.Medium != row.Medium)
             faults.Add("medium", "介质不能更改：历史数据依它解释。请关闭此排放口，另行登记。");
         var form = checks.Check(request, row.Division, db.Today, faults, notes);
-        await Doubles(form, row.EnterpriseId!, id, db, faults, stop);
+        await Doubles(form, row.EnterpriseId!, id, db, faults, ct);
         if (faults.Join() is { } refusal)
             return refusal.ToProblem();
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
         Put(form, row);
         db.Entry(row).State = EntityState.Modified;
-        await db.Commit(new Act("outlet.edit", "outlet", id, $"修改排放口{row.Code} {row.Name}").Tell(new SourceChanged(row.EnterpriseId!, id, null)), stop);
-        await stations.RefreshOf(row.EnterpriseId!, stop);
+        await db.Commit(new Act("outlet.edit", "outlet", id, $"修改排放口{row.Code} {row.Name}").Tell(new SourceChanged(row.EnterpriseId!, id, null)), ct);
+        await stations.RefreshOf(row.EnterpriseId!, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, notes));
     }
@@ -77,10 +77,10 @@ internal static class OutletActs
         DutiesCheck checks,
         StationSnapshot stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == id, stop) is not { } row)
+        if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == id, ct) is not { } row)
             return Problems.NotFound();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
@@ -90,10 +90,10 @@ internal static class OutletActs
 
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
         db.Entry(row).State = EntityState.Modified;
-        var before = await db.Factors.Where(f => f.OutletId == id).ToListAsync(stop);
+        var before = await db.Factors.Where(f => f.OutletId == id).ToListAsync(ct);
         db.Factors.RemoveRange(before);
-        db.Standards.RemoveRange(await db.Standards.Where(s => s.OutletId == id).ToListAsync(stop));
-        db.Limits.RemoveRange(await db.Limits.Where(l => l.OutletId == id).ToListAsync(stop));
+        db.Standards.RemoveRange(await db.Standards.Where(s => s.OutletId == id).ToListAsync(ct));
+        db.Limits.RemoveRange(await db.Limits.Where(l => l.OutletId == id).ToListAsync(ct));
         db.Factors.AddRange(
             form.Factors.Select(
                 (f, at) =>
@@ -116,16 +116,16 @@ internal static class OutletActs
             new Act("outlet.duties", "outlet", id, $"登记{row.Code}的因子{form.Factors.Count}项、标准{form.Standards.Count}项、限值{form.Limits.Count}条")
                 .Enter("config", form)
                 .Tell(new SourceChanged(row.EnterpriseId!, id, null)),
-            stop
+            ct
         );
-        await stations.RefreshOf(row.EnterpriseId!, stop);
+        await stations.RefreshOf(row.EnterpriseId!, ct);
         live.Raise("sources");
         return TypedResults.Ok(new Saved(id, row.Version, notes));
     }
 
-    internal static async Task Doubles(OutletForm form, string enterprise, string? self, RegistryDb db, List<Refusal> faults, CancellationToken stop)
+    internal static async Task Doubles(OutletForm form, string enterprise, string? self, RegistryDb db, List<Refusal> faults, CancellationToken ct)
     {
-        if (await db.Outlets.AnyAsync(o => o.EnterpriseId == enterprise && o.Code == form.Code && o.Id != self, stop))
+        if (await db.Outlets.AnyAsync(o => o.EnterpriseId == enterprise && o.Code == form.Code && o.Id != self, ct))
             faults.Add("code", $"该企业已有编号为{form.Code}的排放口。");
     }
 

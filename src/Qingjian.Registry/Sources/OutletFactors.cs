@@ -5,14 +5,14 @@ namespace Qingjian.Registry.Sources;
 /// <summary>按报文登记因子.</summary>
 internal sealed class OutletFactors(RegistryDb db, ISourceRules rules, LiveSignals live) : IOutletFactors
 {
-    public async Task<int> Take(IReadOnlyCollection<SentFactor> sent, bool confirmed, CancellationToken stop)
+    public async Task<int> Take(IReadOnlyCollection<SentFactor> sent, bool confirmed, CancellationToken ct)
     {
         var byOutlet = sent.ToLookup(factor => factor.OutletId);
         var ids = byOutlet.Select(each => each.Key).ToList();
         db.ChangeTracker.Clear();
-        var registered = (await db.Factors.Where(f => ids.Contains(f.OutletId)).ToListAsync(stop)).ToLookup(f => f.OutletId);
+        var registered = (await db.Factors.Where(f => ids.Contains(f.OutletId)).ToListAsync(ct)).ToLookup(f => f.OutletId);
         List<Act> acts = [];
-        foreach (var outlet in await db.Outlets.Where(o => ids.Contains(o.Id)).OrderBy(o => o.Id).ToListAsync(stop))
+        foreach (var outlet in await db.Outlets.Where(o => ids.Contains(o.Id)).OrderBy(o => o.Id).ToListAsync(ct))
         {
             var taken = Put(byOutlet[outlet.Id], [.. registered[outlet.Id]], confirmed);
             if (taken.Count == 0)
@@ -28,7 +28,7 @@ internal sealed class OutletFactors(RegistryDb db, ISourceRules rules, LiveSigna
         }
         if (acts.Count == 0)
             return 0;
-        await db.CommitAll(acts, stop);
+        await db.CommitAll(acts, ct);
         live.Raise("sources");
         return acts.Count;
     }

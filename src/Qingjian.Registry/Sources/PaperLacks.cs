@@ -28,7 +28,7 @@ internal sealed class Lacking
 internal sealed class PaperLacks(RegistryDb db, EntryLaw law)
 {
     /// <summary>Each such source that the caller may see, complete ones too.</summary>
-    public async Task<IQueryable<Lacking>> All(CancellationToken stop)
+    public async Task<IQueryable<Lacking>> All(CancellationToken ct)
     {
         var shared = await db
             .Enterprises.IgnoreQueryFilters()
@@ -36,19 +36,19 @@ internal sealed class PaperLacks(RegistryDb db, EntryLaw law)
             .GroupBy(e => e.CreditCode)
             .Where(same => same.Count() > 1)
             .Select(same => same.Key)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return Of(db.Enterprises, shared);
     }
 
     /// <summary>What is lacking of one.</summary>
-    public async Task<List<string>> Of(Enterprise source, CancellationToken stop) => (await Find(source, stop))?.Words() ?? [];
+    public async Task<List<string>> Of(Enterprise source, CancellationToken ct) => (await Find(source, ct))?.Words() ?? [];
 
     /// <summary>The same as a row; null for a source that cannot be a party.</summary>
-    public async Task<Lacking?> Find(Enterprise source, CancellationToken stop)
+    public async Task<Lacking?> Find(Enterprise source, CancellationToken ct)
     {
         var (id, code) = (source.Id, source.CreditCode);
-        var shares = code is not null && await db.Enterprises.IgnoreQueryFilters().AnyAsync(e => e.CreditCode == code && e.Id != id, stop);
-        return await Of(db.Enterprises.Where(e => e.Id == id), shares ? [code] : []).SingleOrDefaultAsync(stop);
+        var shares = code is not null && await db.Enterprises.IgnoreQueryFilters().AnyAsync(e => e.CreditCode == code && e.Id != id, ct);
+        return await Of(db.Enterprises.Where(e => e.Id == id), shares ? [code] : []).SingleOrDefaultAsync(ct);
     }
 
     /// <summary>Those that lack something.</summary>

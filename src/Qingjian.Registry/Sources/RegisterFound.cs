@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Sources;
 [StoredName("RegisterFound", Title = "为排查发现的污染源建档")]
 internal sealed class RegisterFound(RegistryDb db, LiveSignals live) : IHear<SourceFound>
 {
-    public async Task Hear(SourceFound fact, CancellationToken stop)
+    public async Task Hear(SourceFound fact, CancellationToken ct)
     {
         db.Enterprises.Add(
             new Enterprise
@@ -28,7 +28,7 @@ internal sealed class RegisterFound(RegistryDb db, LiveSignals live) : IHear<Sou
                 CreatedAt = db.Now,
             }
         );
-        await db.Commit(new Act("source.register", "source", fact.Id, $"排查发现，登记{fact.Name}").Tell(new SourceChanged(fact.Id, null, null)), stop);
+        await db.Commit(new Act("source.register", "source", fact.Id, $"排查发现，登记{fact.Name}").Tell(new SourceChanged(fact.Id, null, null)), ct);
         live.Raise("sources");
     }
 }

@@ -10,8 +10,8 @@ internal static class SisterPlants
     public const string IfAnother = "如果是同一单位的另一个厂区，请填写它自己的排污许可证编号，或者写明不同的名称和地址。";
 
     /// <summary>The sources of a credit code in all areas.</summary>
-    public static async Task<List<Enterprise>> Of(string? code, RegistryDb db, CancellationToken stop) =>
-        code is null ? [] : await db.Enterprises.IgnoreQueryFilters().AsNoTracking().Where(e => e.CreditCode == code).OrderBy(e => e.Id).ToListAsync(stop);
+    public static async Task<List<Enterprise>> Of(string? code, RegistryDb db, CancellationToken ct) =>
+        code is null ? [] : await db.Enterprises.IgnoreQueryFilters().AsNoTracking().Where(e => e.CreditCode == code).OrderBy(e => e.Id).ToListAsync(ct);
 
     /// <summary>Refuses a double. A further plant is accepted with a note, and takes the name of the company from its sisters.</summary>
     /// <param name="form">Checked form.</param>

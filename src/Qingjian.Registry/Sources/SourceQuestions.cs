@@ -7,71 +7,71 @@ namespace Qingjian.Registry.Sources;
 /// <summary>Answers other rooms about sources.</summary>
 internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, PaperLacks lacks) : ISources
 {
-    public async Task<SourceEnterprise?> Enterprise(string id, CancellationToken stop) =>
-        await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, stop) switch
+    public async Task<SourceEnterprise?> Enterprise(string id, CancellationToken ct) =>
+        await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) switch
         {
-            { MergedInto: { } into } => await Enterprise(into, stop),
+            { MergedInto: { } into } => await Enterprise(into, ct),
             { } found => Card(found),
             null => null,
         };
 
-    public async Task<IReadOnlyDictionary<string, SourceEnterprise>> Enterprises(IReadOnlyCollection<string> ids, CancellationToken stop) =>
-        await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, Card, stop);
+    public async Task<IReadOnlyDictionary<string, SourceEnterprise>> Enterprises(IReadOnlyCollection<string> ids, CancellationToken ct) =>
+        await db.Enterprises.AsNoTracking().Where(e => ids.Contains(e.Id)).ToDictionaryAsync(e => e.Id, Card, ct);
 
-    public async Task<IReadOnlySet<string>> IdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken stop)
+    public async Task<IReadOnlySet<string>> IdleOn(IReadOnlyCollection<string> ids, DateOnly day, CancellationToken ct)
     {
         var idle = db.Enterprises.Where(e => ids.Contains(e.Id) && e.State != EnterpriseState.Operating);
-        var states = (await db.AsOf(idle, ids, BeijingTime.StartOf(day), stop)).Concat(await db.AsOf(idle, ids, BeijingTime.EndOf(day), stop));
+        var states = (await db.AsOf(idle, ids, BeijingTime.StartOf(day), ct)).Concat(await db.AsOf(idle, ids, BeijingTime.EndOf(day), ct));
         return states.Where(e => e.State != EnterpriseState.Operating).Select(e => e.Id).ToHashSet();
     }
 
-    public async Task<SourceEnterprise?> EnterpriseByCreditCode(string creditCode, CancellationToken stop) =>
-        await PlantsOf(creditCode, stop) is [var only] ? only : null;
+    public async Task<SourceEnterprise?> EnterpriseByCreditCode(string creditCode, CancellationToken ct) =>
+        await PlantsOf(creditCode, ct) is [var only] ? only : null;
 
-    public async Task<IReadOnlyList<SourceEnterprise>> PlantsOf(string creditCode, CancellationToken stop) =>
-        (await db.Enterprises.AsNoTracking().Where(e => e.CreditCode == creditCode).OrderBy(e => e.Id).ToListAsync(stop)).ConvertAll(Card);
+    public async Task<IReadOnlyList<SourceEnterprise>> PlantsOf(string creditCode, CancellationToken ct) =>
+        (await db.Enterprises.AsNoTracking().Where(e => e.CreditCode == creditCode).OrderBy(e => e.Id).ToListAsync(ct)).ConvertAll(Card);
 
-    public async Task<IReadOnlyList<string>> AllPlantIds(string creditCode, CancellationToken stop) =>
-        await db.Enterprises.IgnoreQueryFilters().Where(e => e.CreditCode == creditCode).Select(e => e.Id).ToListAsync(stop);
+    public async Task<IReadOnlyList<string>> AllPlantIds(string creditCode, CancellationToken ct) =>
+        await db.Enterprises.IgnoreQueryFilters().Where(e => e.CreditCode == creditCode).Select(e => e.Id).ToListAsync(ct);
 
-    public async Task<bool> HasPlantName(string id, CancellationToken stop) =>
-        await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, stop) is { } source
-        && (source.LegalName.Length > 0 ? source.LegalName != source.Name : await lacks.Find(source, stop) is { LegalName: true });
+    public async Task<bool> HasPlantName(string id, CancellationToken ct) =>
+        await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is { } source
+        && (source.LegalName.Length > 0 ? source.LegalName != source.Name : await lacks.Find(source, ct) is { LegalName: true });
 
-    public async Task<IReadOnlyList<string>> PhonesOf(string? id, string text, CancellationToken stop) =>
+    public async Task<IReadOnlyList<string>> PhonesOf(string? id, string text, CancellationToken ct) =>
         await db
             .Enterprises.IgnoreQueryFilters()
             .Where(e => e.ContactPhone != "" && (e.Id == id || text.Contains(e.Name)))
             .Select(e => e.ContactPhone)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
-    public async Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken stop) =>
+    public async Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken ct) =>
         await db.Shared(
             "all sources",
             async () =>
-                await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).OrderBy(e => e.Name).AsAsyncEnumerable().Select(Card).ToListAsync(stop),
-            stop
+                await db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).OrderBy(e => e.Name).AsAsyncEnumerable().Select(Card).ToListAsync(ct),
+            ct
         );
 
-    public async Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken stop) =>
-        await db.Enterprises.Where(e => e.MergedInto == null).Select(e => new { e.Id, e.Industry }).ToDictionaryAsync(e => e.Id, e => e.Industry, stop);
+    public async Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken ct) =>
+        await db.Enterprises.Where(e => e.MergedInto == null).Select(e => new { e.Id, e.Industry }).ToDictionaryAsync(e => e.Id, e => e.Industry, ct);
 
     // Beyond some thousands it is quicker to read all than to name them.
-    public async Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken stop) =>
+    public async Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken ct) =>
         await (ids.Count > 5_000 ? db.Enterprises : db.Enterprises.Where(e => ids.Contains(e.Id)))
             .Select(e => new { e.Id, e.Industry })
-            .ToDictionaryAsync(e => e.Id, e => e.Industry, stop);
+            .ToDictionaryAsync(e => e.Id, e => e.Industry, ct);
 
-    public async Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken stop)
+    public async Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken ct)
     {
         var (bottom, top, left, right) = Square(place, metres);
         var found = db
             .Enterprises.AsNoTracking()
             .Where(e => e.MergedInto == null && e.Latitude >= bottom && e.Latitude <= top && e.Longitude >= left && e.Longitude <= right);
-        return (await found.OrderBy(e => e.Name).ToListAsync(stop)).ConvertAll(Card);
+        return (await found.OrderBy(e => e.Name).ToListAsync(ct)).ConvertAll(Card);
     }
 
-    public async Task<IReadOnlyList<SourceOutlet>> OutletsAround(Coordinates place, double metres, Medium medium, CancellationToken stop)
+    public async Task<IReadOnlyList<SourceOutlet>> OutletsAround(Coordinates place, double metres, Medium medium, CancellationToken ct)
     {
         var (bottom, top, left, right) = Square(place, metres);
         var found =
@@ -82,7 +82,7 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
                 (o.Latitude >= bottom && o.Latitude <= top && o.Longitude >= left && o.Longitude <= right)
                 || (e.Latitude >= bottom && e.Latitude <= top && e.Longitude >= left && e.Longitude <= right)
             select o;
-        return await Cards(found).ToListAsync(stop);
+        return await Cards(found).ToListAsync(ct);
     }
 
     private static (double Bottom, double Top, double Left, double Right) Square(Coordinates place, double metres)
@@ -93,12 +93,12 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
         return (place.Latitude - north, place.Latitude + north, place.Longitude - east, place.Longitude + east);
     }
 
-    public async Task<IReadOnlySet<string>> KeyUnits(CancellationToken stop) => await Listings.KeyUnits.Of(db).Select(e => e.Id).ToHashSetAsync(stop);
+    public async Task<IReadOnlySet<string>> KeyUnits(CancellationToken ct) => await Listings.KeyUnits.Of(db).Select(e => e.Id).ToHashSetAsync(ct);
 
-    public async Task<List<WorkingSource>> WorkingKeyUnits(string? division, CancellationToken stop) =>
-        [.. (await Working(Listings.KeyUnits.Of(db), division, stop)).OrderBy(unit => unit.Name, StringComparer.Ordinal)];
+    public async Task<List<WorkingSource>> WorkingKeyUnits(string? division, CancellationToken ct) =>
+        [.. (await Working(Listings.KeyUnits.Of(db), division, ct)).OrderBy(unit => unit.Name, StringComparer.Ordinal)];
 
-    public Task<IReadOnlyList<CountedRow>> CountKeyUnits(string? division, RowFields fields, IReadOnlyCollection<string?> apart, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> CountKeyUnits(string? division, RowFields fields, IReadOnlyCollection<string?> apart, CancellationToken ct)
     {
         var each = fields.Has(nameof(CountedRow.EnterpriseId));
         return Operating(Listings.KeyUnits.Of(db), division)
@@ -111,62 +111,62 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
             .ToCounted(
                 fields.And(RowFields.Named(nameof(CountedRow.EnterpriseId))),
                 e => new CountedRow(e.Name, $"/sources/{e.Id}", e.Division, null) { EnterpriseId = e.Id },
-                stop
+                ct
             );
     }
 
-    public Task<List<WorkingSource>> Working(string? division, CancellationToken stop) =>
-        Working(db.Enterprises.Where(e => e.MergedInto == null), division, stop);
+    public Task<List<WorkingSource>> Working(string? division, CancellationToken ct) =>
+        Working(db.Enterprises.Where(e => e.MergedInto == null), division, ct);
 
-    private static Task<List<WorkingSource>> Working(IQueryable<Enterprise> all, string? division, CancellationToken stop) =>
-        Operating(all, division).Select(e => new WorkingSource(e.Id, e.Name, e.Division, e.Industry)).ToListAsync(stop);
+    private static Task<List<WorkingSource>> Working(IQueryable<Enterprise> all, string? division, CancellationToken ct) =>
+        Operating(all, division).Select(e => new WorkingSource(e.Id, e.Name, e.Division, e.Industry)).ToListAsync(ct);
 
     private static IQueryable<Enterprise> Operating(IQueryable<Enterprise> all, string? division) =>
         all.Where(e => e.State == EnterpriseState.Operating).In(division);
 
-    public Task<bool> IsKeyUnit(string enterpriseId, CancellationToken stop) => Listings.KeyUnits.Of(db).AnyAsync(e => e.Id == enterpriseId, stop);
+    public Task<bool> IsKeyUnit(string enterpriseId, CancellationToken ct) => Listings.KeyUnits.Of(db).AnyAsync(e => e.Id == enterpriseId, ct);
 
-    public async Task<SourceOutlet?> Outlet(string id, CancellationToken stop) => (await Outlets([id], stop)).GetValueOrDefault(id);
+    public async Task<SourceOutlet?> Outlet(string id, CancellationToken ct) => (await Outlets([id], ct)).GetValueOrDefault(id);
 
-    public async Task<IReadOnlyDictionary<string, SourceOutlet>> Outlets(IReadOnlyCollection<string> ids, CancellationToken stop) =>
-        await Cards(db.Outlets.Where(o => ids.Contains(o.Id))).ToDictionaryAsync(o => o.Id, stop);
+    public async Task<IReadOnlyDictionary<string, SourceOutlet>> Outlets(IReadOnlyCollection<string> ids, CancellationToken ct) =>
+        await Cards(db.Outlets.Where(o => ids.Contains(o.Id))).ToDictionaryAsync(o => o.Id, ct);
 
-    public async Task<IReadOnlyList<SourceOutlet>> OutletsOf(string enterpriseId, CancellationToken stop) =>
-        await Cards(db.Outlets.Where(o => o.EnterpriseId == enterpriseId).OrderBy(o => o.Code)).ToListAsync(stop);
+    public async Task<IReadOnlyList<SourceOutlet>> OutletsOf(string enterpriseId, CancellationToken ct) =>
+        await Cards(db.Outlets.Where(o => o.EnterpriseId == enterpriseId).OrderBy(o => o.Code)).ToListAsync(ct);
 
-    public async Task<Owners> Owners(CancellationToken stop)
+    public async Task<Owners> Owners(CancellationToken ct)
     {
-        var all = (await db.Enterprises.AsNoTracking().ToListAsync(stop)).ToDictionary(e => e.Id);
+        var all = (await db.Enterprises.AsNoTracking().ToListAsync(ct)).ToDictionary(e => e.Id);
         var cards = all.Values.Where(e => e.MergedInto is null).ToDictionary(e => e.Id, Card);
         return new(
             cards.Values,
-            await Cards(db.Outlets).ToListAsync(stop),
+            await Cards(db.Outlets).ToListAsync(ct),
             all.Values.Where(e => e.MergedInto is not null).Select(e => (e.Name, Now: cards.GetValueOrDefault(Now(e)))).Where(e => e.Now is not null)!
         );
 
         string Now(Enterprise e) => e.MergedInto is { } into ? (all.TryGetValue(into, out var next) ? Now(next) : into) : e.Id;
     }
 
-    public async Task<IReadOnlyList<SourceOutlet>> AllOutlets(CancellationToken stop) =>
-        await Cards(db.Outlets.Where(o => !o.Closed).OrderBy(o => o.Id)).ToListAsync(stop);
+    public async Task<IReadOnlyList<SourceOutlet>> AllOutlets(CancellationToken ct) =>
+        await Cards(db.Outlets.Where(o => !o.Closed).OrderBy(o => o.Id)).ToListAsync(ct);
 
-    public async Task<IReadOnlyList<SourceOutlet>> MonitoredOutlets(CancellationToken stop) =>
-        await Cards(db.Outlets.Where(o => !o.Closed && Bound.Contains(o.Id)).OrderBy(o => o.Id)).ToListAsync(stop);
+    public async Task<IReadOnlyList<SourceOutlet>> MonitoredOutlets(CancellationToken ct) =>
+        await Cards(db.Outlets.Where(o => !o.Closed && Bound.Contains(o.Id)).OrderBy(o => o.Id)).ToListAsync(ct);
 
-    public async Task<IReadOnlyList<string>> OutletsUnder(Func<string, bool> standard, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> OutletsUnder(Func<string, bool> standard, CancellationToken ct)
     {
-        var wanted = (await db.Standards.IgnoreQueryFilters().Select(s => s.StandardNo).Distinct().ToListAsync(stop)).Where(standard).ToList();
+        var wanted = (await db.Standards.IgnoreQueryFilters().Select(s => s.StandardNo).Distinct().ToListAsync(ct)).Where(standard).ToList();
         var under = db.Standards.Where(s => wanted.Contains(s.StandardNo)).Select(s => s.OutletId);
-        return await db.Outlets.Where(o => !o.Closed && under.Contains(o.Id)).Select(o => o.Id).ToListAsync(stop);
+        return await db.Outlets.Where(o => !o.Closed && under.Contains(o.Id)).Select(o => o.Id).ToListAsync(ct);
     }
 
-    public async Task<OutletDuties?> DutiesOf(string outletId, DateOnly day, CancellationToken stop) =>
-        (await DutiesOf([outletId], day, stop)).GetValueOrDefault(outletId);
+    public async Task<OutletDuties?> DutiesOf(string outletId, DateOnly day, CancellationToken ct) =>
+        (await DutiesOf([outletId], day, ct)).GetValueOrDefault(outletId);
 
-    public async Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken stop) =>
-        await FromDutyRows(outletIds, (outlet, factors, standards, limits) => Duties(outlet, day, factors, standards, limits), stop);
+    public async Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken ct) =>
+        await FromDutyRows(outletIds, (outlet, factors, standards, limits) => Duties(outlet, day, factors, standards, limits), ct);
 
-    public async Task<IReadOnlyDictionary<string, List<OutletDuties>>> DutiesOverTime(IReadOnlyCollection<string> outletIds, CancellationToken stop) =>
+    public async Task<IReadOnlyDictionary<string, List<OutletDuties>>> DutiesOverTime(IReadOnlyCollection<string> outletIds, CancellationToken ct) =>
         await FromDutyRows(
             outletIds,
             (outlet, factors, standards, limits) =>
@@ -179,36 +179,36 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
                     .Order()
                     .Select(day => Duties(outlet, day, factors, standards, limits))
                     .ToList(),
-            stop
+            ct
         );
 
     private async Task<Dictionary<string, T>> FromDutyRows<T>(
         IReadOnlyCollection<string> outletIds,
         Func<SourceOutlet, IEnumerable<Factor>, IEnumerable<OutletStandard>, IEnumerable<OutletLimit>, T> make,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var outlets = await Cards(db.Outlets.Where(o => outletIds.Contains(o.Id))).ToListAsync(stop);
-        var factors = await db.Factors.AsNoTracking().Where(f => outletIds.Contains(f.OutletId)).OrderBy(f => f.Order).ThenBy(f => f.Code).ToListAsync(stop);
-        var standards = await db.Standards.AsNoTracking().Where(s => outletIds.Contains(s.OutletId)).ToListAsync(stop);
-        var limits = await db.Limits.AsNoTracking().Where(l => outletIds.Contains(l.OutletId)).ToListAsync(stop);
+        var outlets = await Cards(db.Outlets.Where(o => outletIds.Contains(o.Id))).ToListAsync(ct);
+        var factors = await db.Factors.AsNoTracking().Where(f => outletIds.Contains(f.OutletId)).OrderBy(f => f.Order).ThenBy(f => f.Code).ToListAsync(ct);
+        var standards = await db.Standards.AsNoTracking().Where(s => outletIds.Contains(s.OutletId)).ToListAsync(ct);
+        var limits = await db.Limits.AsNoTracking().Where(l => outletIds.Contains(l.OutletId)).ToListAsync(ct);
         var (factorsOf, standardsOf, limitsOf) = (factors.ToLookup(f => f.OutletId), standards.ToLookup(s => s.OutletId), limits.ToLookup(l => l.OutletId));
         return outlets.ToDictionary(o => o.Id, o => make(o, factorsOf[o.Id], standardsOf[o.Id], limitsOf[o.Id]));
     }
 
-    public async Task<IReadOnlyList<string>> FactorCodes(CancellationToken stop) =>
-        await db.Factors.Select(factor => factor.Code).Distinct().OrderBy(code => code).ToListAsync(stop);
+    public async Task<IReadOnlyList<string>> FactorCodes(CancellationToken ct) =>
+        await db.Factors.Select(factor => factor.Code).Distinct().OrderBy(code => code).ToListAsync(ct);
 
-    public async Task<IReadOnlyDictionary<string, OutletDuties>> MonitoredDuties(DateOnly day, CancellationToken stop) =>
-        await DutiesOf(await db.Outlets.Where(o => !o.Closed && Bound.Contains(o.Id)).Select(o => o.Id).ToListAsync(stop), day, stop);
+    public async Task<IReadOnlyDictionary<string, OutletDuties>> MonitoredDuties(DateOnly day, CancellationToken ct) =>
+        await DutiesOf(await db.Outlets.Where(o => !o.Closed && Bound.Contains(o.Id)).Select(o => o.Id).ToListAsync(ct), day, ct);
 
-    public async Task<(IReadOnlyList<Medium> Media, IReadOnlyList<string> Standards)> MonitoredUnder(DateOnly day, CancellationToken stop)
+    public async Task<(IReadOnlyList<Medium> Media, IReadOnlyList<string> Standards)> MonitoredUnder(DateOnly day, CancellationToken ct)
     {
         var outlets = db.Outlets.IgnoreQueryFilters().Where(o => !o.Closed && Bound.Contains(o.Id));
         var standards = db
             .Standards.IgnoreQueryFilters()
             .Where(s => outlets.Any(o => o.Id == s.OutletId) && s.From <= day && (s.Until == null || s.Until >= day));
-        return (await outlets.Select(o => o.Medium).Distinct().ToListAsync(stop), await standards.Select(s => s.StandardNo).Distinct().ToListAsync(stop));
+        return (await outlets.Select(o => o.Medium).Distinct().ToListAsync(ct), await standards.Select(s => s.StandardNo).Distinct().ToListAsync(ct));
     }
 
     private IQueryable<string> Bound => db.Bindings.Select(binding => binding.OutletId);

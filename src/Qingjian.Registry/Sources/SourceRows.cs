@@ -16,15 +16,15 @@ internal sealed record SourceRows(
 )
 {
     /// <summary>Null when the source was not registered then.</summary>
-    public static async Task<SourceRows?> Read(RegistryDb db, string id, DateTimeOffset? moment, CancellationToken stop)
+    public static async Task<SourceRows?> Read(RegistryDb db, string id, DateTimeOffset? moment, CancellationToken ct)
     {
-        if (await db.AsOf(db.Enterprises.Where(e => e.Id == id), [id], moment, stop) is not [var enterprise])
+        if (await db.AsOf(db.Enterprises.Where(e => e.Id == id), [id], moment, ct) is not [var enterprise])
             return null;
-        var outlets = await db.AsOf(db.Outlets.Where(o => o.EnterpriseId == id), [id], moment, stop);
+        var outlets = await db.AsOf(db.Outlets.Where(o => o.EnterpriseId == id), [id], moment, ct);
         List<string> mine = [.. outlets.Select(o => o.Id)];
-        var factors = await db.AsOf(db.Factors.Where(f => mine.Contains(f.OutletId)), mine, moment, stop);
-        var standards = await db.AsOf(db.Standards.Where(s => mine.Contains(s.OutletId)), mine, moment, stop);
-        var limits = await db.AsOf(db.Limits.Where(l => mine.Contains(l.OutletId)), mine, moment, stop);
+        var factors = await db.AsOf(db.Factors.Where(f => mine.Contains(f.OutletId)), mine, moment, ct);
+        var standards = await db.AsOf(db.Standards.Where(s => mine.Contains(s.OutletId)), mine, moment, ct);
+        var limits = await db.AsOf(db.Limits.Where(l => mine.Contains(l.OutletId)), mine, moment, ct);
         return new(
             enterprise,
             [.. outlets.OrderBy(o => o.Closed).ThenBy(o => o.Code, StringComparer.Ordinal)],

@@ -7,10 +7,10 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
 {
     private const string Import = "/sources/import?kind=enterprises";
 
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var sources = await lacks.All(stop);
-        var (all, incomplete) = (await sources.CountAsync(stop), await PaperLacks.Incomplete(sources).CountAsync(stop));
+        var sources = await lacks.All(ct);
+        var (all, incomplete) = (await sources.CountAsync(ct), await PaperLacks.Incomplete(sources).CountAsync(ct));
         if (all == 0)
             return
             [
@@ -27,7 +27,7 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
                     ]
                 ),
             ];
-        OpeningLack[] elsewhere = (await misplaced.All(new(), stop)).Count is > 0 and var count
+        OpeningLack[] elsewhere = (await misplaced.All(new(), ct)).Count is > 0 and var count
             ?
             [
                 new(

@@ -8,14 +8,14 @@ internal sealed class SourcesOverview(RegistryDb db) : IOverviewSource
 {
     public int Order => 20;
 
-    public async Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken stop)
+    public async Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken ct)
     {
         var enterprises = await db
             .Enterprises.AsNoTracking()
             .Where(e => e.Division.StartsWith(area))
             .GroupBy(e => e.State)
             .Select(g => new { g.Key, Count = g.Count() })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var all = enterprises.Sum(e => e.Count);
         var running = enterprises.Where(e => e.Key == EnterpriseState.Operating).Sum(e => e.Count);
         return

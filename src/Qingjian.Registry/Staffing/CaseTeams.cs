@@ -38,7 +38,7 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
 
     public int WarningDays => options.Value.CertificateWarningDays;
 
-    public Task<StaffRoll> Roll(CancellationToken stop) => StaffRoll.Read(db, signIn, bars, stop);
+    public Task<StaffRoll> Roll(CancellationToken ct) => StaffRoll.Read(db, signIn, bars, ct);
 
     /// <summary>Each bureau and branch, and each team of an area that has neither.</summary>
     public List<CaseCover.UnitView> Cover(StaffRoll roll, IReadOnlyList<CaseCover.Member> members) =>
@@ -108,7 +108,7 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
     }
 
     /// <summary>Work beside cases that none of these people does in the caller's area.</summary>
-    public async Task<List<OpeningLack>> Unstaffed(StaffRoll roll, IReadOnlyList<CaseCover.Member> members, CancellationToken stop)
+    public async Task<List<OpeningLack>> Unstaffed(StaffRoll roll, IReadOnlyList<CaseCover.Member> members, CancellationToken ct)
     {
         // The administrator of one county does not stand for the whole.
         var seats = members
@@ -117,7 +117,7 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
                 roll.LiesIn(seat.Division) || (!Accounts.Administrators.Contains(seat.Role) && seat.Division.StartsWith(roll.Scope, StringComparison.Ordinal))
             );
         var duties = seats.Where(seat => !seat.Unapproved).SelectMany(seat => Duties.Of(seat.Role)).ToHashSet();
-        if (await office.HasNoLoggers(stop))
+        if (await office.HasNoLoggers(ct))
             duties.Add(Duty.ManageMonitors);
         return [.. Beside.Where(work => !duties.Contains(work.Duty)).Select(work => new OpeningLack(work.Title, work.Why, Import, Page, Duty.ManagePeople))];
     }
@@ -133,9 +133,9 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
                 && roll.PostsOf(account.PersonId).Any(post => Accounts.OfPeople.Contains(post.Role))
             );
 
-    public async Task<CaseTeam?> Best(CancellationToken stop)
+    public async Task<CaseTeam?> Best(CancellationToken ct)
     {
-        var roll = await Roll(stop);
+        var roll = await Roll(ct);
         if (Best(Cover(roll, Members(roll, []))) is not { } unit)
             return null;
         return new(unit.ShortName, unit.Division, Enum.GetValues<TrialStage>().ToDictionary(stage => stage, Names), unit.LastDay);
@@ -144,9 +144,9 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
             [.. unit.Parts.Single(part => part.Part == PartOf(stage)).Holders.Where(holder => holder.Chosen).Select(holder => holder.Name)];
     }
 
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var roll = await Roll(stop);
+        var roll = await Roll(ct);
         var members = Members(roll, []);
         var units = Cover(roll, members);
         var best = Best(units);
@@ -189,7 +189,7 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
             );
         if (Loose(roll, []) is > 0 and var loose)
             lacks.Add(new($"{loose}个账号没有连到人员档案", "派给本人的任务到不了这些账号。", "关联人员", "/accounts?state=loose", Duty.ManagePeople));
-        lacks.AddRange(await Unstaffed(roll, members, stop));
+        lacks.AddRange(await Unstaffed(roll, members, ct));
         var ready = units.Count(unit => unit.Missing == 0);
         var summary =
             ready > 0

@@ -51,24 +51,24 @@ internal static class InviteEnterprises
         Accounts accounts,
         FirstPasswords passwords,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var ids = request.EnterpriseIds.Distinct().ToList();
         if (ids.Count is 0 or > FirstPasswords.Most)
             return Refusal.OfField("slips-count", "enterpriseIds", $"请选择1至{FirstPasswords.Most}家企业。").ToProblem();
-        var firms = await Open(db).Where(e => ids.Contains(e.Id)).OrderBy(e => e.Division).ThenBy(e => e.Name).ToListAsync(stop);
+        var firms = await Open(db).Where(e => ids.Contains(e.Id)).OrderBy(e => e.Division).ThenBy(e => e.Name).ToListAsync(ct);
         if (firms.Count < ids.Count)
             return Problems.NotFound();
         foreach (var firm in firms)
-            await signIn.ClaimUnique(["signer", firm.Id], stop);
-        var signers = await Signers(signIn, stop);
+            await signIn.ClaimUnique(["signer", firm.Id], ct);
+        var signers = await Signers(signIn, ct);
         if (firms.Find(firm => signers.ContainsKey(firm.Id)) is { } known)
             return Refusal.Of("enterprise-invited", $"{known.Name}已经有账号。请刷新后重新选择；口令条丢失的，用“重发口令条”。").ToProblem();
-        using var turn = await HashingLine.Enter(stop);
+        using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Problems.Make429();
-        var (names, slips) = (await UserNames.Read(signIn, stop), new List<PasswordSlip>());
+        var (names, slips) = (await UserNames.Read(signIn, ct), new List<PasswordSlip>());
         foreach (var firm in firms)
         {
             var post = new Post
@@ -84,21 +84,21 @@ internal static class InviteEnterprises
                 Since = db.Today,
             };
             var made = await accounts.Create(names.ForEnterprise(firm.Name, firm.CreditCode), password: null, post.PersonId, firm.Name);
-            if (!made.Try(out var account, out var why) || !(await accounts.Give(post, stop)).Try(out _, out why))
+            if (!made.Try(out var account, out var why) || !(await accounts.Give(post, ct)).Try(out _, out why))
                 return why.ToProblem();
-            slips.Add(await passwords.Draw(account, [post], stop));
+            slips.Add(await passwords.Draw(account, [post], ct));
         }
         await signIn.CommitAll(
             [.. slips.Select(slip => new Act("account.create", "account", slip.AccountId, $"为{slip.Name}开通企业账号 {slip.UserName}"))],
-            stop
+            ct
         );
         return TypedResults.Ok(slips);
     }
 
     // The tabs depend on the accounts, which lie in another context.
-    private static async Task<Tabbed<Enterprise>> Found(RegistryDb db, SignInDb signIn, CancellationToken stop)
+    private static async Task<Tabbed<Enterprise>> Found(RegistryDb db, SignInDb signIn, CancellationToken ct)
     {
-        var signers = await Signers(signIn, stop);
+        var signers = await Signers(signIn, ct);
         List<string> invited = [.. signers.Values.Where(each => each.MustChange).Select(each => each.EnterpriseId)],
             inUse = [.. signers.Keys.Except(invited)];
         var tabs = new Tabs<Enterprise>
@@ -110,9 +110,9 @@ internal static class InviteEnterprises
         return new(Open(db), tabs);
     }
 
-    private static async Task<List<Row>> Dress(List<Enterprise> firms, SignInDb signIn, IDivisions divisions, CancellationToken stop)
+    private static async Task<List<Row>> Dress(List<Enterprise> firms, SignInDb signIn, IDivisions divisions, CancellationToken ct)
     {
-        var signers = await Signers(signIn, stop);
+        var signers = await Signers(signIn, ct);
         return firms.ConvertAll(firm =>
         {
             var signer = signers.GetValueOrDefault(firm.Id);
@@ -131,7 +131,7 @@ internal static class InviteEnterprises
             .Where(e => e.MergedInto == null && e.State != EnterpriseState.Closed && (e.Kind == Enterprise.Ordinary || e.CreditCode != null));
 
     // Of several, one who has chosen his password.
-    private static async Task<Dictionary<string, Signer>> Signers(SignInDb db, CancellationToken stop)
+    private static async Task<Dictionary<string, Signer>> Signers(SignInDb db, CancellationToken ct)
     {
         var found =
             from post in db.HeldOn(db.Today)
@@ -139,6 +139,6 @@ internal static class InviteEnterprises
             where post.Role == Role.Enterprise && post.EnterpriseId != null && !account.Disabled
             orderby account.MustChange, account.Id
             select new Signer(post.EnterpriseId!, account.Id, account.UserName!, account.MustChange);
-        return (await found.ToListAsync(stop)).DistinctBy(signer => signer.EnterpriseId).ToDictionary(signer => signer.EnterpriseId);
+        return (await found.ToListAsync(ct)).DistinctBy(signer => signer.EnterpriseId).ToDictionary(signer => signer.EnterpriseId);
     }
 }

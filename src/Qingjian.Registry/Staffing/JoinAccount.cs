@@ -15,50 +15,50 @@ internal static class JoinAccount
         RegistryDb registry,
         Accounts accounts,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
+        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Problems.NotFound();
-        var done = request.PersonId is { } person ? await Join(account, person, db, registry, accounts, stop) : await Part(account, registry, accounts, stop);
+        var done = request.PersonId is { } person ? await Join(account, person, db, registry, accounts, ct) : await Part(account, registry, accounts, ct);
         if (!done.Try(out var act, out var why))
             return why.ToProblem();
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
 
-    private static async Task<Outcome<Act>> Join(Account account, string personId, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken stop)
+    private static async Task<Outcome<Act>> Join(Account account, string personId, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken ct)
     {
-        if (await registry.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == personId, stop) is not { } person)
+        if (await registry.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == personId, ct) is not { } person)
             return Refusal.OfField("join-person", "personId", "请选择管辖范围内的人员。");
-        if (await registry.People.IgnoreQueryFilters().AnyAsync(p => p.Id == account.PersonId, stop))
+        if (await registry.People.IgnoreQueryFilters().AnyAsync(p => p.Id == account.PersonId, ct))
             return Refusal.Of("join-joined", "这个账号已经连着人员档案，不能再连另一份。");
-        await db.ClaimUnique(["account", personId], stop);
-        if (await db.Accounts.AnyAsync(other => other.PersonId == personId, stop))
+        await db.ClaimUnique(["account", personId], ct);
+        if (await db.Accounts.AnyAsync(other => other.PersonId == personId, ct))
             return Refusal.OfField("account-exists", "personId", $"{person.Name}已经有账号。一人只用一个账号，请把岗位授予那个账号，再停用这一个。");
-        if (!(await db.Posts.Where(post => post.PersonId == account.PersonId).Select(post => post.Role).ToListAsync(stop)).TrueForAll(PostWords.Has))
+        if (!(await db.Posts.Where(post => post.PersonId == account.PersonId).Select(post => post.Role).ToListAsync(ct)).TrueForAll(PostWords.Has))
             return Refusal.Of("join-outside", "企业和其他机关的账号不连本单位的人员档案。");
         if (!db.Caller.Is(account.PersonId) && Accounts.IsNamesake(db.Caller, personId, person.Name))
             return Accounts.OwnName("personId");
         var title = $"账号 {account.UserName}（{account.DisplayName}）关联人员{person.Name}";
-        await accounts.Move(account, personId, stop);
+        await accounts.Move(account, personId, ct);
         (account.FormerName, account.DisplayName) = (account.DisplayName, person.Name);
         return new Act("account.join", "account", account.Id, title);
     }
 
-    private static async Task<Outcome<Act>> Part(Account account, RegistryDb registry, Accounts accounts, CancellationToken stop)
+    private static async Task<Outcome<Act>> Part(Account account, RegistryDb registry, Accounts accounts, CancellationToken ct)
     {
         if (account.FormerPersonId is not { } former)
             return Refusal.Of("join-none", "这个账号不是后来关联的，没有可以撤销的关联。");
         // What it submitted stays written under the person's id, so it could approve that itself afterwards.
-        if (await registry.AwaitsAnotherThan(account.PersonId, stop))
+        if (await registry.AwaitsAnotherThan(account.PersonId, ct))
             return Refusal.Of(
                 "join-submitted",
                 $"这个账号以{account.DisplayName}的名义办的事还在等别人审批。请使用人在“已办”里找到并取回，或者等审批完再撤销关联；其间可以停用账号。"
             );
         var title = $"撤销账号 {account.UserName} 与人员{account.DisplayName}的关联";
-        await accounts.Move(account, former, stop);
+        await accounts.Move(account, former, ct);
         (account.FormerPersonId, account.FormerName, account.DisplayName) = (null, null, account.FormerName ?? account.DisplayName);
         return new Act("account.part", "account", account.Id, title);
     }

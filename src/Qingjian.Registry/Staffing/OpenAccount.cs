@@ -15,9 +15,9 @@ internal static class OpenAccount
     /// <param name="UserName">Null takes the proposed one.</param>
     internal sealed record Request(IReadOnlyList<Role> Roles, string? UserName);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, CaseTeams teams, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, CaseTeams teams, CancellationToken ct)
     {
-        var roll = await teams.Roll(stop);
+        var roll = await teams.Roll(ct);
         if (!roll.People.TryGetValue(id, out var person) || !roll.IsOwn(person))
             return Problems.NotFound();
         var his = roll.Accounts.Where(account => account.PersonId == id).MinBy(account => account.Disabled);
@@ -42,25 +42,25 @@ internal static class OpenAccount
         SignInDb signIn,
         StaffAccounts staff,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop) is not { } person)
+        if (await db.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
             return Problems.NotFound();
-        await signIn.ClaimUnique(["account", id], stop);
-        if (await signIn.Accounts.AnyAsync(account => account.PersonId == id, stop))
+        await signIn.ClaimUnique(["account", id], ct);
+        if (await signIn.Accounts.AnyAsync(account => account.PersonId == id, ct))
             return Refusal.Of("account-exists", $"{person.Name}已经有账号。要增加岗位或者重设口令，请到“账号与岗位”办理。").ToProblem();
         if (person.LeftOn < db.Today)
             return Refusal.Of("account-left", $"{person.Name}已经离岗，不能开通账号。重新上岗的，请先在档案中清除离岗日期。").ToProblem();
         if (request.Roles.Count == 0 || !request.Roles.All(PostWords.Has))
             return Refusal.OfField("account-roles", "roles", "请选择此人在本单位的岗位。").ToProblem();
-        var name = Typed.Narrow(request.UserName ?? "") is { Length: > 0 } typed ? typed : (await UserNames.Read(signIn, stop)).ForPerson(person.Name);
+        var name = Typed.Narrow(request.UserName ?? "") is { Length: > 0 } typed ? typed : (await UserNames.Read(signIn, ct)).ForPerson(person.Name);
         if (UserNames.Fault(name) is { } unfit)
             return Refusal.OfField("account-input", "userName", unfit).ToProblem();
-        var unit = await db.Organisations.AsNoTracking().SingleAsync(o => o.Id == person.OrganisationId, stop);
-        if (!(await staff.Open(person, unit, [.. request.Roles.Distinct()], name, stop)).Try(out var opened, out var why))
+        var unit = await db.Organisations.AsNoTracking().SingleAsync(o => o.Id == person.OrganisationId, ct);
+        if (!(await staff.Open(person, unit, [.. request.Roles.Distinct()], name, ct)).Try(out var opened, out var why))
             return why.ToProblem();
-        await signIn.Commit(opened.Act, stop);
+        await signIn.Commit(opened.Act, ct);
         live.Raise("people");
         return TypedResults.Ok(opened.Slip);
     }

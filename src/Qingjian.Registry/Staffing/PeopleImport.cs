@@ -20,15 +20,15 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
     public string ImportId { get; set; } = "";
     public IReadOnlyList<ImportRow> Rows { get; set; } = [];
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         PeopleColumns.Of(
-            await db.Organisations.AsNoTracking().Where(unit => !unit.Closed).OrderBy(unit => unit.Division).ThenBy(unit => unit.Name).ToListAsync(stop)
+            await db.Organisations.AsNoTracking().Where(unit => !unit.Closed).OrderBy(unit => unit.Division).ThenBy(unit => unit.Name).ToListAsync(ct)
         );
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         // The rows are asked for in their order.
-        var planned = new Queue<PlannedRow>(await Plan(stop));
+        var planned = new Queue<PlannedRow>(await Plan(ct));
         var titles = columns.Select(column => column.Title).ToList();
         return row =>
         {
@@ -54,38 +54,38 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
 
     // People and accounts lie in two contexts. The people go first and the rows leave the batch last: whatever breaks off between, the same rows are
     // taken again and join what is there.
-    public async Task<Outcome<(List<ImportRow> Left, List<PasswordSlip> Slips)>> Take(CancellationToken stop)
+    public async Task<Outcome<(List<ImportRow> Left, List<PasswordSlip> Slips)>> Take(CancellationToken ct)
     {
-        var rows = await Plan(stop);
+        var rows = await Plan(ct);
         var good = rows.FindAll(row => row.IsGood);
         if (good.Count == 0)
             return Refusal.Of("people-none-good", "每一行都还有要更正的地方，请先按红字更正。");
         List<PasswordSlip> slips = [];
         List<Act> ofAccounts = [];
         foreach (var row in good)
-            if (await Admit(row, slips, ofAccounts, stop) is { } why)
+            if (await Admit(row, slips, ofAccounts, ct) is { } why)
                 return why with { Message = $"{row.Row.Place()}：{why.Message}" };
         List<Act> ofPeople = [new("import.begin", "import", ImportId, $"开始导入人员名单，{good.Count}人"), .. good.Select(Register).OfType<Act>()];
         undo.Trace(ImportId);
-        await db.CommitAll(ofPeople, stop);
+        await db.CommitAll(ofPeople, ct);
         if (ofAccounts.Count > 0)
             await signIn.CommitAll(ofAccounts, CancellationToken.None);
         return (rows.Where(row => !row.IsGood).Select(row => row.Row).ToList(), slips);
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("people");
         return Task.CompletedTask;
     }
 
-    public Task<bool> Holds(string importId, CancellationToken stop) => db.ImportTraces.AnyAsync(trace => trace.ImportId == importId, stop);
+    public Task<bool> Holds(string importId, CancellationToken ct) => db.ImportTraces.AnyAsync(trace => trace.ImportId == importId, ct);
 
-    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken stop)
+    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
     {
-        await undo.Run(importId, record, report, stop);
+        await undo.Run(importId, record, report, ct);
         if (record is not null)
-            await Taken(stop);
+            await Taken(ct);
     }
 
     private static List<CellChange> Differences(PlannedRow row, List<string> titles)
@@ -108,13 +108,13 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
         return [.. pairs.Select(pair => new CellChange(titles.IndexOf(pair.Title), pair.From ?? "", pair.To ?? "")).Where(change => change.From != change.To)];
     }
 
-    private async Task<List<PlannedRow>> Plan(CancellationToken stop) => new CheckPeople(await teams.Roll(stop), teams.WarningDays).Plan(Rows);
+    private async Task<List<PlannedRow>> Plan(CancellationToken ct) => new CheckPeople(await teams.Roll(ct), teams.WarningDays).Plan(Rows);
 
-    private async Task<Refusal?> Admit(PlannedRow row, List<PasswordSlip> slips, List<Act> acts, CancellationToken stop)
+    private async Task<Refusal?> Admit(PlannedRow row, List<PasswordSlip> slips, List<Act> acts, CancellationToken ct)
     {
         if (row.OpensAccount)
         {
-            if (!(await staff.Open(row.Person!, row.Unit!, row.Roles, row.UserName, stop)).Try(out var opened, out var refused))
+            if (!(await staff.Open(row.Person!, row.Unit!, row.Roles, row.UserName, ct)).Try(out var opened, out var refused))
                 return refused;
             slips.Add(opened.Slip);
             acts.Add(opened.Act);
@@ -124,10 +124,10 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
         List<string> done = [];
         if (known.PersonId != row.Person!.Id)
         {
-            await accounts.Move(await signIn.Accounts.SingleAsync(account => account.Id == known.Id, stop), row.Person.Id, stop);
+            await accounts.Move(await signIn.Accounts.SingleAsync(account => account.Id == known.Id, ct), row.Person.Id, ct);
             done.Add($"关联人员{row.Name}");
         }
-        if (!(await staff.Give(row.Person, row.Unit!, row.Roles, stop)).Try(out var posts, out var why))
+        if (!(await staff.Give(row.Person, row.Unit!, row.Roles, ct)).Try(out var posts, out var why))
             return why;
         done.AddRange(posts.Select(post => $"授予岗位 {post.Said()}"));
         if (done.Count > 0)

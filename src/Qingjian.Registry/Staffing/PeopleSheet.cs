@@ -37,9 +37,9 @@ internal static class PeopleSheet
     /// <param name="Undated">New certificates without a first day, which count from today.</param>
     internal sealed record Sums(int Good, int NewPeople, int Certificates, int Undated, int NewAccounts, int KeptAccounts, int Posts);
 
-    public static async Task<Ok<View>> Show(RegistryDb db, CaseTeams teams, CancellationToken stop) => TypedResults.Ok(await Look(db, teams, stop));
+    public static async Task<Ok<View>> Show(RegistryDb db, CaseTeams teams, CancellationToken ct) => TypedResults.Ok(await Look(db, teams, ct));
 
-    private static async Task<View> Look(RegistryDb db, CaseTeams teams, CancellationToken stop)
+    private static async Task<View> Look(RegistryDb db, CaseTeams teams, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
         var batch = await db
@@ -47,9 +47,9 @@ internal static class PeopleSheet
             .Where(each => each.Kind == PeopleImport.Kind && each.PersonId == person && db.ImportParts.Any(part => part.ImportId == each.Id))
             .OrderByDescending(each => each.At)
             .ThenByDescending(each => each.Id)
-            .FirstOrDefaultAsync(stop);
-        var waiting = batch is null ? [] : await ImportPart.All(db, batch.Id, stop);
-        var roll = await teams.Roll(stop);
+            .FirstOrDefaultAsync(ct);
+        var waiting = batch is null ? [] : await ImportPart.All(db, batch.Id, ct);
+        var roll = await teams.Roll(ct);
         var rows = new CheckPeople(roll, teams.WarningDays).Plan(waiting);
         var (good, members) = (rows.FindAll(row => row.IsGood), teams.Members(roll, rows));
         var before = teams.Cover(roll, teams.Members(roll, []));
@@ -73,7 +73,7 @@ internal static class PeopleSheet
             ),
             before,
             good.Count == 0 ? before : teams.Cover(roll, members),
-            [.. (await teams.Unstaffed(roll, members, stop)).Select(lack => $"{lack.Title}：{lack.Detail}")],
+            [.. (await teams.Unstaffed(roll, members, ct)).Select(lack => $"{lack.Title}：{lack.Detail}")],
             CaseTeams.Loose(roll, rows)
         );
     }

@@ -9,22 +9,22 @@ internal sealed class StaffAccounts(RegistryDb db, Accounts accounts, FirstPassw
 {
     internal sealed record Opened(PasswordSlip Slip, Act Act);
 
-    public async Task<Outcome<Opened>> Open(Person person, Organisation unit, IReadOnlyList<Role> roles, string userName, CancellationToken stop)
+    public async Task<Outcome<Opened>> Open(Person person, Organisation unit, IReadOnlyList<Role> roles, string userName, CancellationToken ct)
     {
         if (!(await accounts.Create(userName, password: null, person.Id, person.Name)).Try(out var account, out var why))
             return Refusal.OfField(why.Code, "userName", why.Message);
-        if (!(await Give(person, unit, roles, stop)).Try(out var posts, out why))
+        if (!(await Give(person, unit, roles, ct)).Try(out var posts, out why))
             return Refusal.OfField(why.Code, "roles", why.Message);
         var title = $"为{person.Name}开通账号 {account.UserName}，岗位：{string.Join('、', posts.Select(post => post.Said()))}";
-        return new Opened(await passwords.Draw(account, posts, stop), new("account.create", "account", account.Id, title));
+        return new Opened(await passwords.Draw(account, posts, ct), new("account.create", "account", account.Id, title));
     }
 
-    public async Task<Outcome<List<Post>>> Give(Person person, Organisation unit, IReadOnlyList<Role> roles, CancellationToken stop)
+    public async Task<Outcome<List<Post>>> Give(Person person, Organisation unit, IReadOnlyList<Role> roles, CancellationToken ct)
     {
         var posts = new List<Post>();
         foreach (var role in roles)
         {
-            var area = await AreaOf(unit, role, stop);
+            var area = await AreaOf(unit, role, ct);
             var post = new Post
             {
                 Id = NewId.Make(),
@@ -37,7 +37,7 @@ internal sealed class StaffAccounts(RegistryDb db, Accounts accounts, FirstPassw
                 DivisionName = divisions.Find(area)?.Name ?? "全部",
                 Since = db.Today,
             };
-            if (!(await accounts.Give(post, stop)).Try(out _, out var why))
+            if (!(await accounts.Give(post, ct)).Try(out _, out var why))
                 return why;
             posts.Add(post);
         }
@@ -45,10 +45,10 @@ internal sealed class StaffAccounts(RegistryDb db, Accounts accounts, FirstPassw
     }
 
     // The administrators of the highest unit reach as far as the one who names them: an auditor has to see what he does.
-    private async Task<string> AreaOf(Organisation unit, Role role, CancellationToken stop)
+    private async Task<string> AreaOf(Organisation unit, Role role, CancellationToken ct)
     {
         var prefix = DivisionScope.Prefix(unit.Division);
-        return Accounts.Administrators.Contains(role) && await db.Organisations.AllAsync(other => other.Closed || other.Division.StartsWith(prefix), stop)
+        return Accounts.Administrators.Contains(role) && await db.Organisations.AllAsync(other => other.Closed || other.Division.StartsWith(prefix), ct)
             ? db.Caller.DivisionCode
             : unit.Division;
     }

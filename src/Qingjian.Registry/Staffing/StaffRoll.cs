@@ -40,22 +40,22 @@ internal sealed record StaffRoll(
             .ThenBy(unit => unit.Name, StringComparer.Ordinal),
     ];
 
-    public static async Task<StaffRoll> Read(RegistryDb db, SignInDb signIn, IAssignmentBars bars, CancellationToken stop)
+    public static async Task<StaffRoll> Read(RegistryDb db, SignInDb signIn, IAssignmentBars bars, CancellationToken ct)
     {
-        var certificates = await db.Certificates.IgnoreQueryFilters().AsNoTracking().ToListAsync(stop);
+        var certificates = await db.Certificates.IgnoreQueryFilters().AsNoTracking().ToListAsync(ct);
         return new(
-            await db.Organisations.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(unit => unit.Id, stop),
-            await db.People.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(person => person.Id, stop),
+            await db.Organisations.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(unit => unit.Id, ct),
+            await db.People.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(person => person.Id, ct),
             certificates,
-            await signIn.Accounts.Select(a => new KnownAccount(a.Id, a.UserName!, a.PersonId, a.DisplayName, a.Disabled)).ToListAsync(stop),
-            (await signIn.Posts.AsNoTracking().ToListAsync(stop)).ToLookup(post => post.PersonId),
-            await bars.On(db.Today, [.. certificates.Select(certificate => certificate.PersonId).Distinct()], stop),
+            await signIn.Accounts.Select(a => new KnownAccount(a.Id, a.UserName!, a.PersonId, a.DisplayName, a.Disabled)).ToListAsync(ct),
+            (await signIn.Posts.AsNoTracking().ToListAsync(ct)).ToLookup(post => post.PersonId),
+            await bars.On(db.Today, [.. certificates.Select(certificate => certificate.PersonId).Distinct()], ct),
             db.Caller.Division,
             db.Today
         )
         {
-            Administrators = await LastAdministrator.Lasting(signIn, stop),
-            SmallOffice = await signIn.IsSmallOffice(stop),
+            Administrators = await LastAdministrator.Lasting(signIn, ct),
+            SmallOffice = await signIn.IsSmallOffice(ct),
             Reader = db.Caller,
         };
     }
@@ -80,7 +80,7 @@ internal sealed class UserNames(IEnumerable<string> taken)
 {
     private readonly HashSet<string> taken = new(taken, StringComparer.OrdinalIgnoreCase);
 
-    public static async Task<UserNames> Read(SignInDb db, CancellationToken stop) => new(await db.Accounts.Select(a => a.UserName!).ToListAsync(stop));
+    public static async Task<UserNames> Read(SignInDb db, CancellationToken ct) => new(await db.Accounts.Select(a => a.UserName!).ToListAsync(ct));
 
     /// <summary>Why a typed one will not do; null when it will.</summary>
     public static string? Fault(string name) =>

@@ -69,21 +69,21 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
     }
 
     /// <param name="record">Makes the act of each commit; null for a preview.</param>
-    public async Task Run(string importId, Func<Act>? record, UndoReport report, CancellationToken stop)
+    public async Task Run(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
     {
         var traces = db.ImportTraces.Where(trace => trace.ImportId == importId).OrderByDescending(trace => trace.At).ThenByDescending(trace => trace.Id);
-        foreach (var trace in await traces.ToListAsync(stop))
+        foreach (var trace in await traces.ToListAsync(ct))
         {
-            var (act, people) = (record?.Invoke(), await Read(trace, stop));
-            var named = await db.Named(Columns, people.Keys, OwnTables, stop);
+            var (act, people) = (record?.Invoke(), await Read(trace, ct));
+            var named = await db.Named(Columns, people.Keys, OwnTables, ct);
             var ids = people.Keys.ToList();
-            var names = await db.People.Where(person => ids.Contains(person.Id)).ToDictionaryAsync(person => person.Id, person => person.Name, stop);
+            var names = await db.People.Where(person => ids.Contains(person.Id)).ToDictionaryAsync(person => person.Id, person => person.Name, ct);
             List<Act> ofAccounts = [],
                 ofPeople = [];
             foreach (var (id, written) in people)
             {
                 var line = names.TryGetValue(id, out var name) ? new UndoLine(null, name, $"/people/{id}") : new(null, "");
-                if (await Stays(id, written, named.Contains(id), stop) is { } why)
+                if (await Stays(id, written, named.Contains(id), ct) is { } why)
                 {
                     report.Stays(line with { Why = why });
                     continue;
@@ -91,32 +91,32 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
                 report.Goes(line, written.New.Contains(id) ? 1 : 0, written.New.Contains(id) ? 0 : 1);
                 if (act is null)
                     continue;
-                if (written.Kept.OfType<Person>().Any(person => person.LeftOn < db.Today) && await LastDay.RemoveSessions(id, signIn, stop) is { } ended)
+                if (written.Kept.OfType<Person>().Any(person => person.LeftOn < db.Today) && await LastDay.RemoveSessions(id, signIn, ct) is { } ended)
                     ofAccounts.Add(ended);
-                ofAccounts.AddRange((await UndoAccount(id, written, stop)).Select(each => each with { Reason = act.Reason }));
-                ofPeople.AddRange((await UndoFile(id, written, stop)).Select(each => each with { Reason = act.Reason }));
+                ofAccounts.AddRange((await UndoAccount(id, written, ct)).Select(each => each with { Reason = act.Reason }));
+                ofPeople.AddRange((await UndoFile(id, written, ct)).Select(each => each with { Reason = act.Reason }));
             }
             if (act is null)
                 continue;
             // The accounts go first and the trace last: what breaks off between can be undone again.
             if (ofAccounts.Count > 0)
-                await signIn.CommitAll(ofAccounts, stop);
+                await signIn.CommitAll(ofAccounts, ct);
             db.Remove(trace);
             await db.CommitAll([act, .. ofPeople], CancellationToken.None);
         }
     }
 
-    private async Task<Dictionary<string, Written>> Read(ImportTrace trace, CancellationToken stop)
+    private async Task<Dictionary<string, Written>> Read(ImportTrace trace, CancellationToken ct)
     {
         var (ids, made) = (trace.Rows.Select(row => row.Id).ToList(), trace.Rows.Where(row => row.New).Select(row => row.Id).ToHashSet());
         var people = new Dictionary<string, Written>();
-        foreach (var certificate in await db.Certificates.IgnoreQueryFilters().Where(each => ids.Contains(each.Id)).ToListAsync(stop))
+        foreach (var certificate in await db.Certificates.IgnoreQueryFilters().Where(each => ids.Contains(each.Id)).ToListAsync(ct))
             Of(certificate.PersonId).Kept.Add(certificate);
-        foreach (var person in await db.People.IgnoreQueryFilters().Where(each => ids.Contains(each.Id)).ToListAsync(stop))
+        foreach (var person in await db.People.IgnoreQueryFilters().Where(each => ids.Contains(each.Id)).ToListAsync(ct))
             Of(person.Id).Kept.Add(person);
-        foreach (var account in await signIn.Accounts.Where(each => ids.Contains(each.Id)).ToListAsync(stop))
+        foreach (var account in await signIn.Accounts.Where(each => ids.Contains(each.Id)).ToListAsync(ct))
             Of(account.PersonId).Accounts.Add(account);
-        foreach (var post in await signIn.Posts.Where(each => ids.Contains(each.Id)).ToListAsync(stop))
+        foreach (var post in await signIn.Posts.Where(each => ids.Contains(each.Id)).ToListAsync(ct))
             Of(post.PersonId).Posts.Add(post);
         return people;
 
@@ -124,20 +124,20 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
     }
 
     // Somebody who was there before may go on with his old work: only the use of what the sheet gave him counts.
-    private async Task<string?> Stays(string id, Written written, bool named, CancellationToken stop)
+    private async Task<string?> Stays(string id, Written written, bool named, CancellationToken ct)
     {
-        if (!await db.People.AnyAsync(person => person.Id == id, stop))
+        if (!await db.People.AnyAsync(person => person.Id == id, ct))
             return "已经不在您可以查看的范围内。";
         foreach (var row in written.Kept)
-            if (await ImportTrace.WasChanged(row, written.At, db, stop))
+            if (await ImportTrace.WasChanged(row, written.At, db, ct))
                 return "导入以后改过档案或者执法证。";
         var at = written.At;
-        var actedAs = await db.Set<AuditRow>().Where(line => line.PersonId == id && line.At >= at).Select(line => line.Post).Distinct().ToListAsync(stop);
+        var actedAs = await db.Set<AuditRow>().Where(line => line.PersonId == id && line.At >= at).Select(line => line.Post).Distinct().ToListAsync(ct);
         var posts = written.Posts.ConvertAll(post => post.Id);
-        if (written.Posts.Exists(post => actedAs.Contains(post.Title)) || await signIn.Sessions.AnyAsync(session => posts.Contains(session.PostId), stop))
+        if (written.Posts.Exists(post => actedAs.Contains(post.Title)) || await signIn.Sessions.AnyAsync(session => posts.Contains(session.PostId), ct))
             return "已经用名单给的岗位登录或者办事；不用的请到“账号与岗位”停用。";
         var (isNew, opened) = (written.New.Contains(id), written.Accounts.Find(account => written.New.Contains(account.Id)));
-        if (opened is not null && (!opened.MustChange || await signIn.Posts.AnyAsync(post => post.PersonId == id && !posts.Contains(post.Id), stop)))
+        if (opened is not null && (!opened.MustChange || await signIn.Posts.AnyAsync(post => post.PersonId == id && !posts.Contains(post.Id), ct)))
             return "账号已经启用，或者另外授予了岗位；不用的请到“账号与岗位”停用。";
         if ((isNew || written.Accounts.Count > 0) && actedAs.Count > 0)
             return "已经在本系统里办事。";
@@ -148,35 +148,35 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
         var given =
             isNew
             && (
-                await db.Certificates.AnyAsync(certificate => certificate.PersonId == id && !own.Contains(certificate.Id), stop)
-                || (opened is null && await WasGivenAccount(id, at, written, stop))
+                await db.Certificates.AnyAsync(certificate => certificate.PersonId == id && !own.Contains(certificate.Id), ct)
+                || (opened is null && await WasGivenAccount(id, at, written, ct))
             );
         return given ? "导入以后另外登记了执法证或者开通了账号。" : null;
     }
 
     // One that was there before the sheet and gave the person its id belongs to nobody again.
-    private async Task<bool> WasGivenAccount(string id, DateTimeOffset at, Written written, CancellationToken stop) =>
-        await signIn.Accounts.Where(account => account.PersonId == id).Select(account => account.Id).ToListAsync(stop) is [_, ..] his
+    private async Task<bool> WasGivenAccount(string id, DateTimeOffset at, Written written, CancellationToken ct) =>
+        await signIn.Accounts.Where(account => account.PersonId == id).Select(account => account.Id).ToListAsync(ct) is [_, ..] his
         && written.Accounts.Count == 0
         && await db.Set<AuditRow>()
-            .AnyAsync(line => his.Contains(line.ObjectId) && (line.Kind == "account.create" || line.Kind == "account.join") && line.At >= at, stop);
+            .AnyAsync(line => his.Contains(line.ObjectId) && (line.Kind == "account.create" || line.Kind == "account.join") && line.At >= at, ct);
 
-    private async Task<List<Act>> UndoAccount(string id, Written written, CancellationToken stop)
+    private async Task<List<Act>> UndoAccount(string id, Written written, CancellationToken ct)
     {
         if (written is { Accounts: [], Posts: [] })
             return [];
-        var account = written.Accounts.FirstOrDefault() ?? await signIn.Accounts.OrderBy(each => each.Disabled).FirstAsync(each => each.PersonId == id, stop);
+        var account = written.Accounts.FirstOrDefault() ?? await signIn.Accounts.OrderBy(each => each.Disabled).FirstAsync(each => each.PersonId == id, ct);
         List<string> done = [.. written.Posts.Select(post => $"收回岗位 {post.Title}")];
         if (written.New.Contains(account.Id))
         {
-            signIn.RemoveRange(await signIn.OldPasswords.Where(old => old.AccountId == account.Id).ToListAsync(stop));
-            signIn.RemoveRange(await signIn.Bindings.Where(binding => binding.UserId == account.Id).ToListAsync(stop));
+            signIn.RemoveRange(await signIn.OldPasswords.Where(old => old.AccountId == account.Id).ToListAsync(ct));
+            signIn.RemoveRange(await signIn.Bindings.Where(binding => binding.UserId == account.Id).ToListAsync(ct));
             signIn.Remove(account);
             done.Add("删除账号");
         }
         else if (written.Accounts.Count > 0 && account.FormerPersonId is { } former)
         {
-            await accounts.Move(account, former, stop);
+            await accounts.Move(account, former, ct);
             account.FormerPersonId = null;
             done.Add("撤销与人员的关联");
         }
@@ -184,15 +184,15 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
         return [new("account.undo", "account", account.Id, $"撤销导入，账号 {account.UserName}：{string.Join('，', done)}")];
     }
 
-    private async Task<List<Act>> UndoFile(string id, Written written, CancellationToken stop)
+    private async Task<List<Act>> UndoFile(string id, Written written, CancellationToken ct)
     {
         if (written.Kept.Count == 0)
             return [];
-        var name = await db.People.Where(person => person.Id == id).Select(person => person.Name).SingleAsync(stop);
+        var name = await db.People.Where(person => person.Id == id).Select(person => person.Name).SingleAsync(ct);
         foreach (var row in written.Kept)
             if (written.New.Contains(row.Id))
                 db.Remove(row);
-            else if (await ImportTrace.Before(row, written.At, db, stop) is { } before)
+            else if (await ImportTrace.Before(row, written.At, db, ct) is { } before)
             {
                 (before as IVersioned)?.Version = ((IVersioned)row).Version;
                 db.Entry(row).CurrentValues.SetValues(before);

@@ -45,25 +45,25 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, HouseStore ho
 
     public void Dispose() => turn.Dispose();
 
-    public Task Reload(CancellationToken stop)
+    public Task Reload(CancellationToken ct)
     {
         news.Tell(Topic);
-        return Load(always: true, stop);
+        return Load(always: true, ct);
     }
 
-    public Task Refresh(CancellationToken stop)
+    public Task Refresh(CancellationToken ct)
     {
         news.Tell(Topic);
-        return ReloadIfChanged(stop);
+        return ReloadIfChanged(ct);
     }
 
     /// <summary>After an act on one source: reads its stations, and asks the store nothing about the others.</summary>
-    public async Task RefreshOf(string enterpriseId, CancellationToken stop)
+    public async Task RefreshOf(string enterpriseId, CancellationToken ct)
     {
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
-            if (await stored.OfEnterprise(enterpriseId, stop) is not { Count: > 0 } read)
+            if (await stored.OfEnterprise(enterpriseId, ct) is not { Count: > 0 } read)
                 return;
             table = Make(Replace([], read), table.Others, table.Generation + 1);
             // Its share is read once more at the next look: an undone import may bring the old sums back.
@@ -77,25 +77,25 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, HouseStore ho
     }
 
     /// <summary>Reads again only where some monitor, binding, outlet, enterprise or other logger was written since, by any node.</summary>
-    public Task ReloadIfChanged(CancellationToken stop) => Load(always: false, stop);
+    public Task ReloadIfChanged(CancellationToken ct) => Load(always: false, ct);
 
-    private async Task Load(bool always, CancellationToken stop)
+    private async Task Load(bool always, CancellationToken ct)
     {
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
             await using var scope = scopes.AsHouse();
             var keepers = scope.ServiceProvider.GetServices<IOtherLoggers>().ToList();
-            var now = (Own: await StationShares.Stamps(house, stop), Others: "");
+            var now = (Own: await StationShares.Stamps(house, ct), Others: "");
             foreach (var keeper in keepers)
-                now.Others += $"/{await keeper.Stamp(stop)}";
+                now.Others += $"/{await keeper.Stamp(ct)}";
             var changed = now.Own.Except(stamps.Own).Concat(stamps.Own.Except(now.Own)).Select(stamp => stamp.Share).ToHashSet();
             if (!always && changed.Count == 0 && now.Others == stamps.Others)
                 return;
             var others = new List<Station>();
             foreach (var keeper in keepers)
-                others.AddRange(await keeper.Read(stop));
-            var own = always ? await stored.All(stop) : Replace(changed, await stored.InShares(changed, stop));
+                others.AddRange(await keeper.Read(ct));
+            var own = always ? await stored.All(ct) : Replace(changed, await stored.InShares(changed, ct));
             (table, stamps) = (Make(own, others, table.Generation + 1), now);
         }
         finally

@@ -14,27 +14,27 @@ internal sealed class StationWatch(
     ILogger<StationWatch> log
 ) : BackgroundService, IStartsEarly
 {
-    public Task StartingAsync(CancellationToken cancellationToken) => stations.Reload(cancellationToken);
+    public Task StartingAsync(CancellationToken ct) => stations.Reload(ct);
 
     // A program of a cluster may have waited for its name since then, and its gateway opens next.
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task StartAsync(CancellationToken ct)
     {
         if (node.Clustered)
-            await stations.ReloadIfChanged(cancellationToken);
-        await base.StartAsync(cancellationToken);
+            await stations.ReloadIfChanged(ct);
+        await base.StartAsync(ct);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(LookAgain(stoppingToken), news.Follow(StationSnapshot.Topic, stations.ReloadIfChanged, stoppingToken));
 
-    private async Task LookAgain(CancellationToken stop)
+    private async Task LookAgain(CancellationToken ct)
     {
         using var beat = new PeriodicTimer(options.Value.StationsLookAgain, clock);
-        while (await beat.WaitForNextTickAsync(stop))
+        while (await beat.WaitForNextTickAsync(ct))
         {
             try
             {
-                await stations.ReloadIfChanged(stop);
+                await stations.ReloadIfChanged(ct);
             }
             catch (Exception fault) when (fault is not OperationCanceledException)
             {

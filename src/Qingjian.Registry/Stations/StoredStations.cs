@@ -8,14 +8,14 @@ namespace Qingjian.Registry.Stations;
 /// <summary>Reads monitors with their bindings as the gateway needs them.</summary>
 internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogger log)
 {
-    public Task<List<Station>> All(CancellationToken stop) => Read("TRUE", [], stop);
+    public Task<List<Station>> All(CancellationToken ct) => Read("TRUE", [], ct);
 
-    public Task<List<Station>> OfEnterprise(string id, CancellationToken stop) => Read("enterprise_id = @p0", [id], stop);
+    public Task<List<Station>> OfEnterprise(string id, CancellationToken ct) => Read("enterprise_id = @p0", [id], ct);
 
-    public async Task<List<Station>> InShares(HashSet<string> shares, CancellationToken stop) =>
-        shares.Count == 0 ? [] : await Read($"{StationShares.OfRow} IN ({string.Join(", ", shares.Select((_, n) => $"@p{n}"))})", [.. shares], stop);
+    public async Task<List<Station>> InShares(HashSet<string> shares, CancellationToken ct) =>
+        shares.Count == 0 ? [] : await Read($"{StationShares.OfRow} IN ({string.Join(", ", shares.Select((_, n) => $"@p{n}"))})", [.. shares], ct);
 
-    private async Task<List<Station>> Read(string wanted, object[] values, CancellationToken stop)
+    private async Task<List<Station>> Read(string wanted, object[] values, CancellationToken ct)
     {
         var monitors = await house.Rows(
             $"""
@@ -26,7 +26,7 @@ internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogge
             FROM registry_monitor m WHERE {wanted}
             """,
             row => (Station: StationOf(row), Password: row.GetString(17), Key: row.TextOrNull(18), KeyBefore: row.TextOrNull(19), KeyNext: row.TextOrNull(20)),
-            stop,
+            ct,
             values
         );
         var bound = await house.Rows(
@@ -35,7 +35,7 @@ internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogge
             FROM registry_binding b JOIN registry_outlet o ON o.id = b.outlet_id WHERE b.monitor_id IN (SELECT id FROM registry_monitor WHERE {wanted})
             """,
             row => (MonitorId: row.GetString(0), Binding: BindingOf(row)),
-            stop,
+            ct,
             values
         );
         var bindings = bound.ToLookup(row => row.MonitorId, row => row.Binding);
@@ -45,7 +45,7 @@ internal sealed class StoredStations(HouseStore house, SecretBox secrets, ILogge
             WHERE monitor_id IN (SELECT id FROM registry_monitor WHERE {wanted}) ORDER BY retired_at DESC
             """,
             row => (MonitorId: row.GetString(0), Key: row.GetString(1)),
-            stop,
+            ct,
             values
         );
         var former = retired.ToLookup(row => row.MonitorId, row => row.Key);

@@ -55,11 +55,11 @@ internal static class KeepSuppliers
         suppliers.MapPost("/{id}/end", End).Requires(Duty.ManageSettings).WithSummary("终止接入平台");
     }
 
-    private static async Task<Ok<List<Row>>> List(RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken stop)
+    private static async Task<Ok<List<Row>>> List(RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken ct)
     {
         var table = law.Now;
         return TypedResults.Ok(
-            (await db.Suppliers.AsNoTracking().OrderByDescending(s => s.MadeAt).ToListAsync(stop)).ConvertAll(s => new Row(
+            (await db.Suppliers.AsNoTracking().OrderByDescending(s => s.MadeAt).ToListAsync(ct)).ConvertAll(s => new Row(
                 s.Id,
                 s.Name,
                 s.Division,
@@ -82,7 +82,7 @@ internal static class KeepSuppliers
         EntryLaw law,
         Divisions divisions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(form) is { } fault)
@@ -109,17 +109,17 @@ internal static class KeepSuppliers
             EndsAt = db.Now.AddDays(form.Days),
         };
         db.Add(supplier);
-        await db.Commit(new Act("supplier.make", "supplier", supplier.Id, $"接入平台“{supplier.Name}”"), stop);
+        await db.Commit(new Act("supplier.make", "supplier", supplier.Id, $"接入平台“{supplier.Name}”"), ct);
         live.Raise("suppliers");
         return TypedResults.Ok(new Made(supplier.Id, key));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, RegistryDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, RegistryDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Suppliers.SingleOrDefaultAsync(s => s.Id == id, stop) is not { } supplier)
+        if (await db.Suppliers.SingleOrDefaultAsync(s => s.Id == id, ct) is not { } supplier)
             return Problems.NotFound();
         supplier.EndsAt = db.Now;
-        await db.Commit(new Act("supplier.end", "supplier", id, $"停用平台“{supplier.Name}”的密钥"), stop);
+        await db.Commit(new Act("supplier.end", "supplier", id, $"停用平台“{supplier.Name}”的密钥"), ct);
         live.Raise("suppliers");
         return TypedResults.NoContent();
     }

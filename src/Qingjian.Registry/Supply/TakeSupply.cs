@@ -60,10 +60,10 @@ internal static class TakeSupply
         EntryLaw law,
         IThirdParties bodies,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await Known(http, caller, db, stop)).Try(out var supplier, out var who))
+        if (!(await Known(http, caller, db, ct)).Try(out var supplier, out var who))
             return who.ToProblem(StatusCodes.Status401Unauthorized);
         if (sent.Count is 0 or > Most)
             return Refusal.Of("supply-size", $"每次发送1至{Most}条，现为{sent.Count}条。").ToProblem();
@@ -71,12 +71,12 @@ internal static class TakeSupply
             return Refusal.Of("supply-empty", "列表里有空的条目，请删去后再发送。").ToProblem();
         var table = law.Now;
         List<string> codes = [.. sent.Select(one => Plants.CodeOf(one.CreditCode)).Distinct()];
-        var owners = (await db.Enterprises.AsNoTracking().Where(e => codes.Contains(e.CreditCode!)).ToListAsync(stop)).ToLookup(e => e.CreditCode!);
+        var owners = (await db.Enterprises.AsNoTracking().Where(e => codes.Contains(e.CreditCode!)).ToListAsync(ct)).ToLookup(e => e.CreditCode!);
         List<string> ids = [.. owners.SelectMany(plants => plants).Select(e => e.Id)];
-        var known = (await db.Entries.Where(e => ids.Contains(e.EnterpriseId!) && e.Origin == supplier.Origin).ToListAsync(stop)).ToDictionary(e =>
+        var known = (await db.Entries.Where(e => ids.Contains(e.EnterpriseId!) && e.Origin == supplier.Origin).ToListAsync(ct)).ToDictionary(e =>
             (e.EnterpriseId, e.Kind, e.Name)
         );
-        var barred = await bodies.Now(stop);
+        var barred = await bodies.Now(ct);
         List<Result> results = [];
         List<Act> acts = [];
         foreach (var one in sent)
@@ -107,7 +107,7 @@ internal static class TakeSupply
         (supplier.LastAt, supplier.Brought) = (db.Now, supplier.Brought + added + changed);
         var refused = results.Count(one => one.Outcome == "refused");
         acts.Add(new Act("supplier.bring", "supplier", supplier.Id, $"{supplier.Name}：新增{added}条，更改{changed}条，退回{refused}条"));
-        await db.CommitAll(acts, stop);
+        await db.CommitAll(acts, ct);
         if (added + changed > 0)
             live.Raise("sources");
         return TypedResults.Ok(results);
@@ -140,18 +140,18 @@ internal static class TakeSupply
         CallerContext caller,
         RegistryDb db,
         EntryLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await Known(http, caller, db, stop)).Try(out var supplier, out var who))
+        if (!(await Known(http, caller, db, ct)).Try(out var supplier, out var who))
             return who.ToProblem(StatusCodes.Status401Unauthorized);
         var code = Plants.CodeOf(creditCode);
-        if (await db.Enterprises.AsNoTracking().Where(e => e.CreditCode == code).ToListAsync(stop) is not [_, ..] plants)
+        if (await db.Enterprises.AsNoTracking().Where(e => e.CreditCode == code).ToListAsync(ct) is not [_, ..] plants)
             return Problems.NotFound();
         if (!Plants.Pick(plants, plant, permitNo).Try(out var source, out var unclear))
             return unclear.ToProblem();
         var kinds = supplier.Kinds;
-        var entries = await db.Entries.AsNoTracking().Where(e => e.EnterpriseId == source.Id && kinds.Contains(e.Kind)).OrderBy(e => e.Kind).ToListAsync(stop);
+        var entries = await db.Entries.AsNoTracking().Where(e => e.EnterpriseId == source.Id && kinds.Contains(e.Kind)).OrderBy(e => e.Kind).ToListAsync(ct);
         return TypedResults.Ok(
             new Source(
                 source.Name,
@@ -174,9 +174,9 @@ internal static class TakeSupply
     }
 
     // From here on the platform is the caller, and sees its area alone.
-    private static async Task<Outcome<Supplier>> Known(HttpContext http, CallerContext caller, RegistryDb db, CancellationToken stop)
+    private static async Task<Outcome<Supplier>> Known(HttpContext http, CallerContext caller, RegistryDb db, CancellationToken ct)
     {
-        if (await Holder(http, db, stop) is { } supplier)
+        if (await Holder(http, db, ct) is { } supplier)
         {
             caller.Current = Caller.Nobody with
             {
@@ -192,11 +192,11 @@ internal static class TakeSupply
         return Refusal.Of("supply-key", "密钥无效或者已经停用。请在请求头中写明Authorization: Bearer和平台的密钥，或者向系统管理员申请新的密钥。");
     }
 
-    private static async Task<Supplier?> Holder(HttpContext http, RegistryDb db, CancellationToken stop)
+    private static async Task<Supplier?> Holder(HttpContext http, RegistryDb db, CancellationToken ct)
     {
         if (Sessions.SecretOf(http.Request) is not { } key)
             return null;
         var (hash, now) = (Sessions.HashOf(key), db.Now);
-        return await db.Suppliers.IgnoreQueryFilters().SingleOrDefaultAsync(s => s.KeyHash == hash && s.EndsAt > now, stop);
+        return await db.Suppliers.IgnoreQueryFilters().SingleOrDefaultAsync(s => s.KeyHash == hash && s.EndsAt > now, ct);
     }
 }

@@ -6,10 +6,10 @@ namespace Qingjian.Registry.ThirdParties;
 [Job("第三方机构禁用期满解除")]
 internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParties, IRecurring
 {
-    public async Task<Bars> Now(CancellationToken stop)
+    public async Task<Bars> Now(CancellationToken ct)
     {
         var today = db.Today;
-        var bodies = (await db.ThirdParties.AsNoTracking().ToListAsync(stop)).ToLookup(p => p.State == ThirdPartyState.Barred && p.BarredUntil >= today);
+        var bodies = (await db.ThirdParties.AsNoTracking().ToListAsync(ct)).ToLookup(p => p.State == ThirdPartyState.Barred && p.BarredUntil >= today);
         return new(
             bodies[true]
                 .SelectMany(p => p.Names, (p, name) => (name, p.BarredOn!.Value, $"“{p.Name}”禁入至{p.BarredUntil:yyyy年M月d日}，不能选用，请另选机构。")),
@@ -17,15 +17,15 @@ internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParti
         );
     }
 
-    public async Task<IReadOnlyList<string>> Offered(CancellationToken stop) =>
-        await db.ThirdParties.Where(p => p.State == ThirdPartyState.Registered).OrderBy(p => p.Name).Select(p => p.Name).ToListAsync(stop);
+    public async Task<IReadOnlyList<string>> Offered(CancellationToken ct) =>
+        await db.ThirdParties.Where(p => p.State == ThirdPartyState.Registered).OrderBy(p => p.Name).Select(p => p.Name).ToListAsync(ct);
 
-    public async Task<IReadOnlyDictionary<string, string>> NamesById(CancellationToken stop) =>
-        await db.ThirdParties.AsNoTracking().Where(p => p.State == ThirdPartyState.Registered).ToDictionaryAsync(p => p.Id, p => p.Name, stop);
+    public async Task<IReadOnlyDictionary<string, string>> NamesById(CancellationToken ct) =>
+        await db.ThirdParties.AsNoTracking().Where(p => p.State == ThirdPartyState.Registered).ToDictionaryAsync(p => p.Id, p => p.Name, ct);
 
-    public async Task<IReadOnlyDictionary<string, string>> ByName(CancellationToken stop)
+    public async Task<IReadOnlyDictionary<string, string>> ByName(CancellationToken ct)
     {
-        var bodies = await db.ThirdParties.AsNoTracking().ToListAsync(stop);
+        var bodies = await db.ThirdParties.AsNoTracking().ToListAsync(ct);
         var ids = bodies.ToDictionary(p => Typed.NameKey(p.Name), p => p.Id);
         // Who bears a name now counts before who bore it.
         foreach (var body in bodies)
@@ -34,11 +34,11 @@ internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParti
         return ids;
     }
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
-        var over = await db.ThirdParties.Where(p => p.State == ThirdPartyState.Barred && p.BarredUntil < today).Select(p => p.Id).ToListAsync(stop);
-        await desk.Each<Moves<ThirdParty, EndOfBar>, EndOfBar>(over, _ => new(), stop);
+        var over = await db.ThirdParties.Where(p => p.State == ThirdPartyState.Barred && p.BarredUntil < today).Select(p => p.Id).ToListAsync(ct);
+        await desk.Each<Moves<ThirdParty, EndOfBar>, EndOfBar>(over, _ => new(), ct);
     }
 }
 
@@ -52,13 +52,13 @@ internal static class PublicBars
     public static async Task<Microsoft.AspNetCore.Http.HttpResults.Ok<Page<Row>>> Handle(
         [Microsoft.AspNetCore.Http.AsParameters] ListQuery query,
         RegistryDb db,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         Microsoft.AspNetCore.Http.TypedResults.Ok(
             await db
                 .ThirdParties.AsNoTracking()
                 .Where(p => p.State == ThirdPartyState.Barred)
                 .Saying(query, p => p.Name)
-                .ToPage(query, Orders, p => new Row(p.Id, p.Name, p.BarredOn, p.BarredUntil, p.BarredFor), stop)
+                .ToPage(query, Orders, p => new Row(p.Id, p.Name, p.BarredOn, p.BarredUntil, p.BarredFor), ct)
         );
 }

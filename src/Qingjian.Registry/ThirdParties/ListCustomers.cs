@@ -27,10 +27,10 @@ internal static class ListCustomers
         RegistryDb db,
         EntryLaw law,
         IEnumerable<IConduct> rooms,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.ThirdParties.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop) is not { } body)
+        if (await db.ThirdParties.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } body)
             return Problems.NotFound();
         var named = law
             .Now.Entries.SelectMany(kind => kind.Fields.Where(field => field.Type == EntryFieldType.Agency).Select(field => (Kind: kind, field.Code)))
@@ -49,17 +49,17 @@ internal static class ListCustomers
                     e.Kind,
                     e.Answers,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).Where(e => named.Exists(each => each.Kind.Code == e.Kind && IsItsName(e.Answers.GetValueOrDefault(each.Code, "")))).ToLookup(e => e.EnterpriseId!, e => e.Answers.GetValueOrDefault("service") ?? law.Now.Find(e.Kind)!.Name);
         List<string>? ids = services.Count > MostNamed ? null : [.. services.Select(each => each.Key)];
         var today = db.Today;
         var deeds = new List<Deed>();
         foreach (var kind in Kinds)
         foreach (var room in rooms)
-            deeds.AddRange(await room.Of(kind, ids, today.AddYears(-2), today, stop));
+            deeds.AddRange(await room.Of(kind, ids, today.AddYears(-2), today, ct));
         var hits = new List<Deed>();
         foreach (var room in rooms)
-            hits.AddRange(await room.Of("model-hit", ids, today.AddDays(-HitDays), today, stop));
+            hits.AddRange(await room.Of("model-hit", ids, today.AddDays(-HitDays), today, ct));
         var models = hits.GroupBy(hit => (hit.EnterpriseId, hit.Path))
             .OrderByDescending(same => same.Count())
             .ToLookup(same => same.Key.EnterpriseId, same => new ModelHits(same.First().What, same.Count(), same.Key.Path));
@@ -74,7 +74,7 @@ internal static class ListCustomers
                 e.Name,
                 e.Division,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // Those with something on record first.
         return TypedResults.Ok(
             found

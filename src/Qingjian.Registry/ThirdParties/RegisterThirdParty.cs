@@ -16,7 +16,7 @@ internal static class RegisterThirdParty
 
     internal sealed record Made(string Id);
 
-    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(Request request, RegistryDb db, Desk<ThirdParty> desk, CancellationToken stop)
+    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(Request request, RegistryDb db, Desk<ThirdParty> desk, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
@@ -27,14 +27,14 @@ internal static class RegisterThirdParty
             Services = "",
             RegisteredAt = db.Now,
         };
-        if (await Put(body, request, db, stop) is { } why)
+        if (await Put(body, request, db, ct) is { } why)
             return why.ToProblem();
-        await desk.Commit(body, desk.Begin(body, "register", "登记第三方机构", stop));
+        await desk.Commit(body, desk.Begin(body, "register", "登记第三方机构", ct));
         return TypedResults.Ok(new Made(body.Id));
     }
 
     /// <summary>Fills the row from a form; says what does not fit.</summary>
-    internal static async Task<Refusal?> Put(ThirdParty row, Request form, RegistryDb db, CancellationToken stop)
+    internal static async Task<Refusal?> Put(ThirdParty row, Request form, RegistryDb db, CancellationToken ct)
     {
         string? code = null;
         if (Typed.Filled(form.CreditCode) is { Length: > 0 } typed)
@@ -44,8 +44,8 @@ internal static class RegisterThirdParty
             code = read.Code.Value;
         }
         var key = Typed.NameKey(form.Name);
-        await db.ClaimUnique(["third party", key], stop);
-        if ((await db.ThirdParties.Where(each => each.Id != row.Id).Select(each => each.Name).ToListAsync(stop)).Exists(name => Typed.NameKey(name) == key))
+        await db.ClaimUnique(["third party", key], ct);
+        if ((await db.ThirdParties.Where(each => each.Id != row.Id).Select(each => each.Name).ToListAsync(ct)).Exists(name => Typed.NameKey(name) == key))
             return Refusal.OfField("third-party-double", "name", $"“{form.Name.Trim()}”已经登记，请勿重复登记。");
         if (row.Name.Length > 0 && Typed.NameKey(row.Name) != key)
             row.FormerNames = [.. row.FormerNames, row.Name];
@@ -76,7 +76,7 @@ internal sealed class EditThirdParty(RegistryDb db) : ActOn<ThirdParty, EditThir
             thing,
             new(ask.Name, ask.Services, ask.CreditCode, ask.Person, ask.Phone, ask.Qualification, ask.QualifiedUntil, ask.Staff),
             db,
-            work.Stop
+            work.Cancellation
         );
 }
 

@@ -46,12 +46,12 @@ internal static class ListVehicles
         ["passed"] = new("结论", r => r.Passed is { } passed ? (passed ? "合格" : "不合格") : "未检验", 10),
     };
 
-    private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, bool? every, RegistryDb db, Divisions divisions, CancellationToken stop)
+    private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, bool? every, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         var rows = Asked(query, db, every == true);
         var (page, size) = (Math.Clamp(query.Page, 1, MostCounted), Math.Clamp(query.Size, 1, 200));
-        var total = await rows.Take(MostCounted).CountAsync(stop);
-        var found = await rows.Skip((page - 1) * size).Take(size).ToListAsync(stop);
+        var total = await rows.Take(MostCounted).CountAsync(ct);
+        var found = await rows.Skip((page - 1) * size).Take(size).ToListAsync(ct);
         return TypedResults.Ok(new Page<Row>(found.ConvertAll(v => Show(v, divisions)), total, page, size));
     }
 
@@ -61,17 +61,17 @@ internal static class ListVehicles
         [AsParameters] SheetRequest sheet,
         RegistryDb db,
         Divisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var rows = await Asked(query, db, every == true).ToAll(stop);
+        var rows = await Asked(query, db, every == true).ToAll(ct);
         return await sheet.Answer(
             "移动源清单",
             query.Division is { } division ? divisions.NameOf(division) : null,
             Columns,
             rows.Select(v => Show(v, divisions)),
             new Act("vehicle.export", "list", "vehicles", $"导出移动源清单{rows.Count}条"),
-            stop
+            ct
         );
     }
 
@@ -103,15 +103,15 @@ internal static class ListVehicles
             v.PlateKind
         );
 
-    private static async Task<Results<Ok<List<CheckRow>>, ProblemHttpResult>> Checks(string plate, RegistryDb db, CancellationToken stop) =>
-        await db.Vehicles.AnyAsync(v => v.Plate == plate, stop)
+    private static async Task<Results<Ok<List<CheckRow>>, ProblemHttpResult>> Checks(string plate, RegistryDb db, CancellationToken ct) =>
+        await db.Vehicles.AnyAsync(v => v.Plate == plate, ct)
             ? TypedResults.Ok(
                 await db
                     .VehicleChecks.AsNoTracking()
                     .Where(c => c.Plate == plate)
                     .OrderByDescending(c => c.On)
                     .Select(c => new CheckRow(c.Id, c.On, c.Passed, c.Station, c.Result))
-                    .ToListAsync(stop)
+                    .ToListAsync(ct)
             )
             : Problems.NotFound();
 }

@@ -26,7 +26,7 @@ internal static class VehicleActs
         vehicles.MapPost("/{plate}/remove", Remove).Requires(Duty.EditSources).WithSummary("删除移动源");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request ask, VehicleImport list, RegistryDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request ask, VehicleImport list, RegistryDb db, CancellationToken ct)
     {
         if (AskedFields.Fault(ask) is { } fault)
             return fault.ToProblem();
@@ -45,26 +45,26 @@ internal static class VehicleActs
             ask.Values,
             ask.PlateKind,
         ];
-        var check = await list.Begin(await list.Columns(stop), changes: true, stop);
+        var check = await list.Begin(await list.Columns(ct), changes: true, ct);
         var row = await check(new(1, [.. cells.Select(Typed.Text)]));
         if (!row.IsGood)
             return Refusal.Of("vehicle-fault", string.Concat(row.Faults.Select(each => each.Message))).ToProblem();
         await row.Take!();
         var plate = row.Stored.FirstOrDefault(cell => cell.Column == 0)?.Value ?? Typed.Text(ask.Plate);
-        await db.Commit(new Act("vehicle.enter", "vehicle", plate, $"登记移动源{plate}"), stop);
-        await list.Taken(stop);
+        await db.Commit(new Act("vehicle.enter", "vehicle", plate, $"登记移动源{plate}"), ct);
+        await list.Taken(ct);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string plate, Removal ask, RegistryDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string plate, Removal ask, RegistryDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Vehicles.SingleOrDefaultAsync(v => v.Plate == plate, stop) is not { } vehicle)
+        if (await db.Vehicles.SingleOrDefaultAsync(v => v.Plate == plate, ct) is not { } vehicle)
             return Problems.NotFound();
         if (AskedFields.Fault(ask) is { } fault)
             return fault.ToProblem();
-        db.RemoveRange(await db.VehicleChecks.Where(check => check.Plate == plate).ToListAsync(stop));
+        db.RemoveRange(await db.VehicleChecks.Where(check => check.Plate == plate).ToListAsync(ct));
         db.Remove(vehicle);
-        await db.Commit(new Act("vehicle.remove", "vehicle", plate, $"删除移动源{plate}") { Reason = ask.Reason.Trim() }, stop);
+        await db.Commit(new Act("vehicle.remove", "vehicle", plate, $"删除移动源{plate}") { Reason = ask.Reason.Trim() }, ct);
         live.Raise("vehicles");
         return TypedResults.NoContent();
     }

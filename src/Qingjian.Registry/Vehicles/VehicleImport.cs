@@ -30,7 +30,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
     public int Order => 70;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Plate, "机动车号牌，非道路移动机械填写环保登记号码。", Required: true, Example: "陕H12345", Width: 14)
             {
@@ -52,7 +52,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         var seen = new Dictionary<string, List<ImportRow>>();
         var passes = new HashSet<(string Plate, DateOnly? On, string Station)>();
@@ -102,7 +102,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
                 .Vehicles.IgnoreQueryFilters()
                 .AsNoTracking()
                 .Where(v => v.Plate == number || (string.Compare(v.Plate, from) >= 0 && string.Compare(v.Plate, until) < 0))
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             var plate = KeyOf(
                 number,
                 AskedFields.ReadText(new(PlateKind) { Most = 20, Optional = true }, PlateKind, KindOf(cells), cells.Faults),
@@ -144,7 +144,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             var outdone = passed == false && passes.Contains(visit);
             if (passed == true && cells.IsGood)
                 passes.Add(visit);
-            var one = cells.Close(Titles, () => Take(plate, division, registered, on, passed, outdone, cells, known is not null, stop));
+            var one = cells.Close(Titles, () => Take(plate, division, registered, on, passed, outdone, cells, known is not null, ct));
             // A new inspection of a known vehicle is something new, though it changes nothing else.
             if (differences.Count > 0)
                 return one with { Changes = differences };
@@ -152,16 +152,16 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
                 one.IsGood
                 && known is not null
                 && (known.PlateKind.Length > 0 || KindOf(cells) is null)
-                && (on is null || await HasCheck(plate, on.Value, passed == true, cells, stop));
+                && (on is null || await HasCheck(plate, on.Value, passed == true, cells, ct));
             return nothingNew ? one with { Changes = [] } : one;
         }
     }
 
     // A row that names no station, as those of an export, is about whichever made the inspection.
-    private Task<bool> HasCheck(string plate, DateOnly on, bool passed, Cells cells, CancellationToken stop)
+    private Task<bool> HasCheck(string plate, DateOnly on, bool passed, Cells cells, CancellationToken ct)
     {
         var station = cells.Text(Station);
-        return db.VehicleChecks.AnyAsync(c => c.Plate == plate && c.On == on && c.Passed == passed && (station == "" || c.Station == station), stop);
+        return db.VehicleChecks.AnyAsync(c => c.Plate == plate && c.On == on && c.Passed == passed && (station == "" || c.Station == station), ct);
     }
 
     // A blank cell takes nothing away.
@@ -202,7 +202,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
     // An exported list shows the first letter of a person's name; brought back, it says nothing new.
     private static string OwnerOf(Cells cells, string known) => cells.Optional(Owner) is { } typed && typed != ListVehicles.ShownOwner(known) ? typed : known;
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("vehicles");
         return Task.CompletedTask;
@@ -217,10 +217,10 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         bool outdone,
         Cells cells,
         bool known,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var row = known ? await db.Vehicles.SingleAsync(v => v.Plate == plate, stop) : db.Vehicles.Local.FindEntry(plate)?.Entity;
+        var row = known ? await db.Vehicles.SingleAsync(v => v.Plate == plate, ct) : db.Vehicles.Local.FindEntry(plate)?.Entity;
         if (row is null)
             db.Add(row = new() { Plate = plate, Division = division });
         // A blank cell takes nothing away.
@@ -237,7 +237,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             (row.CheckedOn, row.Passed) = (day, good);
         // A vehicle that fails may pass on the same day.
         var station = cells.Text(Station);
-        if (!known || !await HasCheck(plate, day, good, cells, stop))
+        if (!known || !await HasCheck(plate, day, good, cells, ct))
             db.Add(
                 new VehicleCheck
                 {

@@ -25,12 +25,12 @@ internal static class AddWebhook
         IDivisions divisions,
         StepFeed steps,
         SecretBox box,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await db.KeysInForce().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.KeyId, stop) is not { } key)
+        if (await db.KeysInForce().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.KeyId, ct) is not { } key)
             return Refusal.OfField("webhook-key", "keyId", "请选择一个在用的接口密钥；对方还没有的，先为它签发。").ToProblem();
         var within = request.Division.StartsWith(DivisionScope.Prefix(key.Division), StringComparison.Ordinal) && divisions.Find(request.Division) is not null;
         if (request.Division != key.Division && !within)
@@ -41,13 +41,13 @@ internal static class AddWebhook
             Division = request.Division,
             KeyId = key.Id,
             Name = key.Name,
-            ReadUpTo = await steps.Length(stop),
+            ReadUpTo = await steps.Length(ct),
             MadeAt = db.Now,
         };
         if (change.Set(hook, key, request.Url, request.Kinds) is { } why)
             return why.ToProblem();
         hook.MakeSecret(box);
-        await desk.Commit(hook, desk.Begin(hook, "add", "新建推送", stop).Because($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
+        await desk.Commit(hook, desk.Begin(hook, "add", "新建推送", ct).Because($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
         return TypedResults.Ok(new Added(hook.Id, hook.Secret!));
     }
 }

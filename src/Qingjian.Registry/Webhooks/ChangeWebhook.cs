@@ -17,13 +17,13 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable
 
     public override async Task<Refusal?> Do(Webhook thing, Request ask, Work work)
     {
-        if (await db.KeysInForce().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == thing.KeyId, work.Stop) is not { } key)
+        if (await db.KeysInForce().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == thing.KeyId, work.Cancellation) is not { } key)
             return Subscribers.KeyEnded;
         var before = thing.Url;
         if (Set(thing, key, ask.Url, ask.Kinds) is { } why)
             return why;
         if (thing.Url != before)
-            (await db.WaitingFor(thing.Id).FirstOrDefaultAsync(work.Stop))?.Again();
+            (await db.WaitingFor(thing.Id).FirstOrDefaultAsync(work.Cancellation))?.Again();
         work.Because(Words(thing));
         return null;
     }

@@ -8,22 +8,22 @@ internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFac
 {
     private const int MostLookedAt = 1_000;
 
-    public async Task TellAll(IReadOnlyList<WebhookEvent> events, CancellationToken stop)
+    public async Task TellAll(IReadOnlyList<WebhookEvent> events, CancellationToken ct)
     {
-        var hooks = await db.Subscribed().AsNoTracking().ToListAsync(stop);
+        var hooks = await db.Subscribed().AsNoTracking().ToListAsync(ct);
         var made =
             from happened in events
             from hook in hooks
             where hook.Kinds.Contains(happened.Kind) && happened.Division.StartsWith(DivisionScope.Prefix(hook.Division), StringComparison.Ordinal)
             select (hook, For(hook, happened));
-        await Keep([.. made], stop);
+        await Keep([.. made], ct);
     }
 
     /// <summary>Queues the next steps of things for one subscription. The place in the log moves afterwards: cut off in between, they are read again.</summary>
     /// <returns>Whether there was anything to look at.</returns>
-    public async Task<bool> Steps(Webhook hook, CancellationToken stop)
+    public async Task<bool> Steps(Webhook hook, CancellationToken ct)
     {
-        var until = Math.Min(hook.ReadUpTo + MostLookedAt, await feed.Length(stop));
+        var until = Math.Min(hook.ReadUpTo + MostLookedAt, await feed.Length(ct));
         if (until <= hook.ReadUpTo)
             return false;
         // Read as its key would: within the area, and bound by seals.
@@ -40,9 +40,9 @@ internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFac
             null,
             null
         );
-        var steps = await reader.ServiceProvider.GetRequiredService<StepFeed>().Between(hook.ReadUpTo, until, hook.Kinds, stop);
-        await Keep(steps.ConvertAll(step => (hook, For(hook, EventOf(step)))), stop);
-        await db.Webhooks.Where(each => each.Id == hook.Id && each.ReadUpTo < until).ExecuteUpdateAsync(set => set.SetProperty(h => h.ReadUpTo, until), stop);
+        var steps = await reader.ServiceProvider.GetRequiredService<StepFeed>().Between(hook.ReadUpTo, until, hook.Kinds, ct);
+        await Keep(steps.ConvertAll(step => (hook, For(hook, EventOf(step)))), ct);
+        await db.Webhooks.Where(each => each.Id == hook.Id && each.ReadUpTo < until).ExecuteUpdateAsync(set => set.SetProperty(h => h.ReadUpTo, until), ct);
         return true;
     }
 
@@ -57,17 +57,17 @@ internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFac
 
     private static string? Camel(string? state) => state is null ? null : JsonNamingPolicy.CamelCase.ConvertName(state);
 
-    private async Task Keep(List<(Webhook Hook, WebhookDelivery Delivery)> made, CancellationToken stop)
+    private async Task Keep(List<(Webhook Hook, WebhookDelivery Delivery)> made, CancellationToken ct)
     {
         if (made.Count == 0)
             return;
         var ids = made.ConvertAll(each => each.Delivery.Id);
-        var queued = await db.Deliveries.Where(d => ids.Contains(d.Id)).Select(d => d.Id).ToHashSetAsync(stop);
+        var queued = await db.Deliveries.Where(d => ids.Contains(d.Id)).Select(d => d.Id).ToHashSetAsync(ct);
         made.RemoveAll(each => !queued.Add(each.Delivery.Id));
         if (made.Count == 0)
             return;
         db.AddRange(made.Select(each => each.Delivery));
         var acts = made.GroupBy(each => each.Hook, (hook, own) => new Act("webhook.queue", "webhook", hook.Id, $"向“{hook.Name}”推送事件{own.Count()}条"));
-        await db.CommitAll([.. acts], stop);
+        await db.CommitAll([.. acts], ct);
     }
 }

@@ -14,7 +14,7 @@ internal sealed class RestartWebhook(RegistryDb db) : ActOn<Webhook, RestartWebh
         if (ask.Skip)
             work.Say("重新启用，跳过送不到的一条");
         else
-            (await failed.OrderByDescending(d => d.TriedAt).ThenByDescending(d => d.Position).FirstOrDefaultAsync(work.Stop))?.Again();
+            (await failed.OrderByDescending(d => d.TriedAt).ThenByDescending(d => d.Position).FirstOrDefaultAsync(work.Cancellation))?.Again();
         return null;
     }
 }

@@ -12,28 +12,28 @@ internal sealed class SendNext(RegistryDb db, WebhookLine line, Desk<Webhook> de
     private static readonly TimeSpan LongestAskedWait = TimeSpan.FromHours(1);
 
     /// <returns>Whether anything was due.</returns>
-    public async Task<bool> Try(Webhook hook, CancellationToken stop)
+    public async Task<bool> Try(Webhook hook, CancellationToken ct)
     {
-        var delivery = await db.TestsFor(hook.Id).FirstOrDefaultAsync(stop);
+        var delivery = await db.TestsFor(hook.Id).FirstOrDefaultAsync(ct);
         if (delivery is null && hook.State == WebhookState.Active)
-            delivery = await db.WaitingFor(hook.Id).FirstOrDefaultAsync(stop);
+            delivery = await db.WaitingFor(hook.Id).FirstOrDefaultAsync(ct);
         if (delivery is null)
             return false;
         // A worker that has lost its lease may not know it yet: whoever moves the next moment first has the delivery.
         var (now, row) = (db.Now, db.Deliveries.Where(d => d.Position == delivery.Position));
         DateTimeOffset? claimed = now + Claim;
         var due = row.Where(d => d.State == WebhookDeliveryState.Waiting && (d.NextAt == null || d.NextAt <= now));
-        if (delivery.NextAt > now || await due.ExecuteUpdateAsync(set => set.SetProperty(d => d.NextAt, claimed), stop) == 0)
+        if (delivery.NextAt > now || await due.ExecuteUpdateAsync(set => set.SetProperty(d => d.NextAt, claimed), ct) == 0)
             return false;
 
         // Since it was queued, its case may have been sealed or its kind given up.
-        if (delivery.Kind != WebhookDelivery.Test && (!hook.Kinds.Contains(delivery.Kind) || await db.IsSealedFrom(delivery.ObjectId, hook.KeyId, stop)))
-            return await row.ExecuteDeleteAsync(stop) > 0;
+        if (delivery.Kind != WebhookDelivery.Test && (!hook.Kinds.Contains(delivery.Kind) || await db.IsSealedFrom(delivery.ObjectId, hook.KeyId, ct)))
+            return await row.ExecuteDeleteAsync(ct) > 0;
 
-        var came = await line.Send(hook, delivery, stop);
+        var came = await line.Send(hook, delivery, ct);
         Settle(delivery, came, db.Now);
         if (delivery is { State: WebhookDeliveryState.Failed, Kind: not WebhookDelivery.Test })
-            await GiveUp(hook.Id, delivery, came.Gone ? came.Words : $"连续{delivery.Attempts}次没有送达：{came.Words}", stop);
+            await GiveUp(hook.Id, delivery, came.Gone ? came.Words : $"连续{delivery.Attempts}次没有送达：{came.Words}", ct);
         else
             await row.ExecuteUpdateAsync(
                 set =>
@@ -42,7 +42,7 @@ internal sealed class SendNext(RegistryDb db, WebhookLine line, Desk<Webhook> de
                         .SetProperty(d => d.NextAt, delivery.NextAt)
                         .SetProperty(d => d.TriedAt, delivery.TriedAt)
                         .SetProperty(d => d.Outcome, delivery.Outcome),
-                stop
+                ct
             );
         live.Raise(WebhookLife.Table.Topic);
         return true;
@@ -63,11 +63,11 @@ internal sealed class SendNext(RegistryDb db, WebhookLine line, Desk<Webhook> de
     }
 
     // One commit, so that nothing is passed over unnoticed. Where somebody paused it meanwhile nothing is written, and the attempt is made again later.
-    private async Task GiveUp(string id, WebhookDelivery delivery, string why, CancellationToken stop)
+    private async Task GiveUp(string id, WebhookDelivery delivery, string why, CancellationToken ct)
     {
-        var hook = await db.Webhooks.SingleAsync(each => each.Id == id, stop);
+        var hook = await db.Webhooks.SingleAsync(each => each.Id == id, ct);
         hook.OffAt = db.Now;
         db.Entry(delivery).Property(d => d.NextAt).IsModified = true;
-        await desk.Take<Moves<Webhook, WebhookLife.GivenUp>, WebhookLife.GivenUp>(hook, new(why), stop);
+        await desk.Take<Moves<Webhook, WebhookLife.GivenUp>, WebhookLife.GivenUp>(hook, new(why), ct);
     }
 }

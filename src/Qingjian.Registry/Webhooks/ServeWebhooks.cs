@@ -14,22 +14,22 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         node.Plays(NodeRoles.Worker) ? leases.Hold("webhooks", KeepServing, stoppingToken) : Task.CompletedTask;
 
-    private async Task KeepServing(CancellationToken stop)
+    private async Task KeepServing(CancellationToken ct)
     {
-        while (!stop.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
         {
             if (!hold.IsHeld)
-                await Logged(() => Begin(stop), stop);
-            await Task.Delay(LookAgain, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Logged(() => Begin(ct), ct);
+            await Task.Delay(LookAgain, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         await UnderWay();
     }
 
     /// <summary>Does all that is due now, and ends when it is through.</summary>
-    public async Task Step(CancellationToken stop)
+    public async Task Step(CancellationToken ct)
     {
         await UnderWay();
-        await Begin(stop);
+        await Begin(ct);
         await UnderWay();
     }
 
@@ -39,30 +39,30 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
             return Task.WhenAll(underWay.Values);
     }
 
-    private async Task Begin(CancellationToken stop)
+    private async Task Begin(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        var ids = await scope.ServiceProvider.GetRequiredService<RegistryDb>().Subscribed().Select(hook => hook.Id).ToListAsync(stop);
+        var ids = await scope.ServiceProvider.GetRequiredService<RegistryDb>().Subscribed().Select(hook => hook.Id).ToListAsync(ct);
         lock (underWay)
             foreach (var id in ids.Where(id => underWay.GetValueOrDefault(id)?.IsCompleted != false))
-                underWay[id] = Task.Run(() => Logged(() => Serve(id, stop), stop), CancellationToken.None);
+                underWay[id] = Task.Run(() => Logged(() => Serve(id, ct), ct), CancellationToken.None);
     }
 
     // The subscription is read anew for each delivery: a pause, a new secret or the end of its key holds from the next one on.
-    private async Task Serve(string id, CancellationToken stop)
+    private async Task Serve(string id, CancellationToken ct)
     {
         for (var more = true; more; )
         {
             await using var scope = scopes.AsHouse();
             var services = scope.ServiceProvider;
-            if (await services.GetRequiredService<RegistryDb>().Subscribed().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } hook)
+            if (await services.GetRequiredService<RegistryDb>().Subscribed().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } hook)
                 return;
-            more = hook.State == WebhookState.Active && await services.GetRequiredService<QueueEvents>().Steps(hook, stop);
-            more |= await services.GetRequiredService<SendNext>().Try(hook, stop);
+            more = hook.State == WebhookState.Active && await services.GetRequiredService<QueueEvents>().Steps(hook, ct);
+            more |= await services.GetRequiredService<SendNext>().Try(hook, ct);
         }
     }
 
-    private async Task Logged(Func<Task> work, CancellationToken stop)
+    private async Task Logged(Func<Task> work, CancellationToken ct)
     {
         try
         {
@@ -70,7 +70,7 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
         }
         catch (Exception fault)
         {
-            if (!stop.IsCancellationRequested)
+            if (!ct.IsCancellationRequested)
                 Failed(fault);
         }
     }

@@ -4,8 +4,8 @@ namespace Qingjian.Registry.Webhooks;
 internal sealed class TestWebhook(RegistryDb db, QueueEvents queue) : ActOn<Webhook, Plain>
 {
     public override async Task<Refusal?> Not(Webhook thing, Work work) =>
-        !await db.KeysInForce().IgnoreQueryFilters().AnyAsync(key => key.Id == thing.KeyId, work.Stop) ? Subscribers.KeyEnded
-        : await db.TestsFor(thing.Id).AnyAsync(work.Stop) ? Refusal.Of("webhook-testing", "上一条测试正在发送，请稍候，结果会出现在推送记录中。")
+        !await db.KeysInForce().IgnoreQueryFilters().AnyAsync(key => key.Id == thing.KeyId, work.Cancellation) ? Subscribers.KeyEnded
+        : await db.TestsFor(thing.Id).AnyAsync(work.Cancellation) ? Refusal.Of("webhook-testing", "上一条测试正在发送，请稍候，结果会出现在推送记录中。")
         : null;
 
     public override Task<Refusal?> Do(Webhook thing, Plain ask, Work work)

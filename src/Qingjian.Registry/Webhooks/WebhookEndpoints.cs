@@ -61,10 +61,10 @@ internal static class WebhookEndpoints
         hooks.MapLife(WebhookLife.Table, Register);
     }
 
-    private static async Task<Ok<Choices>> Choose(RegistryDb db, IEnumerable<WebhookKind> kinds, CancellationToken stop)
+    private static async Task<Ok<Choices>> Choose(RegistryDb db, IEnumerable<WebhookKind> kinds, CancellationToken ct)
     {
         var keys =
-            from key in await db.KeysInForce().AsNoTracking().OrderBy(key => key.Name).ToListAsync(stop)
+            from key in await db.KeysInForce().AsNoTracking().OrderBy(key => key.Name).ToListAsync(ct)
             let open = kinds.Where(kind => key.Duties.Contains(kind.Reads)).Select(kind => kind.Code).ToList()
             where open.Count > 0
             select new Key(key.Id, key.Name, key.Ending, key.Division, open);
@@ -74,12 +74,12 @@ internal static class WebhookEndpoints
     private static async Task<Results<Ok<Page<Delivery>>, ProblemHttpResult>> Deliveries(
         string id,
         RegistryDb db,
-        CancellationToken stop,
+        CancellationToken ct,
         string? state = null,
         int page = 1
     )
     {
-        if (!await db.Webhooks.AnyAsync(hook => hook.Id == id, stop))
+        if (!await db.Webhooks.AnyAsync(hook => hook.Id == id, ct))
             return Problems.NotFound();
         return TypedResults.Ok(
             await db
@@ -90,7 +90,7 @@ internal static class WebhookEndpoints
                     new Orders<WebhookDelivery>("-position") { ["position"] = d => d.Position },
                     new Tabs<WebhookDelivery, WebhookDeliveryState>(d => d.State),
                     d => new Delivery(d.Id, d.Kind, d.Body, d.MadeAt, d.State, d.Attempts, d.NextAt, d.TriedAt, d.Outcome),
-                    stop
+                    ct
                 )
         );
     }

@@ -42,9 +42,9 @@ internal sealed class WebhookLine(OutwardLine line, SecretBox box, IOptions<Webh
     }
 
     /// <summary>Only a stop breaks it off with an exception.</summary>
-    public async Task<WebhookOutcome> Send(Webhook hook, WebhookDelivery delivery, CancellationToken stop)
+    public async Task<WebhookOutcome> Send(Webhook hook, WebhookDelivery delivery, CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(options.Value.AnswerSeconds));
         try
         {
@@ -57,7 +57,7 @@ internal sealed class WebhookLine(OutwardLine line, SecretBox box, IOptions<Webh
                 : new($"对方答复 {status}", Wait: again?.Delta ?? again?.Date - clock.GetUtcNow());
         }
         // Whatever it was: it counts as an attempt, so that the waits grow and come to an end.
-        catch (Exception fault) when (!stop.IsCancellationRequested)
+        catch (Exception fault) when (!ct.IsCancellationRequested)
         {
             return new(
                 fault switch

@@ -6,9 +6,9 @@ namespace Qingjian.Registry.Zones;
 /// <summary>The zones that are parks. Who belongs to one follows from where it lies.</summary>
 internal sealed class Parks(RegistryDb db) : IParks
 {
-    public async Task<IReadOnlyList<IndustrialPark>> All(CancellationToken stop) =>
+    public async Task<IReadOnlyList<IndustrialPark>> All(CancellationToken ct) =>
         [
-            .. from zone in await db.Set<Zone>().AsNoTracking().Where(zone => zone.Class == ZoneClass.Park).ToListAsync(stop)
+            .. from zone in await db.Set<Zone>().AsNoTracking().Where(zone => zone.Class == ZoneClass.Park).ToListAsync(ct)
             let area = new Area(zone.Rings)
             orderby zone.Name
             select new IndustrialPark(zone.Id, zone.Name, firm => firm is { Longitude: { } east, Latitude: { } north } && area.Holds(new(east, north))),

@@ -26,7 +26,7 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
     public int Order => 80;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Title, "区划方案里的名称，或者水源地、园区的名称。", Required: true, Example: "演示水库", Width: 24)
             {
@@ -54,9 +54,9 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
             },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var known = await db.Set<Zone>().AsNoTracking().ToDictionaryAsync(zone => (zone.Name, zone.Class), stop);
+        var known = await db.Set<Zone>().AsNoTracking().ToDictionaryAsync(zone => (zone.Name, zone.Class), ct);
         var seen = new Dictionary<(string, ZoneClass), string>();
         return row =>
         {
@@ -93,13 +93,13 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
                         }
                     );
                 else
-                    (await db.Set<Zone>().SingleAsync(zone => zone.Id == before.Id, stop)).Rings = rings;
+                    (await db.Set<Zone>().SingleAsync(zone => zone.Id == before.Id, ct)).Rings = rings;
                 return null;
             }
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("zones");
         return Task.CompletedTask;

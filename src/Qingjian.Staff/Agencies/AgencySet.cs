@@ -21,15 +21,15 @@ internal sealed class AgencySet(StaffDb db, CountGaps gaps) : IDataset
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var models = await db.Set<ModelUnitReview>()
             .Where(review => review.AcceptedOn != null && review.WithdrawnOn == null)
             .Select(review => review.OrganisationId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         return
         [
-            .. from agency in await gaps.In(slice.Division, stop)
+            .. from agency in await gaps.In(slice.Division, ct)
             where agency.Applies
             let card = agency.Holder.Card
             select new Row(card.ShortName, $"/equipment-gaps/lines?organisationId={card.Id}", card.Division, Equipped(agency.Lines), models.Contains(card.Id)),

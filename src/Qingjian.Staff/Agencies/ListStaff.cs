@@ -85,13 +85,13 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
 
     public static IEnumerable<string> Tabs(Row row) => TabRules.Where(tab => tab.Holds(row)).Select(tab => tab.Key);
 
-    public async Task<List<Row>> Rows(ListQuery query, CancellationToken stop)
+    public async Task<List<Row>> Rows(ListQuery query, CancellationToken ct)
     {
-        var (today, people) = (db.Today, await personnel.Asked(null, query, stop));
+        var (today, people) = (db.Today, await personnel.Asked(null, query, ct));
         var ids = people.ConvertAll(person => person.Id);
-        var files = await db.StaffFiles.AsNoTracking().Where(file => EF.Parameter(ids).Contains(file.Id)).ToDictionaryAsync(file => file.Id, stop);
-        var seconded = (await db.CareerNotes.AsNoTracking().SecondedOn(today).ToListAsync(stop)).ToLookup(note => note.PersonId);
-        var (held, untrained) = (await terms.Of(ids, today, stop), await bars.Untrained(today, ids, stop));
+        var files = await db.StaffFiles.AsNoTracking().Where(file => EF.Parameter(ids).Contains(file.Id)).ToDictionaryAsync(file => file.Id, ct);
+        var seconded = (await db.CareerNotes.AsNoTracking().SecondedOn(today).ToListAsync(ct)).ToLookup(note => note.PersonId);
+        var (held, untrained) = (await terms.Of(ids, today, ct), await bars.Untrained(today, ids, ct));
         return
         [
             .. from person in people
@@ -129,15 +129,15 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
         return tabs;
     }
 
-    private static async Task<List<Computed<Row>>> Found(ListQuery query, Filter filter, ListStaff list, IPersonnel personnel, CancellationToken stop)
+    private static async Task<List<Computed<Row>>> Found(ListQuery query, Filter filter, ListStaff list, IPersonnel personnel, CancellationToken ct)
     {
         HashSet<string>? units =
             string.IsNullOrEmpty(filter.Agency) ? null
             : filter.Own == true ? [filter.Agency]
-            : [.. new AgencyTree(await personnel.Employers(stop)).Within(filter.Agency)];
+            : [.. new AgencyTree(await personnel.Employers(ct)).Within(filter.Agency)];
         return
         [
-            .. from row in await list.Rows(query, stop)
+            .. from row in await list.Rows(query, ct)
             where units?.Contains(row.OrganisationId) != false
             where (filter.Work is null || row.Work == filter.Work.Value.Value) && query.Says(row.Name, row.Organisation)
             select new Computed<Row>(row),

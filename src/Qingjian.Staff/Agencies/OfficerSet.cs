@@ -45,14 +45,14 @@ internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll)
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        var uniformed = await db.UniformIssues.Select(issue => issue.PersonId).Distinct().ToHashSetAsync(stop);
+        var uniformed = await db.UniformIssues.Select(issue => issue.PersonId).Distinct().ToHashSetAsync(ct);
         var yearEnd = new DateOnly(db.Today.Year, 12, 31);
-        var lasting = (await roll.On(yearEnd, stop)).Select(officer => officer.PersonId).ToHashSet();
+        var lasting = (await roll.On(yearEnd, ct)).Select(officer => officer.PersonId).ToHashSet();
         return
         [
-            .. (await staff.Rows(slice, stop))
+            .. (await staff.Rows(slice, ct))
                 .Where(one => one.Seconded != CareerNoteKind.Lent && (one.Certified || one.Lapsed || one.Work == StaffWork.Enforcement))
                 .Select(one => new Row(one, uniformed.Contains(one.Id), lasting.Contains(one.Id))),
         ];

@@ -50,16 +50,16 @@ internal static class ReadAgencies
         IOfficers officers,
         ListStaff staff,
         IssuingNames names,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (today, employers) = (db.Today, await personnel.Employers(stop));
+        var (today, employers) = (db.Today, await personnel.Employers(ct));
         var tree = new AgencyTree(employers);
-        var people = (await staff.Rows(new ListQuery(), stop)).ToLookup(row => row.OrganisationId);
-        var plans = await db.Establishments.AsNoTracking().ToDictionaryAsync(plan => plan.Id, stop);
+        var people = (await staff.Rows(new ListQuery(), ct)).ToLookup(row => row.OrganisationId);
+        var plans = await db.Establishments.AsNoTracking().ToDictionaryAsync(plan => plan.Id, ct);
         var bureaux = new Dictionary<string, string?>();
         foreach (var county in employers.Select(each => each.Card.Division[..6]).Distinct())
-            bureaux[county] = (await officers.OrganisationFor(county, OrganisationKind.Bureau, stop))?.Name;
+            bureaux[county] = (await officers.OrganisationFor(county, OrganisationKind.Bureau, ct))?.Name;
         return TypedResults.Ok(Nodes(null));
 
         List<Node> Nodes(string? parent) =>

@@ -21,22 +21,22 @@ internal static class SetEstablishment
         StaffDb db,
         IPersonnel personnel,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if ((await personnel.Employers(stop)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var unit })
+        if ((await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var unit })
             return Problems.NotFound();
         if (request.Quota is < 0 or > MostPosts)
             return Refusal.OfField("quota-unfit", "quota", $"编制数须是0到{MostPosts}的整数。").ToProblem();
         if (request.Combined && !MayCombine(unit))
             return Refusal.OfField("combined-unfit", "combined", "只有县级的局或者分局可以登记为局队站合一。").ToProblem();
-        var plan = await db.Establishments.SingleOrDefaultAsync(each => each.Id == id, stop);
+        var plan = await db.Establishments.SingleOrDefaultAsync(each => each.Id == id, ct);
         if ((plan?.Version ?? 0) != request.Version)
             return Problems.ChangedByOther();
         plan ??= db.Establishments.Add(new() { Id = id }).Entity;
         (plan.Quota, plan.Combined) = (request.Quota, request.Combined);
         var title = $"登记{unit.Name}的编制：{(plan.Quota is { } quota ? $"{quota}名" : "未核定")}{(plan.Combined ? "，局队站合一" : "")}";
-        await db.Commit(new Act("establishment.set", "organisation", id, title), stop);
+        await db.Commit(new Act("establishment.set", "organisation", id, title), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }

@@ -18,17 +18,17 @@ internal sealed class TownshipSet(IPersonnel personnel, IOfficerRoll roll, IDivi
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
-        var certified = (await roll.On(BeijingTime.DayOf(clock.GetUtcNow()), stop)).Select(officer => officer.PersonId);
-        var covered = (await personnel.Present(stop))
+        var certified = (await roll.On(BeijingTime.DayOf(clock.GetUtcNow()), ct)).Select(officer => officer.PersonId);
+        var covered = (await personnel.Present(ct))
             .IntersectBy(certified, person => person.Id)
             .Select(person => DivisionScope.Prefix(person.Division))
             .ToHashSet();
         string[] areas = [DivisionScope.Prefix(slice.Division ?? ""), caller.Current.Division];
         return
         [
-            .. (await personnel.Employers(stop))
+            .. (await personnel.Employers(ct))
                 .Select(employer => employer.Card.Division[..6])
                 .Distinct()
                 .SelectMany(divisions.Below)

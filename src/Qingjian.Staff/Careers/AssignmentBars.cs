@@ -11,26 +11,26 @@ internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, Qualifica
 {
     private const string Enter = "参加过的，在“在编在岗”中打开本人，登记岗位培训的取得日期";
 
-    public async Task<IReadOnlyDictionary<string, string>> On(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken stop)
+    public async Task<IReadOnlyDictionary<string, string>> On(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
         var barred = new Dictionary<string, string>();
-        foreach (var (person, last) in await Overdue(day, personIds, stop))
+        foreach (var (person, last) in await Overdue(day, personIds, ct))
             if (last is { } trained)
                 barred[person] = $"最近一次岗位培训在{BeijingTime.InChinese(trained)}，已超过{law.YearsOn(day)}年";
             else
                 barred[person] = $"没有{law.YearsOn(day)}年内的岗位培训记录（{Enter}）";
-        var lent = await db.CareerNotes.AsNoTracking().SecondedOn(day).Where(note => note.Kind == CareerNoteKind.Lent).ToListAsync(stop);
+        var lent = await db.CareerNotes.AsNoTracking().SecondedOn(day).Where(note => note.Kind == CareerNoteKind.Lent).ToListAsync(ct);
         foreach (var note in lent.IntersectBy(personIds, note => note.PersonId))
             barred[note.PersonId] = $"当日借调在{note.Title}";
         return barred;
     }
 
-    public async Task<IReadOnlySet<string>> Untrained(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken stop) =>
-        (await Overdue(day, personIds, stop)).Select(each => each.PersonId).ToHashSet();
+    public async Task<IReadOnlySet<string>> Untrained(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct) =>
+        (await Overdue(day, personIds, ct)).Select(each => each.PersonId).ToHashSet();
 
-    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> Lapses(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken stop)
+    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> Lapses(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
-        var (demands, all) = (await Demands(until, personIds, stop), await terms.Of(personIds, until, stop));
+        var (demands, all) = (await Demands(until, personIds, ct), await terms.Of(personIds, until, ct));
         var between =
             from demand in demands
             let trained = all[demand.PersonId]
@@ -46,32 +46,32 @@ internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, Qualifica
         return between.Concat(without).ToLookup(each => each.Person, each => each.Days);
     }
 
-    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> Lent(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken stop)
+    public async Task<ILookup<string, (DateOnly From, DateOnly To)>> Lent(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
         var asked = personIds.ToHashSet();
-        var notes = await db.CareerNotes.AsNoTracking().Where(note => note.Kind == CareerNoteKind.Lent && note.FirstDay <= until).ToListAsync(stop);
+        var notes = await db.CareerNotes.AsNoTracking().Where(note => note.Kind == CareerNoteKind.Lent && note.FirstDay <= until).ToListAsync(ct);
         return notes.Where(note => asked.Contains(note.PersonId)).ToLookup(note => note.PersonId, note => (From: note.FirstDay, To: note.LastDay ?? until));
     }
 
     // Each with the day of his last training, if there is one. Whoever has only one of a later day is not judged for earlier days.
-    private async Task<IEnumerable<(string PersonId, DateOnly? Last)>> Overdue(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken stop)
+    private async Task<IEnumerable<(string PersonId, DateOnly? Last)>> Overdue(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
-        var all = await terms.Of(personIds, day, stop);
-        return from demand in await Demands(day, personIds, stop)
+        var all = await terms.Of(personIds, day, ct);
+        return from demand in await Demands(day, personIds, ct)
             let last = QualificationTerms.PostTraining(all[demand.PersonId])
             where !demand.Recorded || last?.Standing == QualificationStanding.Expired
             select (demand.PersonId, last?.Row.ValidFrom);
     }
 
-    private async Task<List<Demand>> Demands(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken stop)
+    private async Task<List<Demand>> Demands(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
-        var (holders, asked, today) = (await personnel.Holders(personIds, stop), personIds.ToHashSet(), db.Today);
+        var (holders, asked, today) = (await personnel.Holders(personIds, ct), personIds.ToHashSet(), db.Today);
         var ids = holders.Select(holder => holder.Id).ToList();
         var trained = await db
             .Qualifications.IgnoreQueryFilters()
             .Where(q => q.Kind == QualificationKind.PostTraining && q.WithdrawnFor == null && EF.Parameter(ids).Contains(q.PersonId))
             .Select(q => q.PersonId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         var units = holders.Where(holder => holder.Present).ToLookup(holder => holder.OrganisationId, holder => holder.Id);
         return
         [

@@ -21,10 +21,10 @@ internal static class CareerNoteActs
         StaffDb db,
         IPersonnel personnel,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await personnel.Find(id, stop) is not { } person)
+        if (await personnel.Find(id, ct) is not { } person)
             return Problems.NotFound();
         var note = new CareerNote
         {
@@ -36,10 +36,10 @@ internal static class CareerNoteActs
             FirstDay = request.FirstDay,
             LastDay = request.LastDay,
         };
-        if ((AskedFields.Fault(request) ?? await Fault(note, db, stop)) is { } fault)
+        if ((AskedFields.Fault(request) ?? await Fault(note, db, ct)) is { } fault)
             return fault.ToProblem();
         db.CareerNotes.Add(note);
-        await db.Commit(new Act("career-note.add", "person", id, $"登记{person.Name}的{note.InTrail}"), stop);
+        await db.Commit(new Act("career-note.add", "person", id, $"登记{person.Name}的{note.InTrail}"), ct);
         live.Raise("people");
         return TypedResults.Ok(new Added(note.Id));
     }
@@ -51,15 +51,15 @@ internal static class CareerNoteActs
         StaffDb db,
         IPersonnel personnel,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await personnel.Find(id, stop) is not { } person || await Find(id, noteId, db, stop) is not { } note)
+        if (await personnel.Find(id, ct) is not { } person || await Find(id, noteId, db, ct) is not { } note)
             return Problems.NotFound();
         note.LastDay = ending.LastDay;
-        if (await Fault(note, db, stop) is { } fault)
+        if (await Fault(note, db, ct) is { } fault)
             return fault.ToProblem();
-        await db.Commit(new Act("career-note.end", "person", id, $"填写结束日期：{person.Name}的{note.InTrail}"), stop);
+        await db.Commit(new Act("career-note.end", "person", id, $"填写结束日期：{person.Name}的{note.InTrail}"), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
@@ -70,21 +70,21 @@ internal static class CareerNoteActs
         StaffDb db,
         IPersonnel personnel,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await personnel.Find(id, stop) is not { } person || await Find(id, noteId, db, stop) is not { } note)
+        if (await personnel.Find(id, ct) is not { } person || await Find(id, noteId, db, ct) is not { } note)
             return Problems.NotFound();
         db.CareerNotes.Remove(note);
-        await db.Commit(new Act("career-note.remove", "person", id, $"删除{person.Name}的{note.InTrail}"), stop);
+        await db.Commit(new Act("career-note.remove", "person", id, $"删除{person.Name}的{note.InTrail}"), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
 
-    private static Task<CareerNote?> Find(string personId, string id, StaffDb db, CancellationToken stop) =>
-        db.CareerNotes.SingleOrDefaultAsync(note => note.Id == id && note.PersonId == personId, stop);
+    private static Task<CareerNote?> Find(string personId, string id, StaffDb db, CancellationToken ct) =>
+        db.CareerNotes.SingleOrDefaultAsync(note => note.Id == id && note.PersonId == personId, ct);
 
-    private static async Task<Refusal?> Fault(CareerNote note, StaffDb db, CancellationToken stop)
+    private static async Task<Refusal?> Fault(CareerNote note, StaffDb db, CancellationToken ct)
     {
         if (note.LastDay < note.FirstDay)
             return Refusal.OfField("note-days", "lastDay", "结束日期早于开始日期，请改正。");
@@ -94,7 +94,7 @@ internal static class CareerNoteActs
             return Refusal.OfField("note-days", "firstDay", $"{note.Kind.InChinese()}的日期不能晚于今天。");
         if (!note.IsSecondment)
             return null;
-        var others = await db.CareerNotes.AsNoTracking().Where(each => each.PersonId == note.PersonId && each.Id != note.Id).ToListAsync(stop);
+        var others = await db.CareerNotes.AsNoTracking().Where(each => each.PersonId == note.PersonId && each.Id != note.Id).ToListAsync(ct);
         return others.Find(each => each.IsSecondment && !(each.LastDay < note.FirstDay) && !(note.LastDay < each.FirstDay)) is { } other
             ? Refusal.Of("secondment-twice", $"这段时间与{BeijingTime.InChinese(other.FirstDay)}开始的借调（{other.Title}）重叠，请核对两次借调的起止日期。")
             : null;

@@ -42,10 +42,10 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
     public int Order => 94;
     public ModuleDb Db => db;
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         [
             new(Person, "须已在人员名录中登记。", Required: true, Width: 12) { Also = ["人员姓名"] },
-            new(Unit, "全称或者简称；没有重名的可以不填。", Choices: [.. (await personnel.Employers(stop)).Select(each => each.Card.ShortName)])
+            new(Unit, "全称或者简称；没有重名的可以不填。", Choices: [.. (await personnel.Employers(ct)).Select(each => each.Card.ShortName)])
             {
                 Also = ["所在单位", "工作单位", "单位名称"],
             },
@@ -57,11 +57,11 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
             new(Year, "四位数的年份。", Example: "2018", Width: 20) { Also = ["开始一线执法"] },
         ];
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var people = (await personnel.Present(stop)).ToLookup(each => Typed.NameKey(each.Name));
-        var units = (await personnel.Employers(stop)).ToDictionary(each => each.Card.Id, each => each.Card.Name);
-        var files = await db.StaffFiles.AsNoTracking().ToDictionaryAsync(each => each.Id, stop);
+        var people = (await personnel.Present(ct)).ToLookup(each => Typed.NameKey(each.Name));
+        var units = (await personnel.Employers(ct)).ToDictionary(each => each.Card.Id, each => each.Card.Name);
+        var files = await db.StaffFiles.AsNoTracking().ToDictionaryAsync(each => each.Id, ct);
         var (seen, today) = (new Dictionary<string, string>(), db.Today);
         return row =>
         {
@@ -92,7 +92,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("people");
         return Task.CompletedTask;

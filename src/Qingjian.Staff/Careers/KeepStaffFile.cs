@@ -20,20 +20,20 @@ internal static class KeepStaffFile
         StaffDb db,
         IPersonnel personnel,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await personnel.Find(id, stop) is not { } person)
+        if (await personnel.Find(id, ct) is not { } person)
             return Problems.NotFound();
         if ((AskedFields.Fault(request) ?? StaffFile.UnfitYear(request.FrontLineYear, db.Today)) is { } fault)
             return fault.ToProblem();
-        var file = await db.StaffFiles.SingleOrDefaultAsync(each => each.Id == id, stop);
+        var file = await db.StaffFiles.SingleOrDefaultAsync(each => each.Id == id, ct);
         if ((file?.Version ?? 0) != request.Version)
             return Problems.ChangedByOther();
         file ??= db.StaffFiles.Add(new() { Id = id }).Entity;
         (file.Tenure, file.Work, file.Schooling, file.MajorField) = (request.Tenure, request.Work, request.Schooling, request.MajorField);
         (file.Major, file.FrontLineYear) = (Typed.Line(request.Major), request.FrontLineYear);
-        await db.Commit(new Act("staff-file.keep", "person", id, $"填写{person.Name}的编制和学历：{file.Tenure.InChinese()}，{file.Work.InChinese()}"), stop);
+        await db.Commit(new Act("staff-file.keep", "person", id, $"填写{person.Name}的编制和学历：{file.Tenure.InChinese()}，{file.Work.InChinese()}"), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }

@@ -4,7 +4,7 @@ namespace Qingjian.Staff.Careers;
 [StoredName("NoteHonour", Title = "把荣誉记入人员档案")]
 internal sealed class NoteHonour(StaffDb db, LiveSignals live) : IHear<OfficerHonoured>
 {
-    public async Task Hear(OfficerHonoured fact, CancellationToken stop)
+    public async Task Hear(OfficerHonoured fact, CancellationToken ct)
     {
         var note = new CareerNote
         {
@@ -16,7 +16,7 @@ internal sealed class NoteHonour(StaffDb db, LiveSignals live) : IHear<OfficerHo
             FirstDay = fact.On,
         };
         db.CareerNotes.Add(note);
-        await db.Commit(new Act("career-note.add", "person", fact.PersonId, $"登记{note.InTrail}（{fact.Ground}）"), stop);
+        await db.Commit(new Act("career-note.add", "person", fact.PersonId, $"登记{note.InTrail}（{fact.Ground}）"), ct);
         live.Raise("people");
     }
 }

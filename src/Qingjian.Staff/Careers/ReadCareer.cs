@@ -33,21 +33,21 @@ internal static class ReadCareer
     /// <param name="PersonId">Null for a caller who is not on the roll of his post's area.</param>
     internal sealed record Own(string? PersonId);
 
-    public static async Task<Ok<Own>> Mine(StaffDb db, IPersonnel personnel, CancellationToken stop) =>
-        TypedResults.Ok(new Own((await personnel.Find(db.Caller.PersonId, stop))?.Id));
+    public static async Task<Ok<Own>> Mine(StaffDb db, IPersonnel personnel, CancellationToken ct) =>
+        TypedResults.Ok(new Own((await personnel.Find(db.Caller.PersonId, ct))?.Id));
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, IPersonnel personnel, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
-        if (await personnel.Find(id, stop) is null)
+        if (await personnel.Find(id, ct) is null)
             return Problems.NotFound();
         var (today, seesPrivate) = (db.Today, db.Caller.Is(id) || db.Caller.May(Duty.KeepStaffFiles));
-        var notes = await db.CareerNotes.AsNoTracking().Where(n => n.PersonId == id).OrderByDescending(n => n.FirstDay).ThenBy(n => n.Id).ToListAsync(stop);
+        var notes = await db.CareerNotes.AsNoTracking().Where(n => n.PersonId == id).OrderByDescending(n => n.FirstDay).ThenBy(n => n.Id).ToListAsync(ct);
         return TypedResults.Ok(
             new View(
                 await db
                     .StaffFiles.Where(f => f.Id == id)
                     .Select(f => new Facts(f.Tenure, f.Work, f.Schooling, f.MajorField, f.Major, f.FrontLineYear, f.Version))
-                    .SingleOrDefaultAsync(stop),
+                    .SingleOrDefaultAsync(ct),
                 seesPrivate,
                 [
                     .. notes
@@ -58,8 +58,8 @@ internal static class ReadCareer
                     .Mentorings.Where(m => m.MentorId == id || m.LearnerId == id)
                     .OrderByDescending(m => m.BegunAt)
                     .Select(ListMentorings.Register.View)
-                    .ToListAsync(stop),
-                await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.Register.View).ToListAsync(stop)
+                    .ToListAsync(ct),
+                await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.Register.View).ToListAsync(ct)
             )
         );
     }

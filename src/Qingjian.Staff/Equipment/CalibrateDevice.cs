@@ -21,7 +21,7 @@ internal sealed class CalibrateDevice(GuideFiles guideFiles) : ActOn<Device, Cal
             return fault;
         if (thing.Calibrations.Exists(each => each.WithdrawnFor is null && each.Certificate == certificate))
             return Refusal.OfField("calibration-known", "certificate", "这份证书已经登记。登记有误的，请先撤销那条记录。");
-        if (!(await guideFiles.Take(ask.FileIds, [], "fileIds", work.Stop)).Try(out var files, out var why))
+        if (!(await guideFiles.Take(ask.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
         var calibration = new DeviceCalibration(ask.On, ask.Until, certificate, Typed.Line(ask.Body), files, null);
         thing.NeedsCalibration = true;

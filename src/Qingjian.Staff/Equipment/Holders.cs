@@ -11,12 +11,12 @@ internal sealed class Holders(IOfficers officers, CallerContext caller)
     public static void Map(RouteGroupBuilder equipment) => equipment.MapGet("/holders", Owning).Requires(Duty.ReadPeople).WithSummary("可以持有装备的机构");
 
     /// <summary>Bureaus and branches of the caller's area, and its other organisations once somebody is on post there; by division.</summary>
-    public async Task<IReadOnlyList<Holder>> All(CancellationToken stop)
+    public async Task<IReadOnlyList<Holder>> All(CancellationToken ct)
     {
-        var agencies = (await officers.Agencies(stop)).Where(IsMine).ToList();
+        var agencies = (await officers.Agencies(ct)).Where(IsMine).ToList();
         List<OrganisationCard> posts = [];
         foreach (var division in agencies.Select(each => each.Division).Append(caller.Current.DivisionCode).DistinctBy(division => division[..4]))
-            posts.AddRange((await officers.Colleagues(division, stop)).Select(person => person.Organisation).Where(IsMine));
+            posts.AddRange((await officers.Colleagues(division, ct)).Select(person => person.Organisation).Where(IsMine));
         var people = posts.ToLookup(card => card.Id);
         return
         [
@@ -31,6 +31,6 @@ internal sealed class Holders(IOfficers officers, CallerContext caller)
 
     private bool IsMine(OrganisationCard card) => card.Division.StartsWith(caller.Current.Division, StringComparison.Ordinal);
 
-    private static async Task<Ok<List<Choice>>> Owning(Holders holders, CancellationToken stop) =>
-        TypedResults.Ok((await holders.All(stop)).Select(each => new Choice(each.Card.Id, each.Card.ShortName)).ToList());
+    private static async Task<Ok<List<Choice>>> Owning(Holders holders, CancellationToken ct) =>
+        TypedResults.Ok((await holders.All(ct)).Select(each => new Choice(each.Card.Id, each.Card.ShortName)).ToList());
 }

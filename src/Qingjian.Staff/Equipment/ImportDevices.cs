@@ -50,7 +50,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
     public int Order => 95;
     public ModuleDb Db => db;
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         [
             new(Number, "每件一个，登记后不能再改。", Required: true, Example: "SL-ZB-0001")
             {
@@ -61,7 +61,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
                 Also = ["装备名称", "资产名称", "设备名称", "仪器名称", "名称"],
             },
             new(Model, "同一型号请写得一样。", Required: true) { Also = ["规格型号", "品牌型号"] },
-            new(Owner, "全称或者简称；不填为本单位。", Choices: [.. (await holders.All(stop)).Select(each => each.Card.ShortName)])
+            new(Owner, "全称或者简称；不填为本单位。", Choices: [.. (await holders.All(ct)).Select(each => each.Card.ShortName)])
             {
                 Also = ["使用单位", "配备单位", "单位名称", "使用部门", "管理部门", "保管部门"],
             },
@@ -78,11 +78,11 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
             new(Until, "证书上的最后一天。", Example: "2027-06-17", Width: 14) { Also = ["有效期至", "校准有效期至", "检定有效期"] },
         ];
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var known = (await db.Set<Device>().IgnoreQueryFilters().Select(each => each.Number).ToListAsync(stop)).ToHashSet();
+        var known = (await db.Set<Device>().IgnoreQueryFilters().Select(each => each.Number).ToListAsync(ct)).ToHashSet();
         var above = new Dictionary<string, string>();
-        var (owners, today) = ((await holders.All(stop)).Select(each => each.Card).ToList(), db.Today);
+        var (owners, today) = ((await holders.All(ct)).Select(each => each.Card).ToList(), db.Today);
         return row =>
         {
             var cells = new Cells(columns, row);
@@ -124,7 +124,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
 
             async Task<Act?> Take()
             {
-                var device = RegisterDevice.Make(request, number, owner!, await DeviceModel.Named(db, kind!, request.Model, stop), db.Now);
+                var device = RegisterDevice.Make(request, number, owner!, await DeviceModel.Named(db, kind!, request.Model, ct), db.Now);
                 device.State = state;
                 device.Keep(calibration is null ? [] : [calibration]);
                 desk.AddNew(device, "register", "导入台账", calibration);
@@ -133,7 +133,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(DeviceLife.Table.Topic);
         live.Raise("inbox");

@@ -4,9 +4,9 @@ namespace Qingjian.Staff.Equipment;
 
 internal sealed class InstrumentRegister(StaffDb db) : IInstrumentRegister
 {
-    public async Task<IReadOnlyList<RegisteredInstrument>> Of(string organisationId, DateOnly day, CancellationToken stop) =>
+    public async Task<IReadOnlyList<RegisteredInstrument>> Of(string organisationId, DateOnly day, CancellationToken ct) =>
         [
-            .. from device in await db.Set<Device>().AsNoTracking().Where(d => d.OrganisationId == organisationId).OrderBy(d => d.Number).ToListAsync(stop)
+            .. from device in await db.Set<Device>().AsNoTracking().Where(d => d.OrganisationId == organisationId).OrderBy(d => d.Number).ToListAsync(ct)
             let since = BeijingTime.DayOf(device.Since)
             where !device.IsGone() || since >= day
             let held = device.Calibrations.Where(each => each.WithdrawnFor is null && each.On <= day && each.Until >= day).MaxBy(each => each.Until)

@@ -17,7 +17,7 @@ internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevi
 
     public override async Task<Refusal?> Do(Device thing, Request ask, Work work)
     {
-        if (!(await colleagues.Chosen(ask.BorrowerId, "borrowerId", work.Stop)).Try(out var person, out var why))
+        if (!(await colleagues.Chosen(ask.BorrowerId, "borrowerId", work.Cancellation)).Try(out var person, out var why))
             return why;
         (thing.BorrowerId, thing.BorrowerName, thing.BorrowerDivision) = (person.PersonId, person.Name, person.Organisation.Division);
         (thing.DueAt, thing.Guests) = (BeijingTime.EndOf(ask.Until), NameList.Of([person.PersonId]));

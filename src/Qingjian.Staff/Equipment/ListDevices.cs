@@ -74,14 +74,14 @@ internal static partial class ListDevices
 
     private static Tabbed<Device> WithTabs(ListQuery query, Filter filter, StaffDb db) => new(Found(db, query, filter), TabsAt(db.Now));
 
-    private static async Task<List<Row>> Dress(List<Device> devices, StaffDb db, CancellationToken stop)
+    private static async Task<List<Row>> Dress(List<Device> devices, StaffDb db, CancellationToken ct)
     {
         var ids = devices.ConvertAll(d => d.Id);
         var scans = await db.Set<LabelScan>()
             .Where(s => EF.Parameter(ids).Contains(s.DeviceId))
             .GroupBy(s => s.DeviceId)
             .Select(g => new { g.Key, Count = g.Count() })
-            .ToDictionaryAsync(g => g.Key, g => g.Count, stop);
+            .ToDictionaryAsync(g => g.Key, g => g.Count, ct);
         return devices.ConvertAll(d => RowOf(d, scans.GetValueOrDefault(d.Id), db.Now));
     }
 
@@ -90,23 +90,23 @@ internal static partial class ListDevices
         [AsParameters] Filter filter,
         StaffDb db,
         PublicSite site,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var page = await Register
             .Narrowed(Found(db, query, filter), query)
             .Where(d => d.State != Scrapped)
             .Under(TabsAt(db.Now), query.State)
-            .ToPage(query, Register.Orders, stop);
+            .ToPage(query, Register.Orders, ct);
         return TypedResults.Ok(page.As(d => new Label(d.Number, d.KindName, d.ModelName, d.OrganisationName, OpenArchive.LabelOf(d, site))));
     }
 
-    private static async Task<Results<Ok<Row>, ProblemHttpResult>> Scan(string? text, StaffDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Row>, ProblemHttpResult>> Scan(string? text, StaffDb db, CancellationToken ct)
     {
         var typed = DeviceNumber.Of(text);
         var (code, number) = (Code().Match(typed).Value.ToLowerInvariant(), typed.Split(':') is ["QJ", "E", var older, ..] ? older : typed);
-        return await db.Set<Device>().AsNoTracking().FirstOrDefaultAsync(d => d.LabelCode == code || d.Number == number, stop) is { } device
-            ? TypedResults.Ok(RowOf(device, await db.Set<LabelScan>().CountAsync(s => s.DeviceId == device.Id, stop), db.Now))
+        return await db.Set<Device>().AsNoTracking().FirstOrDefaultAsync(d => d.LabelCode == code || d.Number == number, ct) is { } device
+            ? TypedResults.Ok(RowOf(device, await db.Set<LabelScan>().CountAsync(s => s.DeviceId == device.Id, ct), db.Now))
             : Refusal.Of("equipment-unknown", "管辖范围内没有这件装备。请再扫一次，或者输入标签上的编号。").ToProblem();
     }
 

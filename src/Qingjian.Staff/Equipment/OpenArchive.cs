@@ -33,10 +33,10 @@ internal static class OpenArchive
     /// <summary>What the code of a printed label holds: the public address of the archive, or without one the number for the field app.</summary>
     public static string LabelOf(Device device, PublicSite site) => site.Address(PathOf(device)) ?? $"QJ:E:{device.Number}";
 
-    private static async Task<Results<Ok<Archive>, ProblemHttpResult>> Read(string code, StaffDb db, CancellationToken stop) =>
-        await Find(db, code, stop) is { } d
+    private static async Task<Results<Ok<Archive>, ProblemHttpResult>> Read(string code, StaffDb db, CancellationToken ct) =>
+        await Find(db, code, ct) is { } d
             ? TypedResults.Ok(
-                new Archive(d.Number, d.KindName, d.ModelName, d.IsGone(), d.CalibrationOn(db.Today), d.CalibratedUntil, (await ModelOf(db, d, stop)).Guide())
+                new Archive(d.Number, d.KindName, d.ModelName, d.IsGone(), d.CalibrationOn(db.Today), d.CalibratedUntil, (await ModelOf(db, d, ct)).Guide())
             )
             : Refusal.Of("label-unknown", "没有找到这个标签对应的装备，请重新扫码。").ToProblem(StatusCodes.Status404NotFound);
 
@@ -46,23 +46,23 @@ internal static class OpenArchive
         StaffDb db,
         GuideFiles guideFiles,
         HttpContext http,
-        CancellationToken stop
-    ) => await guideFiles.Show(await Find(db, code, stop) is { } device ? (await ModelOf(db, device, stop)).Files() : null, fileId, http, stop);
+        CancellationToken ct
+    ) => await guideFiles.Show(await Find(db, code, ct) is { } device ? (await ModelOf(db, device, ct)).Files() : null, fileId, http, ct);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Count(string code, IServiceScopeFactory scopes, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Count(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<StaffDb>();
-        if (await Find(db, code, stop) is not { } device)
+        if (await Find(db, code, ct) is not { } device)
             return Problems.NotFound();
         db.Add(new LabelScan(NewId.Make(), device.Id, db.Now));
-        await db.Commit(new Act("equipment.scan", DeviceLife.Table.Type, device.Id, $"扫码查看装备 {device.Number}"), stop);
+        await db.Commit(new Act("equipment.scan", DeviceLife.Table.Type, device.Id, $"扫码查看装备 {device.Number}"), ct);
         return TypedResults.NoContent();
     }
 
-    private static Task<Device?> Find(StaffDb db, string code, CancellationToken stop) =>
-        db.Set<Device>().IgnoreQueryFilters().FirstOrDefaultAsync(device => device.LabelCode == code, stop);
+    private static Task<Device?> Find(StaffDb db, string code, CancellationToken ct) =>
+        db.Set<Device>().IgnoreQueryFilters().FirstOrDefaultAsync(device => device.LabelCode == code, ct);
 
-    private static Task<DeviceModel> ModelOf(StaffDb db, Device device, CancellationToken stop) =>
-        db.Set<DeviceModel>().SingleAsync(model => model.Id == device.ModelId, stop);
+    private static Task<DeviceModel> ModelOf(StaffDb db, Device device, CancellationToken ct) =>
+        db.Set<DeviceModel>().SingleAsync(model => model.Id == device.ModelId, ct);
 }

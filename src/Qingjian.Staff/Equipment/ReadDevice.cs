@@ -38,8 +38,8 @@ internal static class ReadDevice
         equipment.MapGet("/{id}/files/{fileId}", Certificate).Requires(Duty.ReadPeople).WithSummary("下载装备的附件");
     }
 
-    public static Task<Device?> Find(StaffDb db, string id, CancellationToken stop) =>
-        db.Set<Device>().AsNoTracking().FirstOrDefaultAsync(device => device.Id == id, stop);
+    public static Task<Device?> Find(StaffDb db, string id, CancellationToken ct) =>
+        db.Set<Device>().AsNoTracking().FirstOrDefaultAsync(device => device.Id == id, ct);
 
     private static View ViewOf(Device d) =>
         new(
@@ -64,14 +64,14 @@ internal static class ReadDevice
             d.RepairFen()
         );
 
-    private static async Task<Results<Ok<Today>, ProblemHttpResult>> Now(string id, StaffDb db, PublicSite site, CancellationToken stop)
+    private static async Task<Results<Ok<Today>, ProblemHttpResult>> Now(string id, StaffDb db, PublicSite site, CancellationToken ct)
     {
-        if (await Find(db, id, stop) is not { } device)
+        if (await Find(db, id, ct) is not { } device)
             return Problems.NotFound();
         var scans = db.Set<LabelScan>().Where(scan => scan.DeviceId == id);
-        var last = await scans.OrderByDescending(scan => scan.At).FirstOrDefaultAsync(stop);
+        var last = await scans.OrderByDescending(scan => scan.At).FirstOrDefaultAsync(ct);
         var address = site.AddressOnScreen(OpenArchive.PathOf(device));
-        return TypedResults.Ok(new Today(device.CalibrationOn(db.Today), address, await scans.CountAsync(stop), last?.At));
+        return TypedResults.Ok(new Today(device.CalibrationOn(db.Today), address, await scans.CountAsync(ct), last?.At));
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Certificate(
@@ -80,6 +80,6 @@ internal static class ReadDevice
         StaffDb db,
         GuideFiles guideFiles,
         HttpContext http,
-        CancellationToken stop
-    ) => await guideFiles.Show((await Find(db, id, stop))?.Calibrations.SelectMany(each => each.Files), fileId, http, stop);
+        CancellationToken ct
+    ) => await guideFiles.Show((await Find(db, id, ct))?.Calibrations.SelectMany(each => each.Files), fileId, http, ct);
 }

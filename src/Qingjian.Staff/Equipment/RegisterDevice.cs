@@ -26,7 +26,7 @@ internal static class RegisterDevice
         EquipmentLaw law,
         Holders holders,
         Desk<Device> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var number = DeviceNumber.Of(request.Number);
@@ -34,20 +34,20 @@ internal static class RegisterDevice
             return fault.ToProblem();
         if (law.Now.Find(request.KindCode) is not { } kind)
             return Refusal.OfField("equipment-kind", "kindCode", "请从装备标准的种类中选择。").ToProblem();
-        if ((await holders.All(stop)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var owner })
+        if ((await holders.All(ct)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var owner })
             return Refusal.OfField("equipment-holder", "organisationId", "请选择管辖范围内的单位。").ToProblem();
         if (number.Length == 0)
-            do number = $"ZB{owner.Division}-{await db.NextNumber("equipment", owner.Division, 0, stop):D4}";
+            do number = $"ZB{owner.Division}-{await db.NextNumber("equipment", owner.Division, 0, ct):D4}";
             while (await IsTaken());
         else if (DeviceNumber.Fault(number) is { } unfit)
             return unfit.ToProblem();
         else if (await IsTaken())
             return Refusal.OfField("equipment-number-taken", "number", $"编号{number}已经有装备在用，请核对，或者加上单位简称。").ToProblem();
-        var device = Make(request, number, owner, await DeviceModel.Named(db, kind, request.Model, stop), db.Now);
-        await desk.Commit(device, desk.Begin(device, "register", "登记入库", stop));
+        var device = Make(request, number, owner, await DeviceModel.Named(db, kind, request.Model, ct), db.Now);
+        await desk.Commit(device, desk.Begin(device, "register", "登记入库", ct));
         return TypedResults.Ok(new Registered(device.Id, number));
 
-        Task<bool> IsTaken() => db.Set<Device>().IgnoreQueryFilters().AnyAsync(each => each.Number == number, stop);
+        Task<bool> IsTaken() => db.Set<Device>().IgnoreQueryFilters().AnyAsync(each => each.Number == number, ct);
     }
 
     public static Device Make(Request request, string number, OrganisationCard owner, DeviceModel model, DateTimeOffset now) =>

@@ -13,7 +13,7 @@ internal sealed class TransferDevice(Holders holders) : ActOn<Device, TransferDe
     public override async Task<Refusal?> Do(Device thing, Request ask, Work work)
     {
         if (
-            (await holders.All(work.Stop)).FirstOrDefault(each => each.Card.Id == ask.OrganisationId && each.Card.Id != thing.OrganisationId)
+            (await holders.All(work.Cancellation)).FirstOrDefault(each => each.Card.Id == ask.OrganisationId && each.Card.Id != thing.OrganisationId)
             is not { Card: var to }
         )
             return Refusal.OfField("transfer-holder", "organisationId", "请选择管辖范围内的另一个单位。");

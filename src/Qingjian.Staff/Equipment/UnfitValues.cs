@@ -12,13 +12,13 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
     public static void Map(RouteGroupBuilder equipment) =>
         equipment.MapGet("/{id}/unfit-values", OfDevice).Requires(Duty.ReadClues).WithSummary("这台装备测得的不能作为依据的数值");
 
-    public async Task<IReadOnlyList<UnfitValue>> Unfit(IReadOnlyList<MeasuredValue> values, CancellationToken stop)
+    public async Task<IReadOnlyList<UnfitValue>> Unfit(IReadOnlyList<MeasuredValue> values, CancellationToken ct)
     {
         if (values.Count == 0)
             return [];
         // A county's record may name a device that the city lent.
         var said = DeviceNumber.Of(string.Join(' ', values.Select(value => value.Instrument).Distinct()));
-        var named = await db.Set<Device>().IgnoreQueryFilters().AsNoTracking().Where(d => d.NeedsCalibration && said.Contains(d.Number)).ToListAsync(stop);
+        var named = await db.Set<Device>().IgnoreQueryFilters().AsNoTracking().Where(d => d.NeedsCalibration && said.Contains(d.Number)).ToListAsync(ct);
         return Among(values, named, db.Caller);
     }
 
@@ -26,15 +26,15 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
         string id,
         StaffDb db,
         IMeasuredValues measured,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await ReadDevice.Find(db, id, stop) is not { } device)
+        if (await ReadDevice.Find(db, id, ct) is not { } device)
             return Problems.NotFound();
         var today = db.Today;
         var holes = Enumerable.Range(-DaysBack, DaysBack + 1).Select(today.AddDays).Where(day => device.UnfitOn(day) is not null).ToList();
         // A visit may last beyond midnight.
-        var values = holes.Count == 0 ? [] : await measured.Between(holes[0].AddDays(-1), holes[^1], stop);
+        var values = holes.Count == 0 ? [] : await measured.Between(holes[0].AddDays(-1), holes[^1], ct);
         return TypedResults.Ok(Among(values, [device], db.Caller));
     }
 

@@ -8,12 +8,12 @@ namespace Qingjian.Staff.Examining;
 [Job("考试到时收卷")]
 internal sealed class WatchExams(StaffDb db, Desk<Sitting> sittings, Desk<Exam> exams) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
-        var due = await db.Sittings.Where(s => s.State == SittingState.Writing && s.EndsAt <= now).OrderBy(s => s.EndsAt).Select(s => s.Id).ToListAsync(stop);
-        await sittings.Each<CollectSitting, Plain>(due, sitting => new(sitting.Version), stop);
-        var over = await db.Exams.Where(e => e.State == ExamState.Open && e.ClosesAt <= now).Select(e => e.Id).ToListAsync(stop);
-        await exams.Each<EndExam, Plain>(over, exam => new(exam.Version), stop);
+        var due = await db.Sittings.Where(s => s.State == SittingState.Writing && s.EndsAt <= now).OrderBy(s => s.EndsAt).Select(s => s.Id).ToListAsync(ct);
+        await sittings.Each<CollectSitting, Plain>(due, sitting => new(sitting.Version), ct);
+        var over = await db.Exams.Where(e => e.State == ExamState.Open && e.ClosesAt <= now).Select(e => e.Id).ToListAsync(ct);
+        await exams.Each<EndExam, Plain>(over, exam => new(exam.Version), ct);
     }
 }

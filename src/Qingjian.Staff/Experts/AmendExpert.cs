@@ -7,7 +7,7 @@ internal sealed class AmendExpert(ExpertForm form, TalentLaw law) : ActOn<Expert
     public override async Task<Refusal?> Do(Expert thing, Request ask, Work work)
     {
         var before = thing.Grade;
-        if (await form.Fill(thing, ask.Facts, work.Stop) is { } fault)
+        if (await form.Fill(thing, ask.Facts, work.Cancellation) is { } fault)
             return fault;
         if (thing.Grade != before)
             work.Say(law.NameOf(thing.Grade) is { } grade ? $"列为{grade}" : "不再列入梯队");

@@ -16,11 +16,11 @@ internal static class EnrolExpert
         ExpertForm form,
         IDivisions divisions,
         Desk<Expert> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         PersonCard? person = null;
-        if (!string.IsNullOrEmpty(request.PersonId) && !(await colleagues.Chosen(request.PersonId, "personId", stop)).Try(out person, out var why))
+        if (!string.IsNullOrEmpty(request.PersonId) && !(await colleagues.Chosen(request.PersonId, "personId", ct)).Try(out person, out var why))
             return why.ToProblem();
         var expert = new Expert
         {
@@ -29,9 +29,9 @@ internal static class EnrolExpert
             Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
             PersonId = person?.PersonId,
         };
-        if (await form.Fill(expert, request.Facts, stop) is { } fault)
+        if (await form.Fill(expert, request.Facts, ct) is { } fault)
             return fault.ToProblem();
-        await desk.Commit(expert, desk.Begin(expert, "enrol", "入库", stop));
+        await desk.Commit(expert, desk.Begin(expert, "enrol", "入库", ct));
         return TypedResults.Ok(new Enrolled(expert.Id));
     }
 }

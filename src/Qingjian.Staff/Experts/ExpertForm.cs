@@ -15,12 +15,12 @@ internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
         [Asks("专长", Optional = true, Most = 1000)] string? About = null
     );
 
-    public async Task<Refusal?> Fill(Expert expert, Facts? facts, CancellationToken stop)
+    public async Task<Refusal?> Fill(Expert expert, Facts? facts, CancellationToken ct)
     {
         facts ??= new([], []);
         if (AskedFields.Fault(facts) is { } fault)
             return fault;
-        var person = expert.PersonId is { } id ? await officers.Person(id, stop) : null;
+        var person = expert.PersonId is { } id ? await officers.Person(id, ct) : null;
         var (name, unit) = (person?.Name ?? Typed.Line(facts.Name), person?.Organisation.ShortName ?? Typed.Line(facts.Unit));
         var grade = string.IsNullOrEmpty(facts.Grade) ? null : facts.Grade;
         if (name.Length == 0 || unit.Length == 0)
@@ -33,8 +33,8 @@ internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
         var city = expert.Division[..4];
         var others = db.Set<Expert>().IgnoreQueryFilters().Where(each => each.Id != expert.Id && each.Division.StartsWith(city));
         if (
-            await others.AnyAsync(each => each.Division == expert.Division && each.Name == name && each.Unit == unit, stop)
-            || (grade is not null && await others.AnyAsync(each => each.PersonId == expert.PersonId && each.Grade != null, stop))
+            await others.AnyAsync(each => each.Division == expert.Division && each.Name == name && each.Unit == unit, ct)
+            || (grade is not null && await others.AnyAsync(each => each.PersonId == expert.PersonId && each.Grade != null, ct))
         )
             return Refusal.Of("expert-known", $"{name}已经在库，或者已列入本市的梯队。请打开原有的记录修改；已出库的可以重新入库。");
         (expert.Name, expert.Unit, expert.Grade, expert.About) = (name, unit, grade, Typed.Text(facts.About));

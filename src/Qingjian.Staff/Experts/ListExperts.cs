@@ -59,9 +59,9 @@ internal static class ListExperts
 
     public static void Map(RouteGroupBuilder experts) => Register.Map<Filter>(experts);
 
-    public static async Task<Ok<Ladder>> Count(StaffDb db, TalentLaw law, CancellationToken stop)
+    public static async Task<Ok<Ladder>> Count(StaffDb db, TalentLaw law, CancellationToken ct)
     {
-        var listed = await db.Set<Expert>().AsNoTracking().Where(each => each.State == ExpertState.Listed).ToListAsync(stop);
+        var listed = await db.Set<Expert>().AsNoTracking().Where(each => each.State == ExpertState.Listed).ToListAsync(ct);
         var grades = law.Grades.Select(grade => new Rung(grade.Code, grade.GoalPeople, Of(grade.Name, $"grade={grade.Code}", one => one.Grade == grade.Code)));
         var fields = Enum.GetValues<ExpertField>()
             .Select(each => Of(each.InChinese(), $"field={new Word<ExpertField>(each)}", one => one.Fields.Contains(each)));
@@ -71,7 +71,7 @@ internal static class ListExperts
             new(title, listed.Count(counts), "人", $"本辖区和上级专家库中在库的人员：{title}。", $"/experts?{filter}&state=listed");
     }
 
-    private static async Task<List<Computed<Row>>> Rows(ListQuery query, Filter filter, StaffDb db, TalentLaw law, CancellationToken stop)
+    private static async Task<List<Computed<Row>>> Rows(ListQuery query, Filter filter, StaffDb db, TalentLaw law, CancellationToken ct)
     {
         var experts = await db.Set<Expert>()
             .AsNoTracking()
@@ -80,8 +80,8 @@ internal static class ListExperts
             .Being(each => each.PersonId, filter.Person)
             .OrderBy(each => each.Name)
             .ThenBy(each => each.Id)
-            .ToListAsync(stop);
-        var asked = (await db.Set<ExpertInvitation>().Select(each => new { each.ExpertId, each.State }).ToListAsync(stop)).ToLookup(each => each.ExpertId);
+            .ToListAsync(ct);
+        var asked = (await db.Set<ExpertInvitation>().Select(each => new { each.ExpertId, each.State }).ToListAsync(ct)).ToLookup(each => each.ExpertId);
         return
         [
             .. from one in experts

@@ -21,7 +21,7 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
 
     private static ProblemHttpResult OfOthers => Refusal.Of("library-of-others", "这份资料由其他单位维护，请联系该单位或者上级修改。").ToProblem();
 
-    public static Task<Results<Ok<Kept>, ProblemHttpResult>> Add(Request request, StaffDb db, KeepLibrary library, CancellationToken stop)
+    public static Task<Results<Ok<Kept>, ProblemHttpResult>> Add(Request request, StaffDb db, KeepLibrary library, CancellationToken ct)
     {
         var item = new LibraryItem
         {
@@ -30,41 +30,41 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
             ByName = db.Caller.Name,
             At = db.Now,
         };
-        return library.Write(db.Add(item).Entity, request, "library.add", "收入", stop);
+        return library.Write(db.Add(item).Entity, request, "library.add", "收入", ct);
     }
 
-    public static async Task<Results<Ok<Kept>, ProblemHttpResult>> Rewrite(string id, Request request, StaffDb db, KeepLibrary library, CancellationToken stop)
+    public static async Task<Results<Ok<Kept>, ProblemHttpResult>> Rewrite(string id, Request request, StaffDb db, KeepLibrary library, CancellationToken ct)
     {
-        if (await db.Set<LibraryItem>().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } item)
+        if (await db.Set<LibraryItem>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } item)
             return Problems.NotFound();
         if (!item.IsKeptBy(db.Caller))
             return OfOthers;
         db.Expect(item, request.Version);
-        return await library.Write(item, request, "library.rewrite", "修改", stop);
+        return await library.Write(item, request, "library.rewrite", "修改", ct);
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, StaffDb db, LiveSignals live, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, StaffDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Set<LibraryItem>().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } item)
+        if (await db.Set<LibraryItem>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } item)
             return Problems.NotFound();
         if (!item.IsKeptBy(db.Caller))
             return OfOthers;
         db.Remove(item);
-        await db.Commit(new Act("library.remove", Type, id, $"删除资料《{item.Title}》"), stop);
+        await db.Commit(new Act("library.remove", Type, id, $"删除资料《{item.Title}》"), ct);
         live.Raise("library");
         return TypedResults.NoContent();
     }
 
-    private async Task<Results<Ok<Kept>, ProblemHttpResult>> Write(LibraryItem item, Request request, string act, string word, CancellationToken stop)
+    private async Task<Results<Ok<Kept>, ProblemHttpResult>> Write(LibraryItem item, Request request, string act, string word, CancellationToken ct)
     {
         if ((AskedFields.Fault(request) ?? Unknown(request)) is { } fault)
             return fault.ToProblem();
-        if (!(await guideFiles.Take(request.FileIds, item.Files, "fileIds", stop)).Try(out var files, out var why))
+        if (!(await guideFiles.Take(request.FileIds, item.Files, "fileIds", ct)).Try(out var files, out var why))
             return why.ToProblem();
         (item.Shelf, item.Title, item.Text, item.Files) = (request.Shelf, Typed.Line(request.Title), Typed.Text(request.Text), files);
         (item.Kinds, item.Industries) = (NameList.Of(request.Kinds), NameList.Of(request.Industries));
         item.About = NameList.Of([.. request.Kinds.Select(code => law.Now.Find(code)!.Name), .. request.Industries.Select(divisions.IndustryName)]);
-        await db.Commit(new Act(act, Type, item.Id, $"{word}{item.Shelf.InChinese()}《{item.Title}》"), stop);
+        await db.Commit(new Act(act, Type, item.Id, $"{word}{item.Shelf.InChinese()}《{item.Title}》"), ct);
         live.Raise("library");
         return TypedResults.Ok(new Kept(item.Id));
     }

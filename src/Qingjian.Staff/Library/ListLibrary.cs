@@ -65,8 +65,8 @@ internal static class ListLibrary
         StaffDb db,
         GuideFiles guideFiles,
         HttpContext http,
-        CancellationToken stop
-    ) => await guideFiles.Show((await db.Set<LibraryItem>().FirstOrDefaultAsync(item => item.Id == id, stop))?.Files, fileId, http, stop);
+        CancellationToken ct
+    ) => await guideFiles.Show((await db.Set<LibraryItem>().FirstOrDefaultAsync(item => item.Id == id, ct))?.Files, fileId, http, ct);
 
     private static IQueryable<LibraryItem> Found(StaffDb db, Filter filter)
     {

@@ -29,13 +29,13 @@ internal static class EnterQualification
         QualificationTerms terms,
         EquipmentLaw law,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = db.Today;
         if ((AskedFields.Fault(request) ?? Fault(request, today, law.Now)) is { } fault)
             return fault.ToProblem();
-        if (await personnel.Find(request.PersonId, stop) is not { } person)
+        if (await personnel.Find(request.PersonId, ct) is not { } person)
             return Refusal.OfField("qualification-person", "personId", "请选择管辖范围内的人员。").ToProblem();
         if (db.Caller.Is(person.Id))
             return Own.ToProblem();
@@ -54,12 +54,12 @@ internal static class EnterQualification
             ValidFrom = request.ValidFrom,
             ValidUntil = request.ValidUntil,
         };
-        await db.ClaimUnique(["qualification", person.Id], stop);
-        var his = (await terms.Of([person.Id], today, stop))[person.Id].Select(held => held.Row);
+        await db.ClaimUnique(["qualification", person.Id], ct);
+        var his = (await terms.Of([person.Id], today, ct))[person.Id].Select(held => held.Row);
         if (his.Any(q => q.WithdrawnFor is null && (q.Number, q.Kind, q.DeviceKind, q.ValidFrom) == (row.Number, row.Kind, row.DeviceKind, row.ValidFrom)))
             return Refusal.OfField("qualification-twice", "number", $"{person.Name}的这份证书已经登记过了。登记有误的，请先撤销。").ToProblem();
         db.Qualifications.Add(row);
-        await db.Commit(new Act("qualification.enter", "person", person.Id, $"登记{person.Name}的{row.Kind.InChinese()}资格：{row.Title}"), stop);
+        await db.Commit(new Act("qualification.enter", "person", person.Id, $"登记{person.Name}的{row.Kind.InChinese()}资格：{row.Title}"), ct);
         live.Raise("people");
         live.Raise("inbox");
         return TypedResults.Ok(new Entered(row.Id));

@@ -58,11 +58,11 @@ internal static class ListQualifications
         IPersonnel personnel,
         QualificationTerms terms,
         EquipmentLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var people = await personnel.Asked(filter.Person, query, stop);
-        var held = await terms.Of(people.ConvertAll(person => person.Id), db.Today, stop);
+        var people = await personnel.Asked(filter.Person, query, ct);
+        var held = await terms.Of(people.ConvertAll(person => person.Id), db.Today, ct);
         var standard = law.Now;
         return
         [

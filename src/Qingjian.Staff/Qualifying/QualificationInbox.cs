@@ -9,15 +9,15 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ReadPeople))
             return InboxSlice.Empty;
         var today = db.Today;
-        var people = await Concerned(today, stop);
+        var people = await Concerned(today, ct);
         if (people.Count == 0)
             return InboxSlice.Empty;
-        var due = (await terms.Of(people, today, stop))
+        var due = (await terms.Of(people, today, ct))
             .SelectMany(his => his)
             .Where(held =>
                 held is { Standing: QualificationStanding.Expiring } or { Standing: QualificationStanding.Expired, Row.Kind: QualificationKind.PostTraining }
@@ -30,7 +30,7 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
     }
 
     // Every open page asks at each change, so the database first says whether anybody is near an end.
-    private async Task<List<string>> Concerned(DateOnly today, CancellationToken stop)
+    private async Task<List<string>> Concerned(DateOnly today, CancellationToken ct)
     {
         var (me, keeps, horizon) = (db.Caller.PersonId, db.Caller.May(Duty.KeepStaffFiles), today.AddDays(QualificationTerms.Ahead));
         var old = horizon.AddYears(-law.YearsOn(today));
@@ -44,8 +44,8 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
             )
             .Select(q => q.PersonId)
             .Distinct()
-            .ToListAsync(stop);
-        return keeps && near.Count > 0 ? [.. (await personnel.Present(stop)).Select(person => person.Id).Intersect(near)] : near;
+            .ToListAsync(ct);
+        return keeps && near.Count > 0 ? [.. (await personnel.Present(ct)).Select(person => person.Id).Intersect(near)] : near;
     }
 
     private InboxItem Line(HeldQualification held) =>

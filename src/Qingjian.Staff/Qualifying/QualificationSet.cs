@@ -20,11 +20,11 @@ internal sealed class QualificationSet(StaffDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         db
             .Qualifications.AsNoTracking()
             .Where(held => held.WithdrawnFor == null)
             .In(slice.Division)
             .Between(slice, held => held.ValidFrom)
-            .ToCounted(held => new Row(held) { Officers = [new(held.PersonId, held.PersonName)] }, stop);
+            .ToCounted(held => new Row(held) { Officers = [new(held.PersonId, held.PersonName)] }, ct);
 }

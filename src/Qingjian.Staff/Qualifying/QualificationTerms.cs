@@ -49,7 +49,7 @@ internal sealed class QualificationTerms(StaffDb db, PostTrainingLaw law)
 
     /// <summary>What these people had earned by a day, by person. They follow the person when he moves, so whoever asks has checked that he may
     /// see him.</summary>
-    public async Task<ILookup<string, HeldQualification>> Of(IReadOnlyCollection<string> personIds, DateOnly day, CancellationToken stop)
+    public async Task<ILookup<string, HeldQualification>> Of(IReadOnlyCollection<string> personIds, DateOnly day, CancellationToken ct)
     {
         var ids = personIds.ToList();
         var rows = await db
@@ -58,7 +58,7 @@ internal sealed class QualificationTerms(StaffDb db, PostTrainingLaw law)
             .Where(q => EF.Parameter(ids).Contains(q.PersonId) && q.ValidFrom <= day)
             .OrderByDescending(q => q.ValidFrom)
             .ThenBy(q => q.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return rows.GroupBy(q => (q.PersonId, q.Kind, Subject: q.Kind == QualificationKind.Skill ? q.Title : q.DeviceKind))
             .SelectMany(same => Judge([.. same], day))
             .ToLookup(held => held.Row.PersonId);

@@ -11,11 +11,11 @@ internal static class WithdrawQualification
         StaffDb db,
         IPersonnel personnel,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var row = await db.Qualifications.IgnoreQueryFilters().SingleOrDefaultAsync(q => q.Id == id, stop);
-        if (row is null || await personnel.Find(row.PersonId, stop) is not { } person)
+        var row = await db.Qualifications.IgnoreQueryFilters().SingleOrDefaultAsync(q => q.Id == id, ct);
+        if (row is null || await personnel.Find(row.PersonId, ct) is not { } person)
             return Problems.NotFound();
         if (row.WithdrawnFor is not null)
             return Refusal.Of("qualification-withdrawn", "这项资格已经撤销。").ToProblem();
@@ -23,7 +23,7 @@ internal static class WithdrawQualification
             return fault.ToProblem();
         db.Expect(row, request.Version);
         (row.WithdrawnFor, row.Division) = (Typed.Text(request.Reason), person.Division);
-        await db.Commit(new Act("qualification.withdraw", "person", person.Id, $"撤销{person.Name}的资格：{row.Title}") { Reason = row.WithdrawnFor }, stop);
+        await db.Commit(new Act("qualification.withdraw", "person", person.Id, $"撤销{person.Name}的资格：{row.Title}") { Reason = row.WithdrawnFor }, ct);
         live.Raise("people");
         live.Raise("inbox");
         return TypedResults.NoContent();

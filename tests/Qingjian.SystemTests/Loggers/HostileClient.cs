@@ -63,17 +63,17 @@ internal sealed class HostileClient : IDisposable
     public bool Cut { get; private set; }
 
     /// <summary>Does its worst until it is cut off or stopped.</summary>
-    public async Task Run(int port, CancellationToken stop)
+    public async Task Run(int port, CancellationToken ct)
     {
         try
         {
-            await socket.ConnectAsync(IPAddress.Loopback, port, stop);
-            await Attack(stop);
+            await socket.ConnectAsync(IPAddress.Loopback, port, ct);
+            await Attack(ct);
             // Answers, if any, are swallowed; the end of the stream is what matters.
             var sink = new byte[1024];
             if (kind == Kind.NeverReading)
-                await Task.Delay(Timeout.Infinite, stop);
-            while (await socket.ReceiveAsync(sink, stop) > 0) { }
+                await Task.Delay(Timeout.Infinite, ct);
+            while (await socket.ReceiveAsync(sink, ct) > 0) { }
             Cut = true;
         }
         catch (SocketException)
@@ -83,7 +83,7 @@ internal sealed class HostileClient : IDisposable
         catch (OperationCanceledException) { }
     }
 
-    private async Task Attack(CancellationToken stop)
+    private async Task Attack(CancellationToken ct)
     {
         var sound = Numbered.Packet(plant, 100_000 + number);
         switch (kind)
@@ -91,52 +91,52 @@ internal sealed class HostileClient : IDisposable
             case Kind.Garbage:
                 var noise = new byte[4096];
                 new Random(number).NextBytes(noise);
-                await Repeat(noise, 60, stop);
+                await Repeat(noise, 60, ct);
                 break;
             case Kind.HugeLength:
-                await Repeat("##9999QN=20261122101112001;ST=31;CN=2011;"u8.ToArray(), 60, stop);
+                await Repeat("##9999QN=20261122101112001;ST=31;CN=2011;"u8.ToArray(), 60, ct);
                 break;
             case Kind.SlowDrip:
                 foreach (var each in sound[..^4])
                 {
-                    await socket.SendAsync((byte[])[each], stop);
-                    await Task.Delay(400, stop);
+                    await socket.SendAsync((byte[])[each], ct);
+                    await Task.Delay(400, ct);
                 }
                 break;
             case Kind.HalfOpen:
                 if (number / 10 % 2 == 0)
-                    await socket.SendAsync(sound.AsMemory(0, sound.Length / 2), stop);
+                    await socket.SendAsync(sound.AsMemory(0, sound.Length / 2), ct);
                 break;
             case Kind.NeverReading:
-                await Repeat(sound, 40, stop);
+                await Repeat(sound, 40, ct);
                 break;
             case Kind.BadCrc:
                 Encoding.ASCII.GetBytes($"{WrongCrc(sound.AsSpan(6..^6)):X4}").CopyTo(sound, sound.Length - 6);
-                await Repeat(sound, 40, stop);
+                await Repeat(sound, 40, ct);
                 break;
             case Kind.UnknownMn:
-                await Repeat(Numbered.Packet(plant with { Mn = $"66{number:D22}" }, number), 20, stop);
+                await Repeat(Numbered.Packet(plant with { Mn = $"66{number:D22}" }, number), 20, ct);
                 break;
             case Kind.WrongOrder:
                 foreach (var part in (int[])[3, 1, 2])
-                    await socket.SendAsync(Part(part), stop);
+                    await socket.SendAsync(Part(part), ct);
                 break;
             case Kind.NulBytes:
-                await Repeat(new byte[2048], 60, stop);
+                await Repeat(new byte[2048], 60, ct);
                 break;
             default:
-                await Repeat(LongLine, 1, stop);
+                await Repeat(LongLine, 1, ct);
                 break;
         }
     }
 
-    private async Task Repeat(byte[] bytes, int times, CancellationToken stop)
+    private async Task Repeat(byte[] bytes, int times, CancellationToken ct)
     {
         for (var n = 0; n < times; n++)
         {
             for (var sent = 0; sent < bytes.Length; )
-                sent += await socket.SendAsync(bytes.AsMemory(sent), stop);
-            await Task.Delay(20, stop);
+                sent += await socket.SendAsync(bytes.AsMemory(sent), ct);
+            await Task.Delay(20, ct);
         }
     }
 

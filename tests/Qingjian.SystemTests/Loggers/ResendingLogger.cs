@@ -76,20 +76,20 @@ internal sealed class ResendingLogger(Plant plant, int port, int first, int step
     /// <summary>Answers to packets that were never sent.</summary>
     public int Strange { get; private set; }
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         began = Stopwatch.GetTimestamp();
-        for (var attempt = 0; !stop.IsCancellationRequested; attempt++)
+        for (var attempt = 0; !ct.IsCancellationRequested; attempt++)
         {
             using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
             var connected = false;
             try
             {
-                await socket.ConnectAsync(IPAddress.Loopback, attempt % 2 == 1 && OtherPort != 0 ? OtherPort : port, stop);
+                await socket.ConnectAsync(IPAddress.Loopback, attempt % 2 == 1 && OtherPort != 0 ? OtherPort : port, ct);
                 connected = true;
-                await Talk(socket, stop);
+                await Talk(socket, ct);
             }
-            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
                 return;
             }
@@ -103,21 +103,21 @@ internal sealed class ResendingLogger(Plant plant, int port, int first, int step
         }
     }
 
-    private async Task Talk(Socket socket, CancellationToken stop)
+    private async Task Talk(Socket socket, CancellationToken ct)
     {
         using var frames = new FrameReader();
         var packets = new PacketReader();
-        await SendAgain(socket, stop);
+        await SendAgain(socket, ct);
         var held = 0;
         while (true)
         {
-            await SendNew(socket, stop);
+            await SendNew(socket, ct);
             if (PerSecond > 0 && !Draining && Waiting == 0)
             {
-                await Task.Delay(20, stop);
+                await Task.Delay(20, ct);
                 continue;
             }
-            using var patience = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            using var patience = CancellationTokenSource.CreateLinkedTokenSource(ct);
             patience.CancelAfter(ResendAfter);
             try
             {
@@ -128,25 +128,25 @@ internal sealed class ResendingLogger(Plant plant, int port, int first, int step
                 if (Waiting == 0)
                     Waited?.Invoke(Stopwatch.GetElapsedTime(sentAt));
             }
-            catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+            catch (OperationCanceledException) when (!ct.IsCancellationRequested)
             {
-                await SendAgain(socket, stop);
+                await SendAgain(socket, ct);
             }
             if (pause > TimeSpan.Zero)
-                await Task.Delay(pause, stop);
+                await Task.Delay(pause, ct);
         }
     }
 
-    private async Task SendAgain(Socket socket, CancellationToken stop)
+    private async Task SendAgain(Socket socket, CancellationToken ct)
     {
         byte[][] again;
         lock (guard)
             again = [.. waiting.Values];
         foreach (var frame in again)
-            await socket.SendAsync(frame, stop);
+            await socket.SendAsync(frame, ct);
     }
 
-    private async Task SendNew(Socket socket, CancellationToken stop)
+    private async Task SendNew(Socket socket, CancellationToken ct)
     {
         while (!Draining && Waiting < window && (PerSecond == 0 || made < Stopwatch.GetElapsedTime(began).TotalSeconds * PerSecond))
         {
@@ -154,7 +154,7 @@ internal sealed class ResendingLogger(Plant plant, int port, int first, int step
             lock (guard)
                 waiting.Add(Numbered.Qn(next), frame);
             (next, made, sentAt) = (next + step, made + 1, Stopwatch.GetTimestamp());
-            await socket.SendAsync(frame, stop);
+            await socket.SendAsync(frame, ct);
         }
     }
 

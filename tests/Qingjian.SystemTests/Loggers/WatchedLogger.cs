@@ -17,13 +17,13 @@ internal sealed class WatchedLogger(Plant plant, int port)
     public IReadOnlyCollection<TimeSpan> Waits => waits;
 
     /// <summary>Fails when it is cut off, gets no answer, or gets one that it has not asked for.</summary>
-    public Task Run(CancellationToken stop) => Task.Factory.StartNew(() => Talk(stop), stop, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    public Task Run(CancellationToken ct) => Task.Factory.StartNew(() => Talk(ct), ct, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
-    private void Talk(CancellationToken stop)
+    private void Talk(CancellationToken ct)
     {
         using var line = new TcpClient("127.0.0.1", port) { NoDelay = true, ReceiveTimeout = GivesUpAfterMilliseconds };
         using var heard = new StreamReader(line.GetStream());
-        for (var number = 0; !stop.WaitHandle.WaitOne(50); number++)
+        for (var number = 0; !ct.WaitHandle.WaitOne(50); number++)
         {
             var since = Stopwatch.GetTimestamp();
             line.Client.Send(Numbered.Packet(plant, number));

@@ -42,10 +42,10 @@ internal sealed class Nginx : IAsyncDisposable
     {
         var handler = new SocketsHttpHandler
         {
-            ConnectCallback = async (_, stop) =>
+            ConnectCallback = async (_, ct) =>
             {
                 var line = new System.Net.Sockets.Socket(System.Net.Sockets.SocketType.Stream, System.Net.Sockets.ProtocolType.Tcp);
-                await line.ConnectAsync(IPAddress.Loopback, Port, stop);
+                await line.ConnectAsync(IPAddress.Loopback, Port, ct);
                 return new System.Net.Sockets.NetworkStream(line, ownsSocket: true);
             },
             SslOptions = { RemoteCertificateValidationCallback = (_, shown, _, _) => shown?.GetCertHashString() == certificate.GetCertHashString() },

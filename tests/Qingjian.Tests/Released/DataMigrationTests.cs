@@ -60,7 +60,7 @@ public abstract class DataMigrationTests(OldRowsHost host)
             house.Rows("SELECT number FROM platform_data_migration ORDER BY number", row => (DataMigration)row.GetInt32(0), default);
 
         ValueTask<List<string>> FindOldRows() =>
-            OldRows.ToAsyncEnumerable().Where(async (rows, stop) => await house.Any($"SELECT 1 FROM {rows}", stop)).ToListAsync();
+            OldRows.ToAsyncEnumerable().Where(async (rows, ct) => await house.Any($"SELECT 1 FROM {rows}", ct)).ToListAsync();
     }
 
     [Fact]

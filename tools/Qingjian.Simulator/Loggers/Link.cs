@@ -48,15 +48,15 @@ internal sealed class Link : IAsyncDisposable
     public long Resent { get; private set; }
     public bool IsClosed => closed.IsCancellationRequested;
 
-    public static Task<Link> Open(string host, int port, Func<HostRequest, Link, Task>? onRequest, CancellationToken stop) =>
-        Open(host, port, onRequest, codec: null, stop);
+    public static Task<Link> Open(string host, int port, Func<HostRequest, Link, Task>? onRequest, CancellationToken ct) =>
+        Open(host, port, onRequest, codec: null, ct);
 
-    public static async Task<Link> Open(string host, int port, Func<HostRequest, Link, Task>? onRequest, ISegmentCodec? codec, CancellationToken stop)
+    public static async Task<Link> Open(string host, int port, Func<HostRequest, Link, Task>? onRequest, ISegmentCodec? codec, CancellationToken ct)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await socket.ConnectAsync(host, port, stop);
+            await socket.ConnectAsync(host, port, ct);
         }
         catch
         {
@@ -67,12 +67,12 @@ internal sealed class Link : IAsyncDisposable
     }
 
     /// <summary>Sends bytes as they are, waiting for nothing.</summary>
-    public async Task Send(ReadOnlyMemory<byte> bytes, CancellationToken stop)
+    public async Task Send(ReadOnlyMemory<byte> bytes, CancellationToken ct)
     {
-        await writing.WaitAsync(stop);
+        await writing.WaitAsync(ct);
         try
         {
-            await stream.WriteAsync(bytes, stop);
+            await stream.WriteAsync(bytes, ct);
         }
         finally
         {
@@ -82,7 +82,7 @@ internal sealed class Link : IAsyncDisposable
 
     /// <summary>Sends one frame and waits until it is answered; sends it again at most three times.</summary>
     /// <returns>True when an answer with its QN came.</returns>
-    public async Task<bool> SendAndWait(ReadOnlyMemory<byte> frame, CancellationToken stop)
+    public async Task<bool> SendAndWait(ReadOnlyMemory<byte> frame, CancellationToken ct)
     {
         var qn = QnOf(frame.Span);
         var answer = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -93,15 +93,15 @@ internal sealed class Link : IAsyncDisposable
             {
                 if (attempt > 0)
                     Resent++;
-                await Send(frame, stop);
-                using var both = stop.CanBeCanceled ? CancellationTokenSource.CreateLinkedTokenSource(stop, closed.Token) : null;
+                await Send(frame, ct);
+                using var both = ct.CanBeCanceled ? CancellationTokenSource.CreateLinkedTokenSource(ct, closed.Token) : null;
                 try
                 {
                     await answer.Task.WaitAsync(Patience, both?.Token ?? closed.Token);
                     return true;
                 }
                 catch (TimeoutException) { }
-                catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+                catch (OperationCanceledException) when (!ct.IsCancellationRequested)
                 {
                     return false;
                 }

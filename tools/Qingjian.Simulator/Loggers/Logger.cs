@@ -44,29 +44,29 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
     /// <summary>Completes when the history has been sent.</summary>
     public Task History => history.Task;
 
-    public async Task Run(int historyDays, CancellationToken stop)
+    public async Task Run(int historyDays, CancellationToken ct)
     {
         // History is sent while live data go on: it writes into a buffer of its own.
         var obey = new Obey(plant, new Uploads(plant, place), Now);
         var held = new List<(int Command, DateTime Start)>();
-        while (!stop.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
         {
             try
             {
-                await using var link = await Link.Open(host, port, obey.Hear, plant.Key?.Codec, stop);
+                await using var link = await Link.Open(host, port, obey.Hear, plant.Key?.Codec, ct);
                 Interlocked.Increment(ref tally.Connected);
                 try
                 {
                     if (plant.AsksKey)
-                        await Count(link, Frames.Of(plant, 1014, Now(), new DataArea().Field("SKCreateTime", $"{Now():yyyyMMddHHmmssfff}")), stop);
+                        await Count(link, Frames.Of(plant, 1014, Now(), new DataArea().Field("SKCreateTime", $"{Now():yyyyMMddHHmmssfff}")), ct);
                     if (!LastDays.IsCompleted && historyDays > 0)
                     {
                         var (sends, recent) = (Past(historyDays), Now().Date.AddDays(-2));
                         held = HoldsOlderUntil.IsCompleted ? [] : sends.FindAll(send => send.Start < recent);
-                        await Fill(link, sends.Except(held), stop);
+                        await Fill(link, sends.Except(held), ct);
                     }
                     lastDays.TrySetResult();
-                    await Live(link, obey, held, stop);
+                    await Live(link, obey, held, ct);
                 }
                 finally
                 {
@@ -80,7 +80,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
             }
             try
             {
-                await Task.Delay(TimeSpan.FromSeconds(3 + place % 5), clock, stop);
+                await Task.Delay(TimeSpan.FromSeconds(3 + place % 5), clock, ct);
             }
             catch (OperationCanceledException)
             {
@@ -132,7 +132,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         }
     }
 
-    private async Task Fill(Link link, IEnumerable<(int Command, DateTime Start)> sends, CancellationToken stop)
+    private async Task Fill(Link link, IEnumerable<(int Command, DateTime Start)> sends, CancellationToken ct)
     {
         using var window = new SemaphoreSlim(Window);
         var running = new List<Task>();
@@ -147,7 +147,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
                 uploads.Period(buffer, command, start, backfill: true);
             foreach (var frame in Frames.Cut(buffer.WrittenMemory))
             {
-                await window.WaitAsync(stop);
+                await window.WaitAsync(ct);
                 running.Add(One(frame));
             }
         }
@@ -157,7 +157,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         {
             try
             {
-                await Count(link, frame, stop);
+                await Count(link, frame, ct);
             }
             finally
             {
@@ -166,7 +166,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         }
     }
 
-    private async Task Live(Link link, Obey obey, List<(int Command, DateTime Start)> held, CancellationToken stop)
+    private async Task Live(Link link, Obey obey, List<(int Command, DateTime Start)> held, CancellationToken ct)
     {
         var next = Now();
         var minutes = Floor(Now(), TimeSpan.FromMinutes(obey.MinuteInterval));
@@ -178,7 +178,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         {
             if (!History.IsCompleted && HoldsOlderUntil.IsCompleted)
             {
-                await Fill(link, held, stop);
+                await Fill(link, held, ct);
                 history.TrySetResult();
             }
             var now = Now();
@@ -188,13 +188,13 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
                 {
                     var buffer = new ArrayBufferWriter<byte>();
                     uploads.Realtime(buffer, Seconds(now + WrongClock + obey.ClockShift));
-                    await SendAll(link, buffer.WrittenMemory, damaged: place % 20 == 7 && ++turn % 15 == 1, stop);
+                    await SendAll(link, buffer.WrittenMemory, damaged: place % 20 == 7 && ++turn % 15 == 1, ct);
                     next = now.AddSeconds(obey.RealtimeSeconds);
                 }
                 if (plant.Habit is null)
                     await Periods(now);
             }
-            await Task.Delay(TimeSpan.FromSeconds(1), clock, stop);
+            await Task.Delay(TimeSpan.FromSeconds(1), clock, ct);
         }
 
         async Task Periods(DateTime now)
@@ -208,7 +208,7 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
             {
                 var buffer = new ArrayBufferWriter<byte>();
                 uploads.FurnaceMean(buffer, slot);
-                await SendAll(link, buffer.WrittenMemory, damaged: false, stop);
+                await SendAll(link, buffer.WrittenMemory, damaged: false, ct);
             }
             slot = slotNow;
             var hourNow = Floor(now, TimeSpan.FromHours(1));
@@ -230,24 +230,24 @@ internal sealed class Logger(Plant plant, int place, string host, int port, Time
         {
             var buffer = new ArrayBufferWriter<byte>();
             uploads.Period(buffer, command, start, backfill: change != 1, change);
-            await SendAll(link, buffer.WrittenMemory, damaged: false, stop);
+            await SendAll(link, buffer.WrittenMemory, damaged: false, ct);
         }
     }
 
-    private async Task SendAll(Link link, ReadOnlyMemory<byte> frames, bool damaged, CancellationToken stop)
+    private async Task SendAll(Link link, ReadOnlyMemory<byte> frames, bool damaged, CancellationToken ct)
     {
         foreach (var frame in Frames.Cut(frames))
         {
             if (damaged)
-                await link.Send(Frames.WithBadCrc(frame), stop);
-            await Count(link, frame, stop);
+                await link.Send(Frames.WithBadCrc(frame), ct);
+            await Count(link, frame, ct);
         }
     }
 
-    private async Task Count(Link link, ReadOnlyMemory<byte> frame, CancellationToken stop)
+    private async Task Count(Link link, ReadOnlyMemory<byte> frame, CancellationToken ct)
     {
         Interlocked.Increment(ref tally.Sent);
-        if (await link.SendAndWait(frame, stop))
+        if (await link.SendAndWait(frame, ct))
             Interlocked.Increment(ref tally.Answered);
         else
             Interlocked.Increment(ref tally.Unanswered);

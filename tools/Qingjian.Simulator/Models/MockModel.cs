@@ -16,7 +16,7 @@ internal sealed class MockModel : IAsyncDisposable
     internal static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     private readonly TcpListener listener;
-    private readonly CancellationTokenSource stop = new();
+    private readonly CancellationTokenSource cancellation = new();
     private readonly ConcurrentQueue<(string Head, string Body)> requests = new();
     private readonly Task listening;
     private Func<string, string> answer = _ => "这是模拟服务的回答。";
@@ -50,16 +50,16 @@ internal sealed class MockModel : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await (Closing?.Invoke() ?? Task.CompletedTask);
-        await stop.CancelAsync();
+        await cancellation.CancelAsync();
         await listening.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         listener.Dispose();
-        stop.Dispose();
+        cancellation.Dispose();
     }
 
     private async Task Listen()
     {
         while (true)
-            _ = Serve(await listener.AcceptTcpClientAsync(stop.Token), stop.Token);
+            _ = Serve(await listener.AcceptTcpClientAsync(cancellation.Token), cancellation.Token);
     }
 
     // A caller that hangs up or sends no HTTP ends only its own task.

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace Qingjian.Simulator.Models;
 
 /// <summary>One response of the mock, in one of the manners in which services answer and fail.</summary>
-internal sealed class ModelReply(Stream stream, CancellationToken stop)
+internal sealed class ModelReply(Stream stream, CancellationToken ct)
 {
     private const string Thought = "先看材料里写了什么。";
     private Encoding encoding = Encoding.UTF8;
@@ -49,7 +49,7 @@ internal sealed class ModelReply(Stream stream, CancellationToken stop)
             "strict" when request["max_tokens"] is not null => Whole(400, Error("unsupported_parameter", "Use max_completion_tokens.")),
             "strict" when request["temperature"] is not null => Whole(400, Error("unsupported_value", "The temperature is fixed.")),
             "strict" when request["top_p"] is not null => Whole(400, Error(null, "Invalid top_p.")),
-            "silent" => Task.Delay(Timeout.Infinite, stop),
+            "silent" => Task.Delay(Timeout.Infinite, ct),
             _ when int.TryParse(manner, out var status) => Whole(status, Error(null, text)),
             _ => Streamed(manner, text),
         };
@@ -74,7 +74,7 @@ internal sealed class ModelReply(Stream stream, CancellationToken stop)
         };
         foreach (var piece in text.EnumerateRunes().Chunk(4).Select(runes => string.Concat(runes)))
         {
-            await Task.Delay(manner == "slow" ? 500 : 0, stop);
+            await Task.Delay(manner == "slow" ? 500 : 0, ct);
             await Delta(manner == "refusal" ? new { refusal = piece } : new { content = piece }, manner == "loose" ? "" : null);
         }
         while (manner == "endless")
@@ -82,7 +82,7 @@ internal sealed class ModelReply(Stream stream, CancellationToken stop)
         while (manner is "stall" or "ponder")
         {
             await Event(": keep-alive");
-            await Task.Delay(200, stop);
+            await Task.Delay(200, ct);
         }
         if (manner == "cut")
             return;
@@ -102,7 +102,7 @@ internal sealed class ModelReply(Stream stream, CancellationToken stop)
 
     private Task Event(string line) => Write($"{encoding.GetByteCount(line) + 2:x}\r\n{line}\n\n\r\n");
 
-    private Task Write(string text) => stream.WriteAsync(encoding.GetBytes(text), stop).AsTask();
+    private Task Write(string text) => stream.WriteAsync(encoding.GetBytes(text), ct).AsTask();
 
     private static string Error(string? code, string message) => Json(new { error = new { code, message } });
 

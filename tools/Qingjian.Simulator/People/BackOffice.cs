@@ -25,26 +25,26 @@ internal sealed class BackOffice(Func<string, CancellationToken, Task<Person>> s
             {Today:yyyy年M月d日}
             """;
 
-    public Matter[] Matters(CancellationToken stop) =>
-        [new("Lists", 30, DrawUpLists(stop)), new("Doubt", 11, AnswerDoubt(stop)), new("RemoteCheck", 9, CheckRemotely(stop)), new("Slips", 8, Correct(stop))];
+    public Matter[] Matters(CancellationToken ct) =>
+        [new("Lists", 30, DrawUpLists(ct)), new("Doubt", 11, AnswerDoubt(ct)), new("RemoteCheck", 9, CheckRemotely(ct)), new("Slips", 8, Correct(ct))];
 
-    public async Task Work(CancellationToken stop)
+    public async Task Work(CancellationToken ct)
     {
-        foreach (var matter in Matters(stop))
+        foreach (var matter in Matters(ct))
             await Diary.AtOnce(matter.Steps);
     }
 
     /// <summary>Begins what is reported to others, and has a branch's draft checked.</summary>
-    public async Task Report(CancellationToken stop)
+    public async Task Report(CancellationToken ct)
     {
-        var (lead, counsel) = (await signIn("zhidui", stop), await signIn("fagui", stop));
-        if (!await lead.SeesAny("api/upward-batches", stop))
-            await lead.Post("api/upward-batches", new { form = "污染源信息（示例）" }, stop);
-        if (!await counsel.SeesAny("api/yearly-reports", stop))
-            await counsel.Post("api/yearly-reports", new { year = Today.Year - 1 }, stop);
-        if (!await counsel.SeesAny("api/paper-checks", stop))
-            await counsel.Post("api/paper-checks", new { text = Draft }, stop);
-        var outside = await lead.Get("api/outside-systems", stop);
+        var (lead, counsel) = (await signIn("zhidui", ct), await signIn("fagui", ct));
+        if (!await lead.SeesAny("api/upward-batches", ct))
+            await lead.Post("api/upward-batches", new { form = "污染源信息（示例）" }, ct);
+        if (!await counsel.SeesAny("api/yearly-reports", ct))
+            await counsel.Post("api/yearly-reports", new { year = Today.Year - 1 }, ct);
+        if (!await counsel.SeesAny("api/paper-checks", ct))
+            await counsel.Post("api/paper-checks", new { text = Draft }, ct);
+        var outside = await lead.Get("api/outside-systems", ct);
         if (outside.GetProperty("systems").GetArrayLength() > 0)
             return;
         var offer = outside.GetProperty("forms").EnumerateArray().First(each => each.Says("form", "互联网+监管"));
@@ -55,13 +55,13 @@ internal sealed class BackOffice(Func<string, CancellationToken, Task<Person>> s
             workingDays = 20,
             since = Today.AddDays(-18),
         };
-        await lead.Post("api/outside-systems", system, stop);
+        await lead.Post("api/outside-systems", system, ct);
     }
 
-    private async IAsyncEnumerable<Pause> DrawUpLists([EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<Pause> DrawUpLists([EnumeratorCancellation] CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
-        if (await lead.SeesAny("api/duties", stop))
+        var lead = await signIn("zhidui", ct);
+        if (await lead.SeesAny("api/duties", ct))
             yield break;
         var dueOn = Today.AddDays(180);
         await lead.Post(
@@ -73,50 +73,50 @@ internal sealed class BackOffice(Func<string, CancellationToken, Task<Person>> s
                 name = "演示市执法重点任务",
                 lines = Duties,
             },
-            stop
+            ct
         );
         yield return new(Workdays: 26);
-        foreach (var (at, duty) in (await lead.Rows("api/duties", stop)).Index())
-            await lead.Take($"api/duties/{duty.Text("id")}", "progress", new { percent = 20 + 15 * at, progress = "已排定名单，正在逐家检查。" }, stop);
-        await lead.Post("api/checklists/drafts", new { copyOf = "CK-CEM" }, stop);
+        foreach (var (at, duty) in (await lead.Rows("api/duties", ct)).Index())
+            await lead.Take($"api/duties/{duty.Text("id")}", "progress", new { percent = 20 + 15 * at, progress = "已排定名单，正在逐家检查。" }, ct);
+        await lead.Post("api/checklists/drafts", new { copyOf = "CK-CEM" }, ct);
     }
 
     // Both complaints are answered, so the head has to approve. The second request waits for him.
-    private async IAsyncEnumerable<Pause> Correct([EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<Pause> Correct([EnumeratorCancellation] CancellationToken ct)
     {
-        var (lead, officer) = (await signIn("zhidui", stop), await signIn("zhifa3", stop));
-        if (await lead.SeesAny("api/corrections", stop))
+        var (lead, officer) = (await signIn("zhidui", ct), await signIn("zhifa3", ct));
+        if (await lead.SeesAny("api/corrections", ct))
             yield break;
-        var enterpriseId = await officer.Find("api/sources", "洛南八达药业", stop);
-        await officer.Post("api/recusals", new { enterpriseId, reason = "配偶在该公司任会计。" }, stop);
+        var enterpriseId = await officer.Find("api/sources", "洛南八达药业", ct);
+        await officer.Post("api/recusals", new { enterpriseId, reason = "配偶在该公司任会计。" }, ct);
         var first = await Ask("冷库机组夜间噪声扰民", "商南县城关街道演示食品厂东侧");
         yield return new(Workdays: 1);
-        await (await signIn("juzhang", stop)).Take(first, "approve", new { }, stop);
+        await (await signIn("juzhang", ct)).Take(first, "approve", new { }, ct);
         yield return new(Workdays: 6);
         await Ask("夜间有恶臭，附近的住户", "洛南县城关街道演示食品厂污水站");
 
         async Task<string> Ask(string words, string place)
         {
-            var complaint = (await lead.Rows($"api/complaints?q={words}", stop)).First();
+            var complaint = (await lead.Rows($"api/complaints?q={words}", ct)).First();
             var slip = new
             {
                 objectId = complaint.Text("id"),
-                version = (await lead.Get($"api/complaints/{complaint.Text("id")}", stop)).GetProperty("version"),
+                version = (await lead.Get($"api/complaints/{complaint.Text("id")}", ct)).GetProperty("version"),
                 purpose = "correct",
                 values = new[] { new { key = "place", value = place } },
                 cause = "typo",
                 reason = "登记时把企业名称填成了事发地点。",
             };
-            return await lead.Add("api/corrections", slip, stop);
+            return await lead.Add("api/corrections", slip, ct);
         }
     }
 
-    private async IAsyncEnumerable<Pause> AnswerDoubt([EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<Pause> AnswerDoubt([EnumeratorCancellation] CancellationToken ct)
     {
-        var officer = await signIn("jianguan", stop);
-        if (await officer.SeesAny("api/doubts", stop))
+        var officer = await signIn("jianguan", ct);
+        if (await officer.SeesAny("api/doubts", ct))
             yield break;
-        var enterpriseId = await officer.Find("api/sources", "商州九成", stop);
+        var enterpriseId = await officer.Find("api/sources", "商州九成", ct);
         await officer.Post(
             "api/public/doubts",
             new
@@ -125,19 +125,19 @@ internal sealed class BackOffice(Func<string, CancellationToken, Task<Person>> s
                 figure = "烟气排放",
                 text = "早上烟囱冒白烟，这算不算超标？",
             },
-            stop
+            ct
         );
         yield return new(Workdays: 2);
         var answer = "白色的是烟气中的水蒸气遇冷凝结。是否超标，以颗粒物等污染物的浓度为准。";
-        await officer.Take($"api/doubts/{await officer.Find("api/doubts", "", stop)}", "answer", new { answer }, stop);
+        await officer.Take($"api/doubts/{await officer.Find("api/doubts", "", ct)}", "answer", new { answer }, ct);
     }
 
-    private async IAsyncEnumerable<Pause> CheckRemotely([EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<Pause> CheckRemotely([EnumeratorCancellation] CancellationToken ct)
     {
-        var (lead, officer) = (await signIn("zhidui", stop), await signIn("zhifa2", stop));
-        if (await lead.SeesAny("api/remote-checks", stop))
+        var (lead, officer) = (await signIn("zhidui", ct), await signIn("zhifa2", ct));
+        if (await lead.SeesAny("api/remote-checks", ct))
             yield break;
-        var enterpriseId = await lead.Find("api/sources", "镇安西岭药业", stop);
+        var enterpriseId = await lead.Find("api/sources", "镇安西岭药业", ct);
         var task = await lead.Add(
             "api/tasks",
             new
@@ -146,16 +146,16 @@ internal sealed class BackOffice(Func<string, CancellationToken, Task<Person>> s
                 element = "water",
                 matter = "核对排污许可证和自行监测方案",
             },
-            stop
+            ct
         );
         yield return new(Minutes: 30);
-        await lead.Take(task, "remote", new { }, stop);
+        await lead.Take(task, "remote", new { }, ct);
         yield return new(Workdays: 1);
-        var check = $"api/remote-checks/{await lead.Find("api/remote-checks", "", stop)}";
-        await officer.Take(check, "conclude", new { findings = "许可证在有效期内，自行监测方案与许可证一致。" }, stop);
+        var check = $"api/remote-checks/{await lead.Find("api/remote-checks", "", ct)}";
+        await officer.Take(check, "conclude", new { findings = "许可证在有效期内，自行监测方案与许可证一致。" }, ct);
         yield return new(Minutes: 90);
-        await lead.Take(task, "verify", new { }, stop);
+        await lead.Take(task, "verify", new { }, ct);
         yield return new(Minutes: 20);
-        await lead.Take(task, "close", new { }, stop);
+        await lead.Take(task, "close", new { }, ct);
     }
 }

@@ -47,11 +47,11 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
     private DateOnly Today => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);
 
     /// <summary>Files the case in two working days, or punishes on the spot.</summary>
-    public async IAsyncEnumerable<Pause> Open(string clue, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<Pause> Open(string clue, [EnumeratorCancellation] CancellationToken ct)
     {
         if (offence.Reach is Reach.OnSpot)
         {
-            await PunishOnSpot(clue, stop);
+            await PunishOnSpot(clue, ct);
             yield break;
         }
         var conditions = new
@@ -71,35 +71,35 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
                     reason = offence.Facts,
                     conditions,
                 },
-                stop
+                ct
             )
         ).Text("id");
         yield return new(Minutes: 50);
-        await (await signIn("zhidui", stop)).Take(File, "endorse-filing", new { opinion = "同意承办人意见，报请审批。" }, stop);
+        await (await signIn("zhidui", ct)).Take(File, "endorse-filing", new { opinion = "同意承办人意见，报请审批。" }, ct);
         yield return new(Workdays: 1);
-        await (await signIn("juzhang", stop)).Take(File, "approve-filing", new { opinion = "同意立案。" }, stop);
+        await (await signIn("juzhang", ct)).Take(File, "approve-filing", new { opinion = "同意立案。" }, ct);
         yield return new(Minutes: 35);
-        await officer.Take(File, "begin-investigation", new { noConflict = true }, stop);
+        await officer.Take(File, "begin-investigation", new { noConflict = true }, ct);
     }
 
     /// <summary>From the filing to the closing takes 30 working days.</summary>
-    public async IAsyncEnumerable<Pause> Pursue([EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<Pause> Pursue([EnumeratorCancellation] CancellationToken ct)
     {
         if (offence.Reach is Reach.Transferred or Reach.Disputed)
-            await foreach (var pause in new CrimeOffice(signIn, officer, File, clock).Pursue(offence, stop))
+            await foreach (var pause in new CrimeOffice(signIn, officer, File, clock).Pursue(offence, ct))
                 yield return pause;
         if (offence.Reach < Reach.Ordered)
             yield break;
-        var leader = await signIn("juzhang", stop);
+        var leader = await signIn("juzhang", ct);
         yield return new(Workdays: 1);
-        var order = await officer.Take(File, "order-rectification", new { content = $"{offence.Facts}，责令限期改正。", due = Today.AddDays(20) }, stop);
+        var order = await officer.Take(File, "order-rectification", new { content = $"{offence.Facts}，责令限期改正。", due = Today.AddDays(20) }, ct);
         yield return new(Workdays: 1);
-        await Serve(order, stop);
+        await Serve(order, ct);
         if (offence.Reach is Reach.Ordered)
             yield break;
         yield return new(Workdays: 2);
-        await AddEvidence("documentary", "营业执照复印件", "party", "当事人的名称、住所和经营范围", stop);
-        await AddEvidence("partyStatement", "当事人的情况说明", "violation", "生产经营情况，违法行为的经过、持续时间和后果", stop);
+        await AddEvidence("documentary", "营业执照复印件", "party", "当事人的名称、住所和经营范围", ct);
+        await AddEvidence("partyStatement", "当事人的情况说明", "violation", "生产经营情况，违法行为的经过、持续时间和后果", ct);
         yield return new(Workdays: 5);
         await officer.Take(
             File,
@@ -110,16 +110,16 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
                 finding = "corrected",
                 note = "到现场复查，已按要求改正。",
             },
-            stop
+            ct
         );
         yield return new(Workdays: 1);
-        await Report(stop);
+        await Report(ct);
         yield return new(Workdays: 2);
-        await Review("anshen", "review", "reviewItems", stop);
+        await Review("anshen", "review", "reviewItems", ct);
         yield return new(Workdays: 1);
-        var notice = await officer.Take(File, "notice", new { }, stop);
+        var notice = await officer.Take(File, "notice", new { }, ct);
         yield return new(Workdays: 1);
-        await Serve(notice, stop);
+        await Serve(notice, ct);
         var served = Today;
         yield return new(StatementWorkdays + 1);
         // Where no days can pass, the party waives its statement.
@@ -131,23 +131,23 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
                 {
                     confirmed = true,
                     hearing = true,
-                    fileId = await officer.Upload("paper.jpg", stop),
+                    fileId = await officer.Upload("paper.jpg", ct),
                 },
-                stop
+                ct
             );
-        await officer.Take(File, "legal-review/submit", new { }, stop);
+        await officer.Take(File, "legal-review/submit", new { }, ct);
         if (offence.Reach is Reach.LegalReview)
             yield break;
         yield return new(Workdays: 2);
-        await Review("fagui", "legal-review", "legalItems", stop);
+        await Review("fagui", "legal-review", "legalItems", ct);
         yield return new(Workdays: 1);
-        var decision = await leader.Take(File, "decide", new { }, stop);
+        var decision = await leader.Take(File, "decide", new { }, ct);
         yield return new(Workdays: 1);
-        await Serve(decision, stop);
+        await Serve(decision, ct);
         if (offence.Reach is Reach.Decided)
             yield break;
         yield return new(Workdays: 1);
-        await Publish(stop);
+        await Publish(ct);
         if (offence.Reach is Reach.Published)
             yield break;
         yield return new(Workdays: 3);
@@ -159,29 +159,29 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
             receiptNo = $"DEMO-{caseId[..8]}",
             channel = "银行",
         };
-        await officer.Take(File, "payments", payment, stop);
+        await officer.Take(File, "payments", payment, ct);
         yield return new(Workdays: 1);
-        await officer.Take(File, "propose-closing", new { ground = "行政处罚决定由当事人履行完毕", result = "罚款已经缴清，违法行为已经改正。" }, stop);
+        await officer.Take(File, "propose-closing", new { ground = "行政处罚决定由当事人履行完毕", result = "罚款已经缴清，违法行为已经改正。" }, ct);
         yield return new(Workdays: 1);
-        await leader.Take(File, "close", new { }, stop);
+        await leader.Take(File, "close", new { }, ct);
     }
 
-    private async Task Publish(CancellationToken stop)
+    private async Task Publish(CancellationToken ct)
     {
-        var desk = await signIn("fagui", stop);
+        var desk = await signIn("fagui", ct);
         // The server prepares the public text in the background.
-        for (var tries = 0; tries < 120; tries++, await Task.Delay(TimeSpan.FromSeconds(1), clock, stop))
-            if ((await desk.Rows("api/publications?state=prepared", stop)).FindAll(row => row.Text("caseId") == caseId) is [var prepared])
+        for (var tries = 0; tries < 120; tries++, await Task.Delay(TimeSpan.FromSeconds(1), clock, ct))
+            if ((await desk.Rows("api/publications?state=prepared", ct)).FindAll(row => row.Text("caseId") == caseId) is [var prepared])
             {
-                await desk.Take($"api/publications/{prepared.Text("id")}", "publish", new { compared = true }, stop);
+                await desk.Take($"api/publications/{prepared.Text("id")}", "publish", new { compared = true }, ct);
                 return;
             }
         throw new KeyNotFoundException($"No publication was prepared for the case {caseId}.");
     }
 
-    private async Task PunishOnSpot(string clue, CancellationToken stop)
+    private async Task PunishOnSpot(string clue, CancellationToken ct)
     {
-        var draft = await officer.Get($"{clue}/spot-penalty", stop);
+        var draft = await officer.Get($"{clue}/spot-penalty", ct);
         var penalty = new
         {
             secondOfficerId = draft.GetProperty("clue").GetProperty("officers")[0].GetProperty("personId"),
@@ -196,14 +196,14 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
             fine = offence.Fine,
             basisKey = $"{offence.Cause}/code",
         };
-        await officer.Post($"{clue}/spot-penalty", penalty, stop);
+        await officer.Post($"{clue}/spot-penalty", penalty, ct);
     }
 
-    private async Task Report(CancellationToken stop)
+    private async Task Report(CancellationToken ct)
     {
         string[] none = [];
-        await officer.Take(File, "basis", new { key = $"{offence.Cause}/code", reason = "适用行为发生时的法律。" }, stop);
-        await LinkEvidence(stop);
+        await officer.Take(File, "basis", new { key = $"{offence.Cause}/code", reason = "适用行为发生时的法律。" }, ct);
+        await LinkEvidence(ct);
         await officer.Take(
             File,
             "assess",
@@ -215,7 +215,7 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
                 confirmed = offence.Fine,
                 reason = "初次违法，配合调查。",
             },
-            stop
+            ct
         );
         var report = new
         {
@@ -227,10 +227,10 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
             complex = false,
             publicInterest = false,
         };
-        await officer.Take(File, "submit-report", report, stop);
+        await officer.Take(File, "submit-report", report, ct);
     }
 
-    private async Task AddEvidence(string kind, string name, string point, string proves, CancellationToken stop)
+    private async Task AddEvidence(string kind, string name, string point, string proves, CancellationToken ct)
     {
         var evidence = new
         {
@@ -238,30 +238,30 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
             name,
             point,
             proves,
-            fileId = await officer.Upload("paper.jpg", stop),
+            fileId = await officer.Upload("paper.jpg", ct),
             takenOn = Today,
             provider = "当事人",
             monitoringReport = false,
         };
-        await officer.Take(File, "evidence", evidence, stop);
+        await officer.Take(File, "evidence", evidence, ct);
     }
 
     // An element that nothing proves yet gets the last piece that can.
-    private async Task LinkEvidence(CancellationToken stop)
+    private async Task LinkEvidence(CancellationToken ct)
     {
-        var read = await officer.Get(File, stop);
+        var read = await officer.Get(File, ct);
         var links =
             from proof in read.GetProperty("elements").EnumerateArray()
             let ticked = proof.GetProperty("evidenceIds").EnumerateArray().ToList()
             from evidenceId in ticked.Count > 0 ? ticked : proof.GetProperty("fitting").EnumerateArray().TakeLast(1)
             select new { elementId = proof.GetProperty("element").Text("id"), evidenceId };
-        await officer.Post($"{File}/link-evidence", new { version = read.GetProperty("case").GetProperty("version"), links }, stop);
+        await officer.Post($"{File}/link-evidence", new { version = read.GetProperty("case").GetProperty("version"), links }, ct);
     }
 
-    private async Task Review(string account, string act, string items, CancellationToken stop)
+    private async Task Review(string account, string act, string items, CancellationToken ct)
     {
-        var reviewer = await signIn(account, stop);
-        var names = (await reviewer.Get($"{File}/choices", stop)).GetProperty(items).EnumerateArray();
+        var reviewer = await signIn(account, ct);
+        var names = (await reviewer.Get($"{File}/choices", ct)).GetProperty(items).EnumerateArray();
         await reviewer.Take(
             File,
             act,
@@ -275,11 +275,11 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
                     note = "",
                 }),
             },
-            stop
+            ct
         );
     }
 
-    private async Task Serve(JsonElement made, CancellationToken stop) =>
+    private async Task Serve(JsonElement made, CancellationToken ct) =>
         await officer.Take(
             File,
             $"papers/{made.GetProperty("paperId")}/serve",
@@ -289,8 +289,8 @@ internal sealed class CaseOffice(Func<string, CancellationToken, Task<Person>> s
                 receiver,
                 place = "当事人办公室",
                 receivedOn = Today,
-                proofFileId = await officer.Upload("paper.jpg", stop),
+                proofFileId = await officer.Upload("paper.jpg", ct),
             },
-            stop
+            ct
         );
 }

@@ -11,18 +11,18 @@ internal sealed class Chore(string name, Func<CancellationToken, Task<bool>> wor
     private object? doneFor;
 
     public Chore(string name, Func<CancellationToken, Task> work, Func<object>? period = null)
-        : this(name, stop => ToEnd(work(stop)), period) { }
+        : this(name, ct => ToEnd(work(ct)), period) { }
 
     /// <summary>Whether it has had its first turn.</summary>
     public bool WasTried { get; private set; }
 
     /// <summary>Answers whether all are done. One that fails does not hold up the next.</summary>
-    public static async Task<bool> InOrder(IEnumerable<Chore> chores, Action afterEach, TimeProvider clock, CancellationToken stop)
+    public static async Task<bool> InOrder(IEnumerable<Chore> chores, Action afterEach, TimeProvider clock, CancellationToken ct)
     {
         var all = true;
         foreach (var chore in chores)
         {
-            all &= await chore.Try(clock, stop);
+            all &= await chore.Try(clock, ct);
             chore.WasTried = true;
             afterEach();
         }
@@ -52,12 +52,12 @@ internal sealed class Chore(string name, Func<CancellationToken, Task<bool>> wor
         return true;
     }
 
-    private async Task<bool> Try(TimeProvider clock, CancellationToken stop)
+    private async Task<bool> Try(TimeProvider clock, CancellationToken ct)
     {
         var (due, began) = (period?.Invoke() ?? name, clock.GetTimestamp());
         if (due.Equals(doneFor))
             return true;
-        if (!await Attempt(name, () => work(stop)))
+        if (!await Attempt(name, () => work(ct)))
             return false;
         if (doneFor is null)
             Console.WriteLine($"{name} took {(int)clock.GetElapsedTime(began).TotalSeconds} s");

@@ -8,21 +8,21 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
     private const string Topic = "山阳水泥企业夜间治理设施停运";
 
     /// <summary>Once in the life of the city.</summary>
-    public async Task<bool> Command(CancellationToken stop)
+    public async Task<bool> Command(CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
-        if ((await lead.Get($"api/joint-sessions?q={Topic}", stop)).GetProperty("total").GetInt32() > 0)
+        var lead = await signIn("zhidui", ct);
+        if ((await lead.Get($"api/joint-sessions?q={Topic}", ct)).GetProperty("total").GetInt32() > 0)
             return true;
-        var cement = await Source(lead, "611024", "水泥", stop);
-        await Decide(lead, await Convene(lead, cement, stop), stop);
-        await Send(lead, cement, "夜间除尘、脱硝设施用电停运，核对中控记录和现场工况", ("窦文博", "邹子涵", "zhifa3"), arrives: true, stop);
-        await Send(lead, await Source(lead, "611002", "", stop), "核对自动监测设备的运维和校准记录", ("曹建国", "秦佳佳", "shangzhou"), arrives: false, stop);
+        var cement = await Source(lead, "611024", "水泥", ct);
+        await Decide(lead, await Convene(lead, cement, ct), ct);
+        await Send(lead, cement, "夜间除尘、脱硝设施用电停运，核对中控记录和现场工况", ("窦文博", "邹子涵", "zhifa3"), arrives: true, ct);
+        await Send(lead, await Source(lead, "611002", "", ct), "核对自动监测设备的运维和校准记录", ("曹建国", "秦佳佳", "shangzhou"), arrives: false, ct);
         return true;
     }
 
-    private async Task<string> Convene(Person lead, string enterpriseId, CancellationToken stop)
+    private async Task<string> Convene(Person lead, string enterpriseId, CancellationToken ct)
     {
-        var people = await People(lead, stop);
+        var people = await People(lead, ct);
         var begun = await lead.Post(
             "api/joint-sessions",
             new
@@ -34,14 +34,14 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
                 others = "山阳县供电公司 演示值长",
                 enterpriseId,
             },
-            stop
+            ct
         );
         return $"api/joint-sessions/{begun.Text("id")}";
     }
 
-    private async Task Decide(Person lead, string session, CancellationToken stop)
+    private async Task Decide(Person lead, string session, CancellationToken ct)
     {
-        var (people, today) = (await People(lead, stop), DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime));
+        var (people, today) = (await People(lead, ct), DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime));
         (string, string)[] remarks =
         [
             ("何俊杰", "用电监控显示，夜间窑在运行，除尘和脱硝设施的用电却降到零；同一时段的排放数据没有升高，两者对不上。"),
@@ -59,7 +59,7 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
                     speaker,
                     text,
                 },
-                stop
+                ct
             );
         (string, string, int, bool)[] motions =
         [
@@ -80,12 +80,12 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
                     dueOn = today.AddDays(days),
                     visit,
                 },
-                stop
+                ct
             );
-        await Take(lead, session, "conclude", version => new { version }, stop);
-        var first = (await lead.Get(session, stop)).GetProperty("thing").GetProperty("motions")[0].Text("id");
-        var engineer = await signIn("jiankong", stop);
-        await Take(engineer, $"api/resolutions/{first}", "finish", version => new { version, result = "已导出，对不上的时段都在夜间，已交支队。" }, stop);
+        await Take(lead, session, "conclude", version => new { version }, ct);
+        var first = (await lead.Get(session, ct)).GetProperty("thing").GetProperty("motions")[0].Text("id");
+        var engineer = await signIn("jiankong", ct);
+        await Take(engineer, $"api/resolutions/{first}", "finish", version => new { version, result = "已导出，对不上的时段都在夜间，已交支队。" }, ct);
     }
 
     private async Task Send(
@@ -94,10 +94,10 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
         string content,
         (string Lead, string Second, string Account) crew,
         bool arrives,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var people = await People(lead, stop);
+        var people = await People(lead, ct);
         var (first, second) = (people[crew.Lead], people[crew.Second]);
         var foundAt = clock.GetUtcNow().AddMinutes(-30);
         var clue = await lead.Post(
@@ -110,9 +110,9 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
                 element = "air",
                 content,
             },
-            stop
+            ct
         );
-        var verified = await Take(lead, $"api/clues/{clue.Text("id")}", "verify", version => new { version, opinion = "立即现场核查。" }, stop);
+        var verified = await Take(lead, $"api/clues/{clue.Text("id")}", "verify", version => new { version, opinion = "立即现场核查。" }, ct);
         var task = $"api/tasks/{verified.Text("taskId")}";
         await Take(
             lead,
@@ -124,7 +124,7 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
                 priority = "urgent",
                 alert = false,
             },
-            stop
+            ct
         );
         await Take(
             lead,
@@ -136,24 +136,24 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
                 lead = first,
                 second,
             },
-            stop
+            ct
         );
-        await new FieldOffice(signIn, clock).Approve(task, stop);
-        var officer = await signIn(crew.Account, stop);
-        await Take(officer, task, "accept", version => new { version }, stop);
-        await lead.Post($"{task}/messages", new { id = Guid.NewGuid().ToString("N"), text = "先看中控室的历史曲线，再看设备。" }, stop);
+        await new FieldOffice(signIn, clock).Approve(task, ct);
+        var officer = await signIn(crew.Account, ct);
+        await Take(officer, task, "accept", version => new { version }, ct);
+        await lead.Post($"{task}/messages", new { id = Guid.NewGuid().ToString("N"), text = "先看中控室的历史曲线，再看设备。" }, ct);
         if (arrives)
-            await Take(officer, task, "arrive", version => new { version }, stop);
+            await Take(officer, task, "arrive", version => new { version }, ct);
     }
 
-    private static async Task<JsonElement> Take(Person who, string thing, string act, Func<long, object> body, CancellationToken stop) =>
-        await who.Post($"{thing}/{act}", body((await who.Get(thing, stop)).GetProperty("version").GetInt64()), stop);
+    private static async Task<JsonElement> Take(Person who, string thing, string act, Func<long, object> body, CancellationToken ct) =>
+        await who.Post($"{thing}/{act}", body((await who.Get(thing, ct)).GetProperty("version").GetInt64()), ct);
 
-    private static async Task<string> Source(Person lead, string division, string name, CancellationToken stop) =>
-        (await lead.Get($"api/readings/latest?division={division}&medium=air&q={name}", stop)).GetProperty("items")[0].Text("enterpriseId");
+    private static async Task<string> Source(Person lead, string division, string name, CancellationToken ct) =>
+        (await lead.Get($"api/readings/latest?division={division}&medium=air&q={name}", ct)).GetProperty("items")[0].Text("enterpriseId");
 
-    private static async Task<Dictionary<string, string>> People(Person lead, CancellationToken stop) =>
-        (await lead.Get("api/joint-sessions/people", stop))
+    private static async Task<Dictionary<string, string>> People(Person lead, CancellationToken ct) =>
+        (await lead.Get("api/joint-sessions/people", ct))
             .EnumerateArray()
             .DistinctBy(each => each.Text("name"))
             .ToDictionary(each => each.Text("name"), each => each.Text("personId"));

@@ -6,12 +6,12 @@ internal sealed class Contractor(Func<string, CancellationToken, Task<Person>> s
     private const string Name = "演示青山环保管家有限公司",
         Account = "guanjia";
 
-    public async Task Report(CancellationToken stop)
+    public async Task Report(CancellationToken ct)
     {
-        var keeper = await signIn("anquan", stop);
-        if (await keeper.SeesAny($"api/accounts?q={Account}", stop))
+        var keeper = await signIn("anquan", ct);
+        if (await keeper.SeesAny($"api/accounts?q={Account}", ct))
             return;
-        using var patrol = Person.Of(pages, Account, await Admit(keeper, stop));
+        using var patrol = Person.Of(pages, Account, await Admit(keeper, ct));
         var finding = new
         {
             target = "演示山阳松涧钢铁有限公司",
@@ -20,17 +20,17 @@ internal sealed class Contractor(Func<string, CancellationToken, Task<Person>> s
             foundAt = clock.GetUtcNow().AddMinutes(-50),
             element = "air",
             content = "原料露天堆放，没有苫盖。",
-            fileIds = new[] { await patrol.Upload("sand.jpg", stop) },
+            fileIds = new[] { await patrol.Upload("sand.jpg", ct) },
         };
-        await patrol.Post("api/third-party-findings", finding, stop);
+        await patrol.Post("api/third-party-findings", finding, ct);
     }
 
     // Answers the password, which has to replace the one that the administrator gives.
-    private async Task<string> Admit(Person keeper, CancellationToken stop)
+    private async Task<string> Admit(Person keeper, CancellationToken ct)
     {
-        var officer = await signIn("jianguan", stop);
-        if (!await officer.SeesAny($"api/third-parties?q={Name}", stop))
-            await officer.Post("api/third-parties", new { name = Name, services = "园区巡查" }, stop);
+        var officer = await signIn("jianguan", ct);
+        if (!await officer.SeesAny($"api/third-parties?q={Name}", ct))
+            await officer.Post("api/third-parties", new { name = Name, services = "园区巡查" }, ct);
         var post = new
         {
             title = "巡查员",
@@ -47,9 +47,9 @@ internal sealed class Contractor(Func<string, CancellationToken, Task<Person>> s
             name = "冯青",
             post,
         };
-        await keeper.Post("api/accounts", account, stop);
+        await keeper.Post("api/accounts", account, ct);
         using var newcomer = Person.Of(pages, Account, given);
-        await newcomer.Post("api/session/password", new { current = given, password }, stop);
+        await newcomer.Post("api/session/password", new { current = given, password }, ct);
         return password;
     }
 

@@ -7,12 +7,12 @@ namespace Qingjian.Simulator.People;
 internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> signIn, Person officer, string file, TimeProvider clock)
 {
     /// <summary>The transfer takes a working day, and a dispute about it five more.</summary>
-    public async IAsyncEnumerable<Pause> Pursue(Offence offence, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<Pause> Pursue(Offence offence, [EnumeratorCancellation] CancellationToken ct)
     {
-        var leader = await signIn("juzhang", stop);
-        var number = (await officer.Get(file, stop)).GetProperty("case").Text("number");
+        var leader = await signIn("juzhang", ct);
+        var number = (await officer.Get(file, ct)).GetProperty("case").Text("number");
         if (offence.Reach is Reach.Disputed)
-            await foreach (var pause in Seize(leader, number, stop))
+            await foreach (var pause in Seize(leader, number, ct))
                 yield return pause;
         yield return new(Workdays: 1);
         var proposal = new
@@ -22,35 +22,35 @@ internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> 
             facts = $"{offence.Facts}。",
             suspects = $"{SiteVisit.Contact}，该公司环保负责人。",
         };
-        await officer.Take(file, "propose-crime-transfer", proposal, stop);
-        var id = await officer.Find("api/crime-transfers", number, stop);
+        await officer.Take(file, "propose-crime-transfer", proposal, ct);
+        var id = await officer.Find("api/crime-transfers", number, ct);
         var transfer = $"api/crime-transfers/{id}";
         yield return new(Minutes: 120);
         var approval = new
         {
             reason = "同意移送。",
             presides = true,
-            items = await Ticks(leader, id, stop),
+            items = await Ticks(leader, id, ct),
         };
-        await leader.Take(transfer, "approve", approval, stop);
+        await leader.Take(transfer, "approve", approval, ct);
         yield return new(Minutes: 60);
-        string[] fileIds = [await officer.Upload("paper.jpg", stop)];
-        foreach (var line in (await officer.Get($"{transfer}/parts", stop)).GetProperty("materials").EnumerateArray())
+        string[] fileIds = [await officer.Upload("paper.jpg", ct)];
+        foreach (var line in (await officer.Get($"{transfer}/parts", ct)).GetProperty("materials").EnumerateArray())
             if (line.GetProperty("missing").GetBoolean())
-                await officer.Take(transfer, "enclose", new { material = line.Text("material"), fileIds }, stop);
+                await officer.Take(transfer, "enclose", new { material = line.Text("material"), fileIds }, ct);
         var receivers = new
         {
             police = "演示市公安局",
             procuratorate = "演示市人民检察院",
             toCounty = false,
         };
-        await officer.Take(transfer, "deliver", receivers, stop);
+        await officer.Take(transfer, "deliver", receivers, ct);
         if (offence.Reach is Reach.Disputed)
-            await foreach (var pause in Dispute(transfer, stop))
+            await foreach (var pause in Dispute(transfer, ct))
                 yield return pause;
     }
 
-    private async IAsyncEnumerable<Pause> Seize(Person leader, string number, [EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<Pause> Seize(Person leader, string number, [EnumeratorCancellation] CancellationToken ct)
     {
         yield return new(Minutes: 20);
         var proposal = new
@@ -72,10 +72,10 @@ internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> 
             related = true,
             notSeizedElsewhere = true,
         };
-        await officer.Take(file, "propose-seizure", proposal, stop);
-        var id = await officer.Find("api/seizures", number, stop);
+        await officer.Take(file, "propose-seizure", proposal, ct);
+        var id = await officer.Find("api/seizures", number, ct);
         yield return new(Minutes: 40);
-        await leader.Take($"api/seizures/{id}", "approve", new { reason = "同意查封。", items = await Ticks(leader, id, stop) }, stop);
+        await leader.Take($"api/seizures/{id}", "approve", new { reason = "同意查封。", items = await Ticks(leader, id, ct) }, ct);
         yield return new(Minutes: 120);
         string[] seals = ["演环封001号"];
         var at = clock.GetUtcNow();
@@ -90,17 +90,17 @@ internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> 
             attendee = SiteVisit.Contact,
             statement = "没有意见。",
         };
-        await officer.Take($"api/seizures/{id}", "seize", done, stop);
+        await officer.Take($"api/seizures/{id}", "seize", done, ct);
     }
 
     // The police decline, and the bureau turns to the procuratorate.
-    private async IAsyncEnumerable<Pause> Dispute(string transfer, [EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<Pause> Dispute(string transfer, [EnumeratorCancellation] CancellationToken ct)
     {
-        var police = await signIn("gongan", stop);
+        var police = await signIn("gongan", ct);
         yield return new(Minutes: 45);
-        await police.Take(transfer, "receive", new { text = "材料已收到。" }, stop);
+        await police.Take(transfer, "receive", new { text = "材料已收到。" }, ct);
         yield return new(Workdays: 3);
-        string[] fileIds = [await police.Upload("paper.jpg", stop)];
+        string[] fileIds = [await police.Upload("paper.jpg", ct)];
         await police.Take(
             transfer,
             "decline",
@@ -110,14 +110,14 @@ internal sealed class CrimeOffice(Func<string, CancellationToken, Task<Person>> 
                 number = $"演公不立〔{clock.GetUtcNow().Year}〕1号",
                 fileIds,
             },
-            stop
+            ct
         );
         yield return new(Workdays: 2);
-        await officer.Take(transfer, "ask-supervision", new { reason = "暗管起点在该公司车间内，建议监督立案。" }, stop);
+        await officer.Take(transfer, "ask-supervision", new { reason = "暗管起点在该公司车间内，建议监督立案。" }, ct);
     }
 
-    private static async Task<object> Ticks(Person approver, string id, CancellationToken stop) =>
-        (await approver.Rows($"api/approvals/{id}/approve", stop)).ConvertAll(item => new
+    private static async Task<object> Ticks(Person approver, string id, CancellationToken ct) =>
+        (await approver.Rows($"api/approvals/{id}/approve", ct)).ConvertAll(item => new
         {
             name = item.Text("name"),
             passed = true,

@@ -23,30 +23,30 @@ internal sealed class DutyRoom(Func<string, CancellationToken, Task<Person>> sig
     };
 
     /// <summary>Hands over the last shifts that ended, each once; who has taken over answers a few alarms and leaves the others to whoever looks.</summary>
-    public async Task HandOver(CancellationToken stop)
+    public async Task HandOver(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
-        foreach (var shift in await Ended(now, stop))
+        foreach (var shift in await Ended(now, ct))
         {
             if (Account(shift.Leaving) is not { } leaves || Account(shift.Coming) is not { } comes)
                 continue;
-            var leaving = await signIn(leaves, stop);
-            var given = await leaving.Post("api/duty/handovers", new { shiftId = shift.Id, note = Notes.GetValueOrDefault(shift.Name, "无异常。") }, stop);
-            var coming = await signIn(comes, stop);
+            var leaving = await signIn(leaves, ct);
+            var given = await leaving.Post("api/duty/handovers", new { shiftId = shift.Id, note = Notes.GetValueOrDefault(shift.Name, "无异常。") }, ct);
+            var coming = await signIn(comes, ct);
             await coming.Post(
                 $"api/duty/handovers/{given.GetProperty("id").GetString()}/take",
                 new { version = given.GetProperty("version").GetInt64(), note = "已逐项核对移交清单，继续跟踪。" },
-                stop
+                ct
             );
             if (shift.IsOn)
-                await Answer(coming, stop);
+                await Answer(coming, ct);
         }
     }
 
-    private static async Task Answer(Person coming, CancellationToken stop)
+    private static async Task Answer(Person coming, CancellationToken ct)
     {
         foreach (
-            var alarm in (await coming.Get("api/duty/alarms?state=open&sort=at&size=100", stop))
+            var alarm in (await coming.Get("api/duty/alarms?state=open&sort=at&size=100", ct))
                 .GetProperty("items")
                 .EnumerateArray()
                 .Where(each => each.GetProperty("title").GetString() == "数据缺失未标记")
@@ -56,23 +56,23 @@ internal sealed class DutyRoom(Func<string, CancellationToken, Task<Person>> sig
             await coming.Post(
                 $"api/duty/alarms/{alarm.GetProperty("id").GetString()}/acknowledge",
                 new { note = "已电话通知企业环保负责人，答复为数采仪通讯中断，正在补传数据并补做标记。" },
-                stop
+                ct
             );
     }
 
     /// <param name="IsOn">Whether the shift that takes over is on now.</param>
     private sealed record Shift(string Id, string Name, JsonElement Leaving, JsonElement Coming, bool IsOn);
 
-    private async Task<List<Shift>> Ended(DateTimeOffset now, CancellationToken stop)
+    private async Task<List<Shift>> Ended(DateTimeOffset now, CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
-        var given = (await lead.Get("api/duty/handovers?size=50", stop))
+        var lead = await signIn("zhidui", ct);
+        var given = (await lead.Get("api/duty/handovers?size=50", ct))
             .GetProperty("items")
             .EnumerateArray()
             .Select(each => each.GetProperty("fromAt").GetDateTimeOffset())
             .ToHashSet();
         var from = DateOnly.FromDateTime(now.ToOffset(TimeSpan.FromHours(8)).DateTime).AddDays(-ShiftsBack);
-        var shifts = (await lead.Get($"api/duty/shifts?from={from:yyyy-MM-dd}&to={from.AddDays(ShiftsBack + 1):yyyy-MM-dd}&sort=fromAt&size=50", stop))
+        var shifts = (await lead.Get($"api/duty/shifts?from={from:yyyy-MM-dd}&to={from.AddDays(ShiftsBack + 1):yyyy-MM-dd}&sort=fromAt&size=50", ct))
             .GetProperty("items")
             .EnumerateArray()
             .ToList();

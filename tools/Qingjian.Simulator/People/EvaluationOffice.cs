@@ -8,17 +8,17 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
 {
     private const string Quiz = "知识竞赛";
 
-    public async Task Work(CancellationToken stop)
+    public async Task Work(CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
-        await Evaluate(lead, stop);
-        await Drill(lead, stop);
-        await SetTargets(lead, stop);
+        var lead = await signIn("zhidui", ct);
+        await Evaluate(lead, ct);
+        await Drill(lead, ct);
+        await SetTargets(lead, ct);
     }
 
-    private async Task SetTargets(Person lead, CancellationToken stop)
+    private async Task SetTargets(Person lead, CancellationToken ct)
     {
-        if ((await lead.Get("api/indicators", stop)).GetProperty("plans").GetArrayLength() > 0)
+        if ((await lead.Get("api/indicators", ct)).GetProperty("plans").GetArrayLength() > 0)
             return;
         var table = $"""
             文号,规划名称,发布机关,施行日期,规划期末年份,指标名称,目标值,属性
@@ -29,22 +29,22 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
             ,,,,,企业用电用能工况监控和水质自动留样建设家数,30,预期性
             ,,,,,执法岗位培训人次,100,预期性
             """;
-        var draft = (await lead.Import("plan-targets", "规划指标", table, stop)).Text("madePath");
-        await (await signIn("juzhang", stop)).Post($"api{draft}/enact", new { version = 1, reason = "逐项核对，与规划原文一致" }, stop);
+        var draft = (await lead.Import("plan-targets", "规划指标", table, ct)).Text("madePath");
+        await (await signIn("juzhang", ct)).Post($"api{draft}/enact", new { version = 1, reason = "逐项核对，与规划原文一致" }, ct);
     }
 
-    private async Task Evaluate(Person lead, CancellationToken stop)
+    private async Task Evaluate(Person lead, CancellationToken ct)
     {
         var asked = new
         {
             title = $"{today.Year}年执法效能评估（演示）",
             conclusion = "自动监控发现的超标已经下发督办，企业按期反馈的比例还不高，需要加强跟踪。",
         };
-        var path = await Once(lead, "api/evaluations", asked.title, asked, stop);
-        var file = await lead.Get(path, stop);
+        var path = await Once(lead, "api/evaluations", asked.title, asked, ct);
+        var file = await lead.Get(path, ct);
         if (file.GetProperty("thing").GetProperty("state").GetString() != "concluded")
             return;
-        var owners = (await lead.Get("api/improvements/owners", stop)).EnumerateArray();
+        var owners = (await lead.Get("api/improvements/owners", ct)).EnumerateArray();
         var item = new
         {
             version = file.GetProperty("version").GetInt64(),
@@ -55,10 +55,10 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
             dueOn = today.AddDays(30),
             target = 90,
         };
-        await lead.Post($"{path}/assign", item, stop);
+        await lead.Post($"{path}/assign", item, ct);
     }
 
-    private async Task Drill(Person lead, CancellationToken stop)
+    private async Task Drill(Person lead, CancellationToken ct)
     {
         var plan = new
         {
@@ -95,10 +95,10 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
             },
             personIds = Array.Empty<string>(),
         };
-        var path = await Once(lead, "api/drills", plan.title, plan, stop);
-        foreach (var (at, one) in (await lead.Get($"{path}/ranks", stop)).GetProperty("officers").EnumerateArray().Index())
+        var path = await Once(lead, "api/drills", plan.title, plan, ct);
+        foreach (var (at, one) in (await lead.Get($"{path}/ranks", ct)).GetProperty("officers").EnumerateArray().Index())
         {
-            var (file, person) = (await lead.Get(path, stop), one.GetProperty("person"));
+            var (file, person) = (await lead.Get(path, ct), one.GetProperty("person"));
             // Nobody enters his own score.
             var own = person.GetProperty("name").GetString() == file.GetProperty("steps").EnumerateArray().Last().GetProperty("personName").GetString();
             var entered = one.GetProperty("marks").EnumerateArray().Last().GetProperty("value").ValueKind != JsonValueKind.Null;
@@ -111,14 +111,14 @@ internal sealed class EvaluationOffice(Func<string, CancellationToken, Task<Pers
                 item = Quiz,
                 score = 62 + (at * 17 % 37),
             };
-            await lead.Post($"{path}/score", score, stop);
+            await lead.Post($"{path}/score", score, ct);
         }
     }
 
-    private static async Task<string> Once(Person lead, string list, string title, object begun, CancellationToken stop) =>
-        (await lead.Get($"{list}?q={Uri.EscapeDataString(title)}", stop)).GetProperty("items").EnumerateArray().ToList() is [var found, ..]
+    private static async Task<string> Once(Person lead, string list, string title, object begun, CancellationToken ct) =>
+        (await lead.Get($"{list}?q={Uri.EscapeDataString(title)}", ct)).GetProperty("items").EnumerateArray().ToList() is [var found, ..]
             ? $"{list}/{Id(found)}"
-            : $"{list}/{Id(await lead.Post(list, begun, stop))}";
+            : $"{list}/{Id(await lead.Post(list, begun, ct))}";
 
     private static string Id(JsonElement thing) => thing.GetProperty("id").GetString()!;
 }

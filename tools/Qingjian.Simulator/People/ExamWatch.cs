@@ -23,14 +23,14 @@ internal sealed class ExamWatch(Func<string, CancellationToken, Task<Person>> si
         ("建材市场", null),
     ];
 
-    public async Task<bool> Work(CancellationToken stop)
+    public async Task<bool> Work(CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
-        if ((await lead.Get("api/exam-sites", stop)).GetProperty("total").GetInt32() > 0)
+        var lead = await signIn("zhidui", ct);
+        if ((await lead.Get("api/exam-sites", ct)).GetProperty("total").GetInt32() > 0)
             return true;
-        var usual = (await lead.Get("api/departments/offers", stop)).GetProperty("usual").EnumerateArray();
+        var usual = (await lead.Get("api/departments/offers", ct)).GetProperty("usual").EnumerateArray();
         foreach (var department in usual.Where(each => each.Text("division") == "611002"))
-            await lead.Post("api/departments", new { name = department.Text("name") }, stop);
+            await lead.Post("api/departments", new { name = department.Text("name") }, ct);
         var begun = new
         {
             kind = "exams",
@@ -39,24 +39,24 @@ internal sealed class ExamWatch(Func<string, CancellationToken, Task<Person>> si
             from = today.AddDays(-3),
             until = today.AddDays(3),
         };
-        var id = (await lead.Post("api/campaigns", begun, stop)).Text("id");
+        var id = (await lead.Post("api/campaigns", begun, ct)).Text("id");
         var at = $"api/campaigns/{id}";
         foreach (var site in Sites)
-            await Ring(lead, at, site, stop);
-        await lead.Take(at, "start", new { }, stop);
-        foreach (var point in (await lead.Get($"api/campaign-points?campaignId={id}", stop)).GetProperty("items").EnumerateArray())
+            await Ring(lead, at, site, ct);
+        await lead.Take(at, "start", new { }, ct);
+        foreach (var point in (await lead.Get($"api/campaign-points?campaignId={id}", ct)).GetProperty("items").EnumerateArray())
         {
             var found = Array.Find(Around, each => point.Text("name").EndsWith(each.Name, StringComparison.Ordinal)).Found;
             var note = point.Text("group") == Sites[0].Group ? found : "";
             if (note is not null)
-                await lead.Take($"api/campaign-points/{point.Text("id")}", "record", new { result = note.Length > 0 ? "found" : "clean", note }, stop);
+                await lead.Take($"api/campaign-points/{point.Text("id")}", "record", new { result = note.Length > 0 ? "found" : "clean", note }, ct);
         }
         return true;
     }
 
-    private async Task Ring(Person lead, string at, (string Name, double Longitude, double Latitude, string Group, string Members) site, CancellationToken stop)
+    private async Task Ring(Person lead, string at, (string Name, double Longitude, double Latitude, string Group, string Members) site, CancellationToken ct)
     {
-        await lead.Take(at, "group", new { name = site.Group, members = site.Members }, stop);
+        await lead.Take(at, "group", new { name = site.Group, members = site.Members }, ct);
         var ring = new
         {
             places = Line(site.Name, site.Longitude, site.Latitude),
@@ -66,7 +66,7 @@ internal sealed class ExamWatch(Func<string, CancellationToken, Task<Person>> si
             group = site.Group,
             keeper = site.Members,
         };
-        await lead.Take(at, "sites", ring, stop);
+        await lead.Take(at, "sites", ring, ct);
         var places = Around.Select(
             (each, n) =>
                 Line(
@@ -75,7 +75,7 @@ internal sealed class ExamWatch(Func<string, CancellationToken, Task<Person>> si
                     site.Latitude + ((0.0021 + (0.0003 * n)) * Math.Sin(n * 2.4))
                 )
         );
-        await lead.Post($"{at}/points", new { places = string.Join('\n', places), group = site.Group }, stop);
+        await lead.Post($"{at}/points", new { places = string.Join('\n', places), group = site.Group }, ct);
     }
 
     private static string Line(string name, double longitude, double latitude) =>

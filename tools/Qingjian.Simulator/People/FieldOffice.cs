@@ -75,95 +75,95 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
     // It is accepted, and waits for whoever looks at the demo.
     private static readonly Visit Waiting = new(1, "丹凤百川食品", "", "", "air", "锅炉冒黑烟", "hotline", "smoke");
 
-    public IEnumerable<Matter> Matters(CancellationToken stop) => Visits.Append(Waiting).Select(visit => new Matter(visit.Firm, visit.Age, Steps(visit, stop)));
+    public IEnumerable<Matter> Matters(CancellationToken ct) => Visits.Append(Waiting).Select(visit => new Matter(visit.Firm, visit.Age, Steps(visit, ct)));
 
     /// <summary>Once in the life of the city: a matter that has begun is left alone.</summary>
-    public async Task Enforce(CancellationToken stop)
+    public async Task Enforce(CancellationToken ct)
     {
-        foreach (var matter in Matters(stop))
+        foreach (var matter in Matters(ct))
             await Diary.AtOnce(matter.Steps);
     }
 
     /// <summary>A clue becomes a task, which waits for its officers.</summary>
-    public async Task LookInto(Person lead, string clue, CancellationToken stop) => await Triage(lead, await Verify(lead, clue, stop), stop);
+    public async Task LookInto(Person lead, string clue, CancellationToken ct) => await Triage(lead, await Verify(lead, clue, ct), ct);
 
     /// <summary>Two officers go where a clue leads, together with whoever reported it. Their record waits for the head.</summary>
-    public async IAsyncEnumerable<Pause> GoWith(Person lead, string clue, string personId, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<Pause> GoWith(Person lead, string clue, string personId, [EnumeratorCancellation] CancellationToken ct)
     {
-        var officer = await signIn("zhifa2", stop);
+        var officer = await signIn("zhifa2", ct);
         yield return new(Minutes: 40);
-        var task = await Verify(lead, clue, stop);
+        var task = await Verify(lead, clue, ct);
         yield return new(Minutes: 20);
-        await Triage(lead, task, stop);
-        await Send(lead, task, "陶雨桐、秦雪峰", stop);
-        await lead.Take(task, "invite", new { personId, joining = "partner" }, stop);
-        await foreach (var pause in new SiteVisit(officer, task, clock).Make(Sand, stop, party: "演示商州河湾建材有限公司"))
+        await Triage(lead, task, ct);
+        await Send(lead, task, "陶雨桐、秦雪峰", ct);
+        await lead.Take(task, "invite", new { personId, joining = "partner" }, ct);
+        await foreach (var pause in new SiteVisit(officer, task, clock).Make(Sand, ct, party: "演示商州河湾建材有限公司"))
             yield return pause;
     }
 
     /// <summary>The head of the bureau signs the form that approves a visit.</summary>
-    public async Task Approve(string task, CancellationToken stop)
+    public async Task Approve(string task, CancellationToken ct)
     {
-        var leader = await signIn("juzhang", stop);
-        var form = (await leader.Get(task, stop)).GetProperty("papers").EnumerateArray().Last(paper => paper.Text("code") == "DOC02").Text("id");
+        var leader = await signIn("juzhang", ct);
+        var form = (await leader.Get(task, ct)).GetProperty("papers").EnumerateArray().Last(paper => paper.Text("code") == "DOC02").Text("id");
         // The server asks him in the background.
-        for (var tries = 0; tries < 600; tries++, await Task.Delay(TimeSpan.FromSeconds(0.1), clock, stop))
-            if ((await leader.Rows("api/countersignatures?state=waiting&size=200", stop)).FindAll(row => row.Text("paperId") == form) is [var asked])
+        for (var tries = 0; tries < 600; tries++, await Task.Delay(TimeSpan.FromSeconds(0.1), clock, ct))
+            if ((await leader.Rows("api/countersignatures?state=waiting&size=200", ct)).FindAll(row => row.Text("paperId") == form) is [var asked])
             {
-                await leader.Take($"api/countersignatures/{asked.Text("id")}", "sign", new { }, stop);
+                await leader.Take($"api/countersignatures/{asked.Text("id")}", "sign", new { }, ct);
                 return;
             }
     }
 
-    private async IAsyncEnumerable<Pause> Steps(Visit visit, [EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<Pause> Steps(Visit visit, [EnumeratorCancellation] CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
-        if (await First(lead, "sources", visit.Firm, stop) is not { } firm || await IsKnown(lead, visit, stop))
+        var lead = await signIn("zhidui", ct);
+        if (await First(lead, "sources", visit.Firm, ct) is not { } firm || await IsKnown(lead, visit, ct))
             yield break;
-        var complaint = visit.Nuisance is null ? null : await Complain(lead, visit, firm, stop);
+        var complaint = visit.Nuisance is null ? null : await Complain(lead, visit, firm, ct);
         if (complaint is not null)
         {
             yield return new(Minutes: 25);
-            await lead.Take(complaint, "accept", new { matter = $"群众反映{visit.Matter}。", enterpriseId = firm.Text("id") }, stop);
+            await lead.Take(complaint, "accept", new { matter = $"群众反映{visit.Matter}。", enterpriseId = firm.Text("id") }, ct);
             yield return new(Minutes: 20);
         }
         if (visit == Waiting)
             yield break;
-        var (officer, found) = (await signIn(visit.Account, stop), visit.Found);
-        var task = await Begin(lead, visit, firm.Text("id"), stop);
+        var (officer, found) = (await signIn(visit.Account, ct), visit.Found);
+        var task = await Begin(lead, visit, firm.Text("id"), ct);
         if (visit.Source is not null)
         {
             yield return new(Minutes: 20);
-            await Triage(lead, task, stop);
+            await Triage(lead, task, ct);
         }
         yield return new(Minutes: 15);
-        await Send(lead, task, visit.Crew, stop);
-        await foreach (var pause in new SiteVisit(officer, task, clock).Make(found, stop))
+        await Send(lead, task, visit.Crew, ct);
+        await foreach (var pause in new SiteVisit(officer, task, clock).Make(found, ct))
             yield return pause;
         if (visit.Source is null)
-            await officer.Take(task, "outreach", new { matter = Taught(visit.Element), people = 2 + visit.Age % 4 }, stop);
+            await officer.Take(task, "outreach", new { matter = Taught(visit.Element), people = 2 + visit.Age % 4 }, ct);
         yield return new(Minutes: found?.Reach is Reach.OnSpot ? 5 : 70);
-        await lead.Take(task, "verify", new { }, stop);
+        await lead.Take(task, "verify", new { }, ct);
         var office = found is null ? null : new CaseOffice(signIn, officer, found, SiteVisit.Contact, clock);
         if (office is not null)
-            await foreach (var pause in office.Open(await Clue(lead, visit, stop), stop))
+            await foreach (var pause in office.Open(await Clue(lead, visit, ct), ct))
                 yield return pause;
         yield return new(Minutes: 30);
-        await lead.Take(task, "close", new { }, stop);
+        await lead.Take(task, "close", new { }, ct);
         if (complaint is not null)
         {
             var reply = found is null ? "已到现场检查，没有发现违法行为。" : $"已到现场检查，{found.Facts}，已立案查处。";
-            await lead.Take(complaint, "reply", new { reply }, stop);
+            await lead.Take(complaint, "reply", new { reply }, ct);
         }
         if (office is not null)
-            await foreach (var pause in office.Pursue(stop))
+            await foreach (var pause in office.Pursue(ct))
                 yield return pause;
         if (visit.Firm != Toured)
             yield break;
         yield return new(Minutes: 45);
-        var reward = await lead.Post($"{complaint}/reward", new { grade = "third" }, stop);
+        var reward = await lead.Post($"{complaint}/reward", new { grade = "third" }, ct);
         yield return new(Workdays: 1);
-        await (await signIn("juzhang", stop)).Take($"api/rewards/{reward.Text("id")}", "approve", new { }, stop);
+        await (await signIn("juzhang", ct)).Take($"api/rewards/{reward.Text("id")}", "approve", new { }, ct);
     }
 
     private static string Taught(string element) =>
@@ -174,15 +174,15 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             _ => "固体废物贮存和尾矿库巡查的要求",
         };
 
-    private static async Task<bool> IsKnown(Person lead, Visit visit, CancellationToken stop) =>
+    private static async Task<bool> IsKnown(Person lead, Visit visit, CancellationToken ct) =>
         visit.Source is null
-            ? (await lead.Rows($"api/tasks?q={visit.Firm}&size=200", stop)).Exists(task => task.Text("importedOn") is "" && task.Says("title", "日常检查"))
-        : visit.Nuisance is null ? (await lead.Rows($"api/clues?q={visit.Firm}&size=200", stop)).Exists(clue => clue.Says("content", visit.Matter))
-        : await lead.SeesAny($"api/complaints?q={Told(visit)}", stop);
+            ? (await lead.Rows($"api/tasks?q={visit.Firm}&size=200", ct)).Exists(task => task.Text("importedOn") is "" && task.Says("title", "日常检查"))
+        : visit.Nuisance is null ? (await lead.Rows($"api/clues?q={visit.Firm}&size=200", ct)).Exists(clue => clue.Says("content", visit.Matter))
+        : await lead.SeesAny($"api/complaints?q={Told(visit)}", ct);
 
     private static string Told(Visit visit) => $"{visit.Matter}，附近的住户意见很大，请查处。";
 
-    private static async Task<string> Complain(Person lead, Visit visit, JsonElement firm, CancellationToken stop)
+    private static async Task<string> Complain(Person lead, Visit visit, JsonElement firm, CancellationToken ct)
     {
         var told = new
         {
@@ -195,13 +195,13 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
             name = visit.Firm == Toured ? "王某" : null,
             phone = visit.Firm == Toured ? "13900000401" : null,
         };
-        return await lead.Add("api/complaints", told, stop);
+        return await lead.Add("api/complaints", told, ct);
     }
 
-    private async Task<string> Begin(Person lead, Visit visit, string enterpriseId, CancellationToken stop)
+    private async Task<string> Begin(Person lead, Visit visit, string enterpriseId, CancellationToken ct)
     {
         if (visit.Source is null)
-            return $"api/tasks/{(await lead.Post("api/tasks", new { enterpriseId, element = visit.Element, matter = visit.Matter }, stop)).Text("id")}";
+            return $"api/tasks/{(await lead.Post("api/tasks", new { enterpriseId, element = visit.Element, matter = visit.Matter }, ct)).Text("id")}";
         if (visit.Nuisance is null)
             await lead.Post(
                 "api/clues",
@@ -213,15 +213,15 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
                     element = visit.Element,
                     content = visit.Matter,
                 },
-                stop
+                ct
             );
-        return await Verify(lead, await Clue(lead, visit, stop), stop);
+        return await Verify(lead, await Clue(lead, visit, ct), ct);
     }
 
-    private static async Task<string> Verify(Person lead, string clue, CancellationToken stop) =>
-        $"api/tasks/{(await lead.Take(clue, "verify", new { opinion = "到现场核查。" }, stop)).Text("taskId")}";
+    private static async Task<string> Verify(Person lead, string clue, CancellationToken ct) =>
+        $"api/tasks/{(await lead.Take(clue, "verify", new { opinion = "到现场核查。" }, ct)).Text("taskId")}";
 
-    private async Task Triage(Person lead, string task, CancellationToken stop)
+    private async Task Triage(Person lead, string task, CancellationToken ct)
     {
         var dueOn = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime).AddDays(7);
         await lead.Take(
@@ -233,22 +233,22 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
                 alert = false,
                 dueOn,
             },
-            stop
+            ct
         );
     }
 
-    private async Task Send(Person lead, string task, string names, CancellationToken stop)
+    private async Task Send(Person lead, string task, string names, CancellationToken ct)
     {
-        var people = (await lead.Get("api/joint-sessions/people", stop)).EnumerateArray().ToList();
+        var people = (await lead.Get("api/joint-sessions/people", ct)).EnumerateArray().ToList();
         var crew = Array.ConvertAll(names.Split('、'), name => people.First(one => one.Text("name") == name).Text("personId"));
-        await lead.Take(task, "dispatch", new { lead = crew[0], second = crew[1] }, stop);
-        await Approve(task, stop);
+        await lead.Take(task, "dispatch", new { lead = crew[0], second = crew[1] }, ct);
+        await Approve(task, ct);
     }
 
     // The firm's loggers may have brought clues of their own.
-    private static async Task<string> Clue(Person lead, Visit visit, CancellationToken stop) =>
-        $"api/clues/{(await lead.Rows($"api/clues?q={visit.Firm}", stop)).First(clue => clue.Text("sourceCode") != "auto_monitoring").Text("id")}";
+    private static async Task<string> Clue(Person lead, Visit visit, CancellationToken ct) =>
+        $"api/clues/{(await lead.Rows($"api/clues?q={visit.Firm}", ct)).First(clue => clue.Text("sourceCode") != "auto_monitoring").Text("id")}";
 
-    private static async Task<JsonElement?> First(Person lead, string list, string words, CancellationToken stop) =>
-        (await lead.Get($"api/{list}?q={words}", stop)).GetProperty("items").EnumerateArray().Cast<JsonElement?>().FirstOrDefault();
+    private static async Task<JsonElement?> First(Person lead, string list, string words, CancellationToken ct) =>
+        (await lead.Get($"api/{list}?q={words}", ct)).GetProperty("items").EnumerateArray().Cast<JsonElement?>().FirstOrDefault();
 }

@@ -20,20 +20,20 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
         ("远航危险废物", 0, 0, 30, 1),
     ];
 
-    public async Task<bool> Work(CancellationToken stop)
+    public async Task<bool> Work(CancellationToken ct)
     {
-        var forecaster = await signIn("jiankong", stop);
-        var haze = await Haze.Find(forecaster, today, stop);
-        if ((await forecaster.Get("api/forecasts/outlook", stop)).GetArrayLength() == 0)
-            await EnterOfficial(forecaster, City, today, Outlook(haze, today), stop);
-        if (await Total(forecaster, "api/emission-cuts", stop) == 0)
-            await Enter(forecaster, stop);
-        if (await Total(forecaster, "api/episodes", stop) == 0)
-            await Warn(forecaster, haze, stop);
+        var forecaster = await signIn("jiankong", ct);
+        var haze = await Haze.Find(forecaster, today, ct);
+        if ((await forecaster.Get("api/forecasts/outlook", ct)).GetArrayLength() == 0)
+            await EnterOfficial(forecaster, City, today, Outlook(haze, today), ct);
+        if (await Total(forecaster, "api/emission-cuts", ct) == 0)
+            await Enter(forecaster, ct);
+        if (await Total(forecaster, "api/episodes", ct) == 0)
+            await Warn(forecaster, haze, ct);
         return true;
     }
 
-    private static async Task<int> Total(Person person, string list, CancellationToken stop) => (await person.Get(list, stop)).GetProperty("total").GetInt32();
+    private static async Task<int> Total(Person person, string list, CancellationToken ct) => (await person.Get(list, ct)).GetProperty("total").GetInt32();
 
     private static IEnumerable<(DateOnly, int)> Outlook(Haze haze, DateOnly first) =>
         Enumerable.Range(0, Haze.Days).Select(first.AddDays).Select(day => (day, Math.Max(55, haze.Index(day) / 5 * 5)));
@@ -44,7 +44,7 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
         string division,
         DateOnly issuedFor,
         IEnumerable<(DateOnly Day, int Index)> outlook,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var days = outlook.Select(each => new
@@ -66,13 +66,13 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
             issuedAt = Start(issuedFor).AddHours(-8),
             days,
         };
-        await forecaster.Post("api/official-forecasts", forecast, stop);
+        await forecaster.Post("api/official-forecasts", forecast, ct);
     }
 
-    private static async Task Enter(Person forecaster, CancellationToken stop)
+    private static async Task Enter(Person forecaster, CancellationToken ct)
     {
         foreach (var (name, yellow, orange, red, size) in Plan)
-        foreach (var plant in (await forecaster.Get($"api/sources?q={name}", stop)).GetProperty("items").EnumerateArray())
+        foreach (var plant in (await forecaster.Get($"api/sources?q={name}", ct)).GetProperty("items").EnumerateArray())
             await forecaster.Post(
                 "api/emission-cuts",
                 new
@@ -85,14 +85,14 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
                     sulphur = 21 * size,
                     nitrogen = 95 * size,
                 },
-                stop
+                ct
             );
     }
 
-    private async Task Warn(Person forecaster, Haze haze, CancellationToken stop)
+    private async Task Warn(Person forecaster, Haze haze, CancellationToken ct)
     {
         var (first, after) = (haze.First, haze.First.AddDays(Haze.Days));
-        await EnterOfficial(forecaster, City, first, Outlook(haze, first), stop);
+        await EnterOfficial(forecaster, City, first, Outlook(haze, first), ct);
         var known = await forecaster.Post(
             "api/episodes",
             new
@@ -103,13 +103,13 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
                 recorded = true,
                 reason = "按市重污染天气应急指挥部的通知补录：区域污染过程，实行应急联动。",
             },
-            stop
+            ct
         );
-        var leader = await signIn("juzhang", stop);
-        await leader.Take($"api/episodes/{known.GetProperty("id").GetString()}", "approve", new { }, stop);
+        var leader = await signIn("juzhang", ct);
+        await leader.Take($"api/episodes/{known.GetProperty("id").GetString()}", "approve", new { }, ct);
         // No county proposes for days on which the city's warning holds.
         var next = today.AddDays(1) > after ? today.AddDays(1) : after;
-        await EnterOfficial(forecaster, "611021", today, [(next, 170), (next.AddDays(1), 175)], stop);
+        await EnterOfficial(forecaster, "611021", today, [(next, 170), (next.AddDays(1), 175)], ct);
         await forecaster.Post(
             "api/episodes",
             new
@@ -120,7 +120,7 @@ internal sealed class ForecastRoom(Func<string, CancellationToken, Task<Person>>
                 division = "611021",
                 reason = "与市气象台会商：届时洛南河谷逆温、风力微弱，建议提前启动。",
             },
-            stop
+            ct
         );
     }
 

@@ -14,13 +14,13 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
         ("611024", "smell", "山阳县演示工业园北门", "傍晚总有一股烧塑料的味道。"),
     ];
 
-    public async Task Work(CancellationToken stop)
+    public async Task Work(CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
+        var lead = await signIn("zhidui", ct);
         foreach (var (at, (division, kind, place, text)) in Calls.Index())
         {
             var receivedAt = clock.GetUtcNow().AddHours(-1 - 9 * at);
-            if (!await lead.SeesAny($"api/complaints?q={text[..7]}", stop))
+            if (!await lead.SeesAny($"api/complaints?q={text[..7]}", ct))
                 await lead.Post(
                     "api/complaints",
                     new
@@ -32,24 +32,24 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
                         text,
                         receivedAt,
                     },
-                    stop
+                    ct
                 );
         }
-        if (!await lead.SeesAny("api/listings", stop))
-            await List(lead, stop);
-        if (!await lead.SeesAny("api/emergencies", stop))
-            await Drill(lead, stop);
-        await Diary.AtOnce(Patrol(stop));
-        await IssueKey(stop);
+        if (!await lead.SeesAny("api/listings", ct))
+            await List(lead, ct);
+        if (!await lead.SeesAny("api/emergencies", ct))
+            await Drill(lead, ct);
+        await Diary.AtOnce(Patrol(ct));
+        await IssueKey(ct);
     }
 
     // The last one waits for the head.
-    private async Task List(Person lead, CancellationToken stop)
+    private async Task List(Person lead, CancellationToken ct)
     {
-        var officer = await signIn("jianguan", stop);
+        var officer = await signIn("jianguan", ct);
         foreach (var firm in PastYear.Blameless)
         {
-            var enterpriseId = await officer.Find("api/sources", firm, stop);
+            var enterpriseId = await officer.Find("api/sources", firm, ct);
             var listing = await officer.Add(
                 "api/listings",
                 new
@@ -58,14 +58,14 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
                     list = "positive",
                     reason = "两年内没有受到处罚，历次检查没有发现问题。",
                 },
-                stop
+                ct
             );
             if (firm != PastYear.Blameless[^1])
-                await lead.Take(listing, "admit", new { reason = "符合条件，同意列入。" }, stop);
+                await lead.Take(listing, "admit", new { reason = "符合条件，同意列入。" }, ct);
         }
     }
 
-    private async Task Drill(Person lead, CancellationToken stop)
+    private async Task Drill(Person lead, CancellationToken ct)
     {
         var alarm = new
         {
@@ -73,23 +73,23 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
             level = "general",
             happenedAt = clock.GetUtcNow().AddMinutes(-20),
             matter = "假设尾矿库排水管破损，尾矿水流入下游沟道。",
-            enterpriseId = await lead.Find("api/sources", "柞水华阳矿业", stop),
+            enterpriseId = await lead.Find("api/sources", "柞水华阳矿业", ct),
             drill = true,
         };
-        var emergency = await lead.Add("api/emergencies", alarm, stop);
-        await lead.Take(emergency, "step", new { name = "核实情况", note = "已向企业值班人员核实。" }, stop);
-        await lead.Take(emergency, "step", new { name = "到达现场", note = "应急组和监测人员已到场。" }, stop);
+        var emergency = await lead.Add("api/emergencies", alarm, ct);
+        await lead.Take(emergency, "step", new { name = "核实情况", note = "已向企业值班人员核实。" }, ct);
+        await lead.Take(emergency, "step", new { name = "到达现场", note = "应急组和监测人员已到场。" }, ct);
     }
 
-    public Matter GridReport(CancellationToken stop) => new("GridReport", 3, Patrol(stop));
+    public Matter GridReport(CancellationToken ct) => new("GridReport", 3, Patrol(ct));
 
-    private async IAsyncEnumerable<Pause> Patrol([EnumeratorCancellation] CancellationToken stop)
+    private async IAsyncEnumerable<Pause> Patrol([EnumeratorCancellation] CancellationToken ct)
     {
-        var (lead, worker) = (await signIn("zhidui", stop), await signIn("wangge", stop));
-        if (await worker.SeesAny("api/clues", stop))
+        var (lead, worker) = (await signIn("zhidui", ct), await signIn("wangge", ct));
+        if (await worker.SeesAny("api/clues", ct))
             yield break;
-        var personId = await Register(stop);
-        var (grid, at) = (await worker.Find("api/grids", "西片", stop), clock.GetUtcNow().AddMinutes(-85));
+        var personId = await Register(ct);
+        var (grid, at) = (await worker.Find("api/grids", "西片", ct), clock.GetUtcNow().AddMinutes(-85));
         var patrol = await worker.Post(
             $"api/grids/{grid}/patrols",
             new
@@ -98,7 +98,7 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
                 minutes = 80,
                 seen = "沿河巡查，一处砂石堆场没有苫盖。",
             },
-            stop
+            ct
         );
         var report = new
         {
@@ -112,18 +112,18 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
             content = "砂石露天堆放，没有苫盖，起风时有扬尘。",
             patrolId = patrol.Text("id"),
         };
-        await foreach (var pause in new FieldOffice(signIn, clock).GoWith(lead, await worker.Add("api/clues", report, stop), personId, stop))
+        await foreach (var pause in new FieldOffice(signIn, clock).GoWith(lead, await worker.Add("api/clues", report, ct), personId, ct))
             yield return pause;
     }
 
     // Only somebody in the list of people can be asked along on a visit.
-    private async Task<string> Register(CancellationToken stop)
+    private async Task<string> Register(CancellationToken ct)
     {
-        var keeper = await signIn("anquan", stop);
-        var account = (await keeper.Rows("api/accounts?q=wangge", stop)).First();
+        var keeper = await signIn("anquan", ct);
+        var account = (await keeper.Rows("api/accounts?q=wangge", ct)).First();
         if (account.Text("personId") is not "" and var known)
             return known;
-        var organisationId = await keeper.Find("api/organisations", "商州分局", stop);
+        var organisationId = await keeper.Find("api/organisations", "商州分局", ct);
         var person = new
         {
             version = 0,
@@ -132,18 +132,18 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
             phone = "",
             jobTitle = "网格员",
         };
-        var personId = (await keeper.Post("api/people", person, stop)).Text("id");
-        await keeper.Post($"api/accounts/{account.Text("id")}/person", new { personId }, stop);
+        var personId = (await keeper.Post("api/people", person, ct)).Text("id");
+        await keeper.Post($"api/accounts/{account.Text("id")}/person", new { personId }, ct);
         return personId;
     }
 
     // It opens nothing until the system administrator draws it, and it ends so soon that the security administrator is asked to renew it.
-    private async Task IssueKey(CancellationToken stop)
+    private async Task IssueKey(CancellationToken ct)
     {
-        var keeper = await signIn("anquan", stop);
+        var keeper = await signIn("anquan", ct);
         string[] duties = ["readSources"];
         var lastDay = DateOnly.FromDateTime(clock.GetUtcNow().UtcDateTime).AddDays(12);
-        if (!await keeper.SeesAny("api/api-keys", stop))
+        if (!await keeper.SeesAny("api/api-keys", ct))
             await keeper.Post(
                 "api/api-keys",
                 new
@@ -154,7 +154,7 @@ internal sealed class FrontDesk(Func<string, CancellationToken, Task<Person>> si
                     division = "611000",
                     lastDay,
                 },
-                stop
+                ct
             );
     }
 }

@@ -27,10 +27,10 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
         new("papers", "装备借用没有登记，两台快检仪去向不清", "本局执法装备管理制度", "清点装备，借还一律扫码登记", 1),
     ];
 
-    public async Task<bool> Inspect(CancellationToken stop)
+    public async Task<bool> Inspect(CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
-        var leader = await signIn("juzhang", stop);
+        var lead = await signIn("zhidui", ct);
+        var leader = await signIn("juzhang", ct);
         foreach (
             var (account, unit, subject, faults) in new[]
             {
@@ -39,22 +39,22 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
             }
         )
         {
-            var head = await signIn(account, stop);
-            if (await IsEmpty(head, "api/oversights", stop))
-                await Mend(await Oversee(lead, leader, unit, subject, faults, stop), faults, head, lead, stop);
+            var head = await signIn(account, ct);
+            if (await IsEmpty(head, "api/oversights", ct))
+                await Mend(await Oversee(lead, leader, unit, subject, faults, ct), faults, head, lead, ct);
         }
         foreach (var account in Applicants)
         {
-            var head = await signIn(account, stop);
-            if (await IsEmpty(head, "api/model-units", stop))
-                await Apply(head, account == Applicants[0] ? (lead, leader) : null, stop);
+            var head = await signIn(account, ct);
+            if (await IsEmpty(head, "api/model-units", ct))
+                await Apply(head, account == Applicants[0] ? (lead, leader) : null, ct);
         }
         return true;
     }
 
-    private async Task<string> Oversee(Person lead, Person leader, string unit, string subject, Fault[] faults, CancellationToken stop)
+    private async Task<string> Oversee(Person lead, Person leader, string unit, string subject, Fault[] faults, CancellationToken ct)
     {
-        var choices = await lead.Get("api/oversights/choices", stop);
+        var choices = await lead.Get("api/oversights/choices", ct);
         var plan = new
         {
             kind = "directed",
@@ -65,7 +65,7 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
             memberId = Named(choices, "people", "许思远"),
             finishBy = Day(20),
         };
-        var round = $"api/oversights/{(await lead.Post("api/oversights", plan, stop)).GetProperty("id")}";
+        var round = $"api/oversights/{(await lead.Post("api/oversights", plan, ct)).GetProperty("id")}";
         foreach (var (sort, facts, basis, demand, _) in faults)
             await Take(
                 lead,
@@ -79,7 +79,7 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
                     basis,
                     demand,
                 },
-                stop
+                ct
             );
         await Take(
             lead,
@@ -91,16 +91,16 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
                 opinion = "执法工作总体规范，制度基本健全，个别环节执行不到位。",
                 mendBy = Day(30),
             },
-            stop
+            ct
         );
-        await Take(leader, round, "issue", version => new { version }, stop);
+        await Take(leader, round, "issue", version => new { version }, ct);
         return round;
     }
 
-    private async Task Mend(string round, Fault[] faults, Person head, Person lead, CancellationToken stop)
+    private async Task Mend(string round, Fault[] faults, Person head, Person lead, CancellationToken ct)
     {
-        var ownerId = (await head.Get("api/oversights/choices", stop)).GetProperty("people")[0].GetProperty("id").GetString();
-        foreach (var (row, fault) in (await lead.Get($"{round}/samples", stop)).GetProperty("findings").EnumerateArray().Zip(faults))
+        var ownerId = (await head.Get("api/oversights/choices", ct)).GetProperty("people")[0].GetProperty("id").GetString();
+        foreach (var (row, fault) in (await lead.Get($"{round}/samples", ct)).GetProperty("findings").EnumerateArray().Zip(faults))
         {
             var finding = $"api/oversight-findings/{row.GetProperty("id")}";
             if (fault.Steps >= 1)
@@ -115,24 +115,24 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
                         measures = fault.Demand,
                         dueOn = Day(10),
                     },
-                    stop
+                    ct
                 );
             if (fault.Steps >= 2)
-                await Take(head, finding, "report", version => new { version, report = "已按要求完成，并在全队会议上通报。" }, stop);
+                await Take(head, finding, "report", version => new { version, report = "已按要求完成，并在全队会议上通报。" }, ct);
             if (fault.Steps >= 3)
-                await Take(lead, finding, "accept", version => new { version, reason = "现场复核，整改到位。" }, stop);
+                await Take(lead, finding, "accept", version => new { version, reason = "现场复核，整改到位。" }, ct);
         }
     }
 
-    private static async Task Apply(Person head, (Person Lead, Person Leader)? city, CancellationToken stop)
+    private static async Task Apply(Person head, (Person Lead, Person Leader)? city, CancellationToken ct)
     {
-        var marks = (await head.Get("api/model-units/sheet", stop)).GetProperty("lines").EnumerateArray().Select(Mark).ToList();
-        var applied = await head.Post("api/model-units", new { statement = "已完成业务用房改造，修订了内部管理制度。", marks }, stop);
+        var marks = (await head.Get("api/model-units/sheet", ct)).GetProperty("lines").EnumerateArray().Select(Mark).ToList();
+        var applied = await head.Post("api/model-units", new { statement = "已完成业务用房改造，修订了内部管理制度。", marks }, ct);
         if (city is not var (lead, leader))
             return;
         var review = $"api/model-units/{applied.GetProperty("id")}";
-        await Take(lead, review, "score", version => new { version, marks }, stop);
-        await Take(leader, review, "accept", version => new { version }, stop);
+        await Take(lead, review, "score", version => new { version, marks }, ct);
+        await Take(leader, review, "accept", version => new { version }, ct);
     }
 
     // As the house suggests, but for equipment that is on its way.
@@ -148,11 +148,11 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
         return new(code, points, note);
     }
 
-    private static async Task Take(Person who, string thing, string act, Func<long, object> body, CancellationToken stop) =>
-        await who.Post($"{thing}/{act}", body((await who.Get(thing, stop)).GetProperty("version").GetInt64()), stop);
+    private static async Task Take(Person who, string thing, string act, Func<long, object> body, CancellationToken ct) =>
+        await who.Post($"{thing}/{act}", body((await who.Get(thing, ct)).GetProperty("version").GetInt64()), ct);
 
-    private static async Task<bool> IsEmpty(Person who, string list, CancellationToken stop) =>
-        (await who.Get(list, stop)).GetProperty("total").GetInt32() == 0;
+    private static async Task<bool> IsEmpty(Person who, string list, CancellationToken ct) =>
+        (await who.Get(list, ct)).GetProperty("total").GetInt32() == 0;
 
     private static string? Named(JsonElement choices, string list, string name) =>
         choices

@@ -9,10 +9,10 @@ internal sealed class Laboratory(Func<string, CancellationToken, Task<Person>> s
 {
     /// <summary>Brings one bottle to its result. False while no sampler has filled one after a verdict; the others stay in their samplers for whoever
     /// looks.</summary>
-    public async Task<bool> Analyse(CancellationToken stop)
+    public async Task<bool> Analyse(CancellationToken ct)
     {
-        var officer = await signIn("zhifa1", stop);
-        if (await Waiting(officer, stop) is not { } sample)
+        var officer = await signIn("zhifa1", ct);
+        if (await Waiting(officer, ct) is not { } sample)
             return false;
         if (sample.ValueKind == JsonValueKind.Undefined)
             return true;
@@ -27,7 +27,7 @@ internal sealed class Laboratory(Func<string, CancellationToken, Task<Person>> s
                 sealNo = seal,
                 note = "采样瓶外观完好，冷藏箱4℃",
             },
-            stop
+            ct
         );
         await officer.Post(
             $"{path}/hand-over",
@@ -38,9 +38,9 @@ internal sealed class Laboratory(Func<string, CancellationToken, Task<Person>> s
                 sealNo = seal,
                 note = "封条完好",
             },
-            stop
+            ct
         );
-        var station = await signIn("jiankong", stop);
+        var station = await signIn("jiankong", ct);
         await station.Post(
             $"{path}/receive",
             new
@@ -49,7 +49,7 @@ internal sealed class Laboratory(Func<string, CancellationToken, Task<Person>> s
                 sealNo = seal,
                 note = "到样温度3.8℃",
             },
-            stop
+            ct
         );
         await station.Post(
             $"{path}/result",
@@ -61,17 +61,17 @@ internal sealed class Laboratory(Func<string, CancellationToken, Task<Person>> s
                 resultUnit = sample.GetProperty("unit").GetString(),
                 reportNo = string.Create(CultureInfo.InvariantCulture, $"演监测（水）字〔{clock.GetUtcNow().Year}〕第0117号"),
             },
-            stop
+            ct
         );
         return true;
     }
 
     // Null: nothing yet. An empty element: done on an earlier day.
-    private static async Task<JsonElement?> Waiting(Person officer, CancellationToken stop)
+    private static async Task<JsonElement?> Waiting(Person officer, CancellationToken ct)
     {
         JsonElement? found = null;
-        foreach (var sampler in (await officer.Get("api/samplers?size=50", stop)).GetProperty("items").EnumerateArray())
-        foreach (var sample in (await officer.Get($"api/samplers/{sampler.GetProperty("id").GetString()}", stop)).GetProperty("samples").EnumerateArray())
+        foreach (var sampler in (await officer.Get("api/samplers?size=50", ct)).GetProperty("items").EnumerateArray())
+        foreach (var sample in (await officer.Get($"api/samplers/{sampler.GetProperty("id").GetString()}", ct)).GetProperty("samples").EnumerateArray())
         {
             if (sample.GetProperty("state").GetString() == "analysed")
                 return default(JsonElement);

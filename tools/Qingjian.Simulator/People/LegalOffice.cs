@@ -5,10 +5,10 @@ namespace Qingjian.Simulator.People;
 /// <summary>The party of an imported case applies for an administrative review.</summary>
 internal sealed class LegalOffice(Func<string, CancellationToken, Task<Person>> signIn, DateOnly today)
 {
-    public async Task Work(CancellationToken stop)
+    public async Task Work(CancellationToken ct)
     {
-        var counsel = await signIn("fagui", stop);
-        if (await counsel.SeesAny("api/remedies", stop))
+        var counsel = await signIn("fagui", ct);
+        if (await counsel.SeesAny("api/remedies", ct))
             return;
         var review = new
         {
@@ -18,7 +18,7 @@ internal sealed class LegalOffice(Func<string, CancellationToken, Task<Person>> 
             copyReceivedOn = today,
             claim = "认为罚款过重，请求变更。",
         };
-        var file = (await counsel.Rows($"api/cases?q={OpenCases.Contested}", stop)).First(each => each.Text("state") != "closed");
-        await counsel.Take($"api/cases/{file.Text("id")}", "begin-review", review, stop);
+        var file = (await counsel.Rows($"api/cases?q={OpenCases.Contested}", ct)).First(each => each.Text("state") != "closed");
+        await counsel.Take($"api/cases/{file.Text("id")}", "begin-review", review, ct);
     }
 }

@@ -17,42 +17,42 @@ internal sealed class ModelDesk(Func<string, CancellationToken, Task<Person>> si
         """;
 
     /// <summary>Once in the life of the city; false while the night's checks have found nothing yet.</summary>
-    public async Task<bool> Work(CancellationToken stop)
+    public async Task<bool> Work(CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
-        if ((await lead.Rows("api/target-lists?size=1", stop)).Count > 0)
+        var lead = await signIn("zhidui", ct);
+        if ((await lead.Rows("api/target-lists?size=1", ct)).Count > 0)
             return true;
-        await DrawParks(stop);
-        var hits = await lead.Rows("api/findings?state=standing&sort=-score&size=200", stop);
+        await DrawParks(ct);
+        var hits = await lead.Rows("api/findings?state=standing&sort=-score&size=200", ct);
         if (hits.Count == 0)
             return false;
         var done = 0;
-        var toured = await lead.Find("api/sources", FieldOffice.Toured, stop);
+        var toured = await lead.Find("api/sources", FieldOffice.Toured, ct);
         var field = new FieldOffice(signIn, clock);
         foreach (var hit in hits.OrderByDescending(each => each.Text("code")[0]).DistinctBy(each => each.Text("enterpriseId")))
-            if (done < Tasks && hit.Text("enterpriseId") != toured && await ClueOf(lead, hit, stop) is { } clue)
+            if (done < Tasks && hit.Text("enterpriseId") != toured && await ClueOf(lead, hit, ct) is { } clue)
             {
-                await field.LookInto(lead, $"api/clues/{clue}", stop);
+                await field.LookInto(lead, $"api/clues/{clue}", ct);
                 done++;
             }
-        await lead.Post("api/target-lists", new { size = 10 }, stop);
+        await lead.Post("api/target-lists", new { size = 10 }, ct);
         return true;
     }
 
     // The clue that the hit stands behind, or a new one; null where somebody has turned to it already.
-    private static async Task<string?> ClueOf(Person lead, JsonElement hit, CancellationToken stop)
+    private static async Task<string?> ClueOf(Person lead, JsonElement hit, CancellationToken ct)
     {
         var path = $"api/model-clues/of-hit/{hit.Text("id")}";
-        if ((await lead.Get(path, stop)).GetProperty("clues").EnumerateArray().ToList() is not [var known, ..])
-            return (await lead.Post(path, new { reason = "曲线与工况不符，没有对应的标记" }, stop)).Text("id");
-        return (await lead.Get($"api/clues/{known.Text("id")}", stop)).Text("state") == "registered" ? known.Text("id") : null;
+        if ((await lead.Get(path, ct)).GetProperty("clues").EnumerateArray().ToList() is not [var known, ..])
+            return (await lead.Post(path, new { reason = "曲线与工况不符，没有对应的标记" }, ct)).Text("id");
+        return (await lead.Get($"api/clues/{known.Text("id")}", ct)).Text("state") == "registered" ? known.Text("id") : null;
     }
 
-    private async Task DrawParks(CancellationToken stop)
+    private async Task DrawParks(CancellationToken ct)
     {
-        var engineer = await signIn("jiankong", stop);
-        if ((await engineer.Get("api/portraits/park", stop)).GetProperty("total").GetInt32() > 0)
+        var engineer = await signIn("jiankong", ct);
+        if ((await engineer.Get("api/portraits/park", ct)).GetProperty("total").GetInt32() > 0)
             return;
-        await engineer.Import("zones", "园区", Parks, stop);
+        await engineer.Import("zones", "园区", Parks, ct);
     }
 }

@@ -16,27 +16,27 @@ internal sealed class OrderDesk(Func<string, CancellationToken, Task<Person>> si
     };
 
     /// <summary>Answers false until the server has issued two such orders.</summary>
-    public async Task<bool> Work(CancellationToken stop)
+    public async Task<bool> Work(CancellationToken ct)
     {
-        var officer = await signIn("jianguan", stop);
-        if (!await officer.SeesAny("api/orders?state=accepted", stop))
+        var officer = await signIn("jianguan", ct);
+        if (!await officer.SeesAny("api/orders?state=accepted", ct))
         {
-            if (await Answered(officer, stop) is not { } order)
+            if (await Answered(officer, ct) is not { } order)
                 return false;
-            await officer.Take(order, "accept", new { reason = "已核对企业的运行记录，情况属实。", acceptMarks = false }, stop);
+            await officer.Take(order, "accept", new { reason = "已核对企业的运行记录，情况属实。", acceptMarks = false }, ct);
         }
-        return await Answered(officer, stop) is not null;
+        return await Answered(officer, ct) is not null;
     }
 
     // The path of an order that waits for its check. If none does, an enterprise answers one.
-    private async Task<string?> Answered(Person officer, CancellationToken stop)
+    private async Task<string?> Answered(Person officer, CancellationToken ct)
     {
-        if (await Orders(officer, "answered", stop) is [var waiting, ..])
+        if (await Orders(officer, "answered", ct) is [var waiting, ..])
             return waiting.Path;
         foreach (var account in Accounts)
         {
-            var firm = await signIn(account, stop);
-            if (await Orders(firm, "issued", stop) is not [.., var oldest])
+            var firm = await signIn(account, ct);
+            if (await Orders(firm, "issued", ct) is not [.., var oldest])
                 continue;
             var (cause, text, measures) = Answers[oldest.Trigger];
             var answer = new
@@ -47,14 +47,14 @@ internal sealed class OrderDesk(Func<string, CancellationToken, Task<Person>> si
                 marks = Array.Empty<object>(),
                 fileIds = Array.Empty<string>(),
             };
-            await firm.Take(oldest.Path, "answer", answer, stop);
+            await firm.Take(oldest.Path, "answer", answer, ct);
             return oldest.Path;
         }
         return null;
     }
 
-    private static async Task<List<(string Path, string Trigger)>> Orders(Person who, string state, CancellationToken stop) =>
-        (await who.Rows($"api/orders?state={state}&size=200", stop))
+    private static async Task<List<(string Path, string Trigger)>> Orders(Person who, string state, CancellationToken ct) =>
+        (await who.Rows($"api/orders?state={state}&size=200", ct))
             .FindAll(order => Answers.ContainsKey(order.Text("trigger")))
             .ConvertAll(order => ($"api/orders/{order.Text("id")}", order.Text("trigger")));
 }

@@ -75,17 +75,17 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
     private long? sent;
 
     /// <summary>Sends the hours that have ended since the last time.</summary>
-    public async Task<bool> Measure(CancellationToken stop)
+    public async Task<bool> Measure(CancellationToken ct)
     {
         var now = (clock.GetUtcNow() + Beijing).ToUnixTimeSeconds() / 3600;
         if (sent == now)
             return true;
-        var engineer = await signIn("jiankong", stop);
-        var known = (await engineer.Get("api/sites/all", stop)).EnumerateArray().ToDictionary(site => site.Text("code"), site => site.Text("id"));
-        var haze = await Haze.Find(engineer, DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Beijing).DateTime), stop);
+        var engineer = await signIn("jiankong", ct);
+        var known = (await engineer.Get("api/sites/all", ct)).EnumerateArray().ToDictionary(site => site.Text("code"), site => site.Text("id"));
+        var haze = await Haze.Find(engineer, DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Beijing).DateTime), ct);
         foreach (var point in All)
         {
-            var id = known.GetValueOrDefault(point.Site.Code) ?? await Register(engineer, point, stop);
+            var id = known.GetValueOrDefault(point.Site.Code) ?? await Register(engineer, point, ct);
             var days =
                 point.Department != "生态环境" ? HistoryDays
                 : point.EveryDays > 0 ? 4 * point.EveryDays
@@ -99,27 +99,27 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
                 .Where(row => row.values is not null)
                 .ToList();
             if (rows.Count > 0)
-                await engineer.Post($"api/sites/{id}/values", new { rows, period = point.EveryDays > 0 ? "sample" : "hour" }, stop);
+                await engineer.Post($"api/sites/{id}/values", new { rows, period = point.EveryDays > 0 ? "sample" : "hour" }, ct);
             if (speaks)
-                await Speak(engineer, id, point, Hours(spoken, now), stop);
+                await Speak(engineer, id, point, Hours(spoken, now), ct);
         }
-        await BeginRelease(engineer, stop);
+        await BeginRelease(engineer, ct);
         sent = now;
         return true;
     }
 
-    private static async Task<string> Register(Person engineer, Point point, CancellationToken stop)
+    private static async Task<string> Register(Person engineer, Point point, CancellationToken ct)
     {
         var body = JsonSerializer.SerializeToNode(point.Site, JsonSerializerOptions.Web)!;
         (body["department"], body["method"], body["zone"]) = (point.Department, point.Method, point.Zone);
         if (point.Department != "生态环境")
             body["keeper"] = $"演示市{point.Department}局";
-        return (await engineer.Post("api/sites", body, stop)).Text("id");
+        return (await engineer.Post("api/sites", body, ct)).Text("id");
     }
 
-    private async Task Speak(Person engineer, string id, Point point, IEnumerable<long> hours, CancellationToken stop)
+    private async Task Speak(Person engineer, string id, Point point, IEnumerable<long> hours, CancellationToken ct)
     {
-        var file = await engineer.Get($"api/sites/{id}", stop);
+        var file = await engineer.Get($"api/sites/{id}", ct);
         if (file.GetProperty("site").GetProperty("mn").ValueKind == JsonValueKind.Null)
             await engineer.Put(
                 $"api/sites/{id}/logger",
@@ -129,12 +129,12 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
                     mn = Mn,
                     password = Password,
                 },
-                stop
+                ct
             );
         try
         {
             using var line = new TcpClient();
-            await line.ConnectAsync(gateway.Host, gateway.Port, stop);
+            await line.ConnectAsync(gateway.Host, gateway.Port, ct);
             using var answers = new StreamReader(line.GetStream());
             var qn = clock.GetUtcNow().ToOffset(Beijing);
             foreach (var hour in hours)
@@ -152,8 +152,8 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
                     $"QN={qn:yyyyMMddHHmmssfff};ST=23;CN=2061;PW={Password};MN={Mn};Flag=5;CP=&&DataTime={start:yyyyMMddHHmmss};{levels}&&"
                 );
                 await line.GetStream()
-                    .WriteAsync(Encoding.ASCII.GetBytes($"##{segment.Length:0000}{segment}{Crc.Compute(Encoding.ASCII.GetBytes(segment)):X4}\r\n"), stop);
-                await answers.ReadLineAsync(stop).AsTask().WaitAsync(TimeSpan.FromSeconds(20), stop);
+                    .WriteAsync(Encoding.ASCII.GetBytes($"##{segment.Length:0000}{segment}{Crc.Compute(Encoding.ASCII.GetBytes(segment)):X4}\r\n"), ct);
+                await answers.ReadLineAsync(ct).AsTask().WaitAsync(TimeSpan.FromSeconds(20), ct);
             }
         }
         catch (Exception fault) when (fault is SocketException or IOException or TimeoutException)
@@ -163,13 +163,13 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
     }
 
     // One difference is explained; the others wait for whoever looks at the demo.
-    private async Task BeginRelease(Person engineer, CancellationToken stop)
+    private async Task BeginRelease(Person engineer, CancellationToken ct)
     {
-        if ((await engineer.Get("api/data-releases", stop)).GetProperty("total").GetInt32() > 0)
+        if ((await engineer.Get("api/data-releases", ct)).GetProperty("total").GetInt32() > 0)
             return;
         var month = DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Beijing).DateTime).AddMonths(-1);
-        var path = $"api/data-releases/{(await engineer.Post("api/data-releases", new { month }, stop)).Text("id")}";
-        var differing = (await engineer.Get($"{path}/lines", stop)).EnumerateArray().Where(line => line.GetProperty("differs").GetBoolean());
+        var path = $"api/data-releases/{(await engineer.Post("api/data-releases", new { month }, ct)).Text("id")}";
+        var differing = (await engineer.Get($"{path}/lines", ct)).EnumerateArray().Where(line => line.GetProperty("differs").GetBoolean());
         foreach (var place in differing.Select(line => line.GetProperty("place")).Where(place => place.Text("factor") == "PM2.5"))
         {
             var (key, holds) = (place.Text("key"), place.GetProperty("figures")[0].Text("siteId"));
@@ -182,7 +182,7 @@ internal sealed class OtherNetworks(Func<string, CancellationToken, Task<Person>
                     holds,
                     reason = "气象部门用光散射法，未除湿，高湿时偏高；经两部门会商，以β射线法为准。",
                 },
-                stop
+                ct
             );
         }
     }

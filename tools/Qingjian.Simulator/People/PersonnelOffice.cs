@@ -29,19 +29,19 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
         ["曹建国"] = ["B08"],
     };
 
-    public async Task KeepFiles(CancellationToken stop)
+    public async Task KeepFiles(CancellationToken ct)
     {
-        await AddTownship(stop);
-        var leader = await signIn("juzhang", stop);
-        await SetQuotas(leader, await leader.Get("api/establishments", stop), stop);
-        var people = (await leader.Get("api/staff-files?size=200", stop)).GetProperty("items").EnumerateArray().ToList();
+        await AddTownship(ct);
+        var leader = await signIn("juzhang", ct);
+        await SetQuotas(leader, await leader.Get("api/establishments", ct), ct);
+        var people = (await leader.Get("api/staff-files?size=200", ct)).GetProperty("items").EnumerateArray().ToList();
         foreach (var (turn, person) in people.Index().Where(each => each.Item.GetProperty("tenure").ValueKind == JsonValueKind.Null))
-            await Fill(leader, person, turn, stop);
+            await Fill(leader, person, turn, ct);
         string IdOf(string name) => people.First(person => person.Text("name") == name).Text("id");
-        if ((await leader.Get("api/mentorings", stop)).GetProperty("total").GetInt32() == 0)
-            await Pair(leader, IdOf("秦雪峰"), IdOf("秦佳佳"), stop);
-        var officer = await signIn("zhifa2", stop);
-        if ((await officer.Get("api/exemptions", stop)).GetProperty("total").GetInt32() == 0)
+        if ((await leader.Get("api/mentorings", ct)).GetProperty("total").GetInt32() == 0)
+            await Pair(leader, IdOf("秦雪峰"), IdOf("秦佳佳"), ct);
+        var officer = await signIn("zhifa2", ct);
+        if ((await officer.Get("api/exemptions", ct)).GetProperty("total").GetInt32() == 0)
             await officer.Post(
                 "api/exemptions",
                 new
@@ -49,14 +49,14 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                     matter = "检查后一个月，企业被发现夜间经暗管排污，上级要求倒查检查责任。",
                     diligence = "当日按清单逐项检查并采样，笔录和记录仪影像齐全。暗管是检查之后埋设的。",
                 },
-                stop
+                ct
             );
     }
 
-    private async Task AddTownship(CancellationToken stop)
+    private async Task AddTownship(CancellationToken ct)
     {
-        var keeper = await signIn("anquan", stop);
-        if ((await keeper.Get("api/organisations?size=200", stop)).GetProperty("items").EnumerateArray().Any(unit => unit.Text("shortName") == Township))
+        var keeper = await signIn("anquan", ct);
+        if ((await keeper.Get("api/organisations?size=200", ct)).GetProperty("items").EnumerateArray().Any(unit => unit.Text("shortName") == Township))
             return;
         var unit = await keeper.Post(
             "api/organisations",
@@ -69,7 +69,7 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                 closed = false,
                 version = 0,
             },
-            stop
+            ct
         );
         await keeper.Post(
             "api/people",
@@ -80,11 +80,11 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                 jobTitle = "环保专干",
                 version = 0,
             },
-            stop
+            ct
         );
     }
 
-    private static async Task SetQuotas(Person leader, JsonElement units, CancellationToken stop)
+    private static async Task SetQuotas(Person leader, JsonElement units, CancellationToken ct)
     {
         foreach (var unit in units.EnumerateArray())
         {
@@ -97,13 +97,13 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                         quota,
                         combined = unit.GetProperty("mayCombine").GetBoolean(),
                     },
-                    stop
+                    ct
                 );
-            await SetQuotas(leader, unit.GetProperty("below"), stop);
+            await SetQuotas(leader, unit.GetProperty("below"), ct);
         }
     }
 
-    private async Task Fill(Person leader, JsonElement person, int turn, CancellationToken stop)
+    private async Task Fill(Person leader, JsonElement person, int turn, CancellationToken ct)
     {
         var (personId, name, unit) = (person.Text("id"), person.Text("name"), person.Text("organisation"));
         var (file, enforces) = ($"api/staff-files/{personId}", unit is not ("市局" or "市监控中心"));
@@ -123,7 +123,7 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                 major = turn % 3 == 0 ? "法学" : "环境工程",
                 frontLineYear = enforces ? today.Year - 3 - turn % 9 : (int?)null,
             },
-            stop
+            ct
         );
         if (!person.GetProperty("certified").GetBoolean())
             return;
@@ -157,7 +157,7 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                 issuedOn = today.AddDays(-600 - turn % 4 * 60),
                 size = "175/96",
             },
-            stop
+            ct
         );
 
         Task Note(string kind, string title, int ago, DateOnly? lastDay = null, string? detail = null) =>
@@ -171,7 +171,7 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                     lastDay,
                     detail,
                 },
-                stop
+                ct
             );
 
         Task Qualify(string kind, string title, int ago, string? deviceKind = null) =>
@@ -189,11 +189,11 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                     validUntil = deviceKind is null ? (DateOnly?)null : today.AddDays(deviceKind == "B08" ? 45 : 775),
                     deviceKind,
                 },
-                stop
+                ct
             );
     }
 
-    private async Task Pair(Person leader, string mentorId, string learnerId, CancellationToken stop)
+    private async Task Pair(Person leader, string mentorId, string learnerId, CancellationToken ct)
     {
         string[] goals = ["独立制作现场检查笔录", "规范采样并完成交接", "主办一起一般程序案件"];
         var pair = await leader.Post(
@@ -205,9 +205,9 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                 goals = string.Join('\n', goals),
                 until = today.AddDays(180),
             },
-            stop
+            ct
         );
-        var mentor = await signIn("zhifa1", stop);
+        var mentor = await signIn("zhifa1", ct);
         await mentor.Post(
             $"api/mentorings/{pair.Text("id")}/reach",
             new
@@ -216,7 +216,7 @@ internal sealed class PersonnelOffice(Func<string, CancellationToken, Task<Perso
                 goal = goals[0],
                 shown = "水泥厂日常检查的笔录由她独立完成。",
             },
-            stop
+            ct
         );
     }
 }

@@ -13,7 +13,7 @@ internal sealed class Phones(int port, Tally tally)
     public string Address { get; } = $"http://127.0.0.1:{port}";
 
     /// <summary>Listens until stopped. A port that is taken leaves the messages undelivered, as it would be in life.</summary>
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         using var listener = new HttpListener();
         listener.Prefixes.Add($"{Address}/");
@@ -26,8 +26,8 @@ internal sealed class Phones(int port, Tally tally)
             Console.Error.WriteLine($"No messages are taken: port {port}: {fault.Message}");
             return;
         }
-        await using var end = stop.Register(listener.Stop);
-        while (!stop.IsCancellationRequested)
+        await using var end = ct.Register(listener.Stop);
+        while (!ct.IsCancellationRequested)
         {
             HttpListenerContext call;
             try

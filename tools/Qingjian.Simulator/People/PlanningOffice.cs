@@ -12,40 +12,40 @@ internal sealed class PlanningOffice(Func<string, CancellationToken, Task<Person
 
     private DateTime Now => clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime;
 
-    public async Task Prepare(CancellationToken stop)
+    public async Task Prepare(CancellationToken ct)
     {
-        var lead = await signIn("zhidui", stop);
-        var leader = await signIn("juzhang", stop);
+        var lead = await signIn("zhidui", ct);
+        var leader = await signIn("juzhang", ct);
         var today = DateOnly.FromDateTime(Now);
-        if (!(await lead.Rows("api/year-plans", stop)).Exists(plan => plan.GetProperty("year").GetInt32() == today.Year))
-            await leader.Take($"api/year-plans/{(await lead.Post("api/year-plans", new { year = today.Year }, stop)).Text("id")}", "approve", new { }, stop);
+        if (!(await lead.Rows("api/year-plans", ct)).Exists(plan => plan.GetProperty("year").GetInt32() == today.Year))
+            await leader.Take($"api/year-plans/{(await lead.Post("api/year-plans", new { year = today.Year }, ct)).Text("id")}", "approve", new { }, ct);
 
-        if (!(await lead.Rows("api/draws?size=100", stop)).Exists(IsOwn))
-            await Seal(lead, today, stop);
+        if (!(await lead.Rows("api/draws?size=100", ct)).Exists(IsOwn))
+            await Seal(lead, today, ct);
     }
 
     /// <summary>Waits for the public value, draws and sends the inspectors.</summary>
-    public async Task Draw(CancellationToken stop)
+    public async Task Draw(CancellationToken ct)
     {
-        var (lead, leader) = (await signIn("zhidui", stop), await signIn("juzhang", stop));
-        var draw = (await lead.Rows("api/draws?size=100", stop)).First(IsOwn);
+        var (lead, leader) = (await signIn("zhidui", ct), await signIn("juzhang", ct));
+        var draw = (await lead.Rows("api/draws?size=100", ct)).First(IsOwn);
         if (draw.Text("state") != "sealed")
             return;
         while (draw.GetProperty("valueAt").GetDateTimeOffset() > clock.GetUtcNow())
-            await Task.Delay(TimeSpan.FromSeconds(1), clock, stop);
+            await Task.Delay(TimeSpan.FromSeconds(1), clock, ct);
         var path = $"api/draws/{draw.Text("id")}";
-        await lead.Take(path, "enter", new { value = "07 19 33" }, stop);
-        await leader.Take(path, "draw", new { value = "07 19 33" }, stop);
-        await lead.Post($"{path}/send", new { visitOn = (await lead.Get($"{path}/progress", stop)).Text("nextWorkday"), spread = true }, stop);
+        await lead.Take(path, "enter", new { value = "07 19 33" }, ct);
+        await leader.Take(path, "draw", new { value = "07 19 33" }, ct);
+        await lead.Post($"{path}/send", new { visitOn = (await lead.Get($"{path}/progress", ct)).Text("nextWorkday"), spread = true }, ct);
     }
 
     private static bool IsOwn(JsonElement draw) => draw.Text("valueName") == ValueName;
 
-    private async Task Seal(Person lead, DateOnly today, CancellationToken stop)
+    private async Task Seal(Person lead, DateOnly today, CancellationToken ct)
     {
         var visitBy = today.AddDays(60);
         var scope = string.Concat(Industries.Select(code => $"&industries={code}"));
-        var quotas = (await lead.Get($"api/draws/proposal?visitBy={visitBy:O}{scope}", stop)).GetProperty("quotas").EnumerateArray();
+        var quotas = (await lead.Get($"api/draws/proposal?visitBy={visitBy:O}{scope}", ct)).GetProperty("quotas").EnumerateArray();
         // The value must still be unknown when the server reads the request.
         var known = Now.AddSeconds(20);
         var wish = new
@@ -61,6 +61,6 @@ internal sealed class PlanningOffice(Func<string, CancellationToken, Task<Person
                 quota => Math.Max(quota.GetProperty("least").GetInt32(), quota.GetProperty("objects").GetInt32() / 5)
             ),
         };
-        await lead.Post("api/draws", wish, stop);
+        await lead.Post("api/draws", wish, ct);
     }
 }

@@ -10,26 +10,26 @@ internal sealed class QualityOffice(Func<string, CancellationToken, Task<Person>
 
     private DateOnly LastMonth => today.AddDays(1 - today.Day).AddMonths(-1);
 
-    public async Task<bool> Work(CancellationToken stop)
+    public async Task<bool> Work(CancellationToken ct)
     {
-        var engineer = await signIn("jiankong", stop);
-        var head = await signIn("juzhang", stop);
-        if ((await engineer.Get("api/quality-bulletins", stop)).GetProperty("total").GetInt32() > 0)
+        var engineer = await signIn("jiankong", ct);
+        var head = await signIn("juzhang", ct);
+        if ((await engineer.Get("api/quality-bulletins", ct)).GetProperty("total").GetInt32() > 0)
             return true;
-        await History(engineer, stop);
-        await Targets(head, stop);
-        var path = $"api/quality-bulletins/{(await engineer.Post("api/quality-bulletins", new { period = $"{LastMonth:yyyy-MM}" }, stop)).GetProperty("id")}";
-        await engineer.Take(path, "edit", new { remarks = "受到预警的区县要查明原因，制定措施，并在下月通报前报告落实情况。" }, stop);
-        await engineer.Take(path, "submit", new { }, stop);
-        await head.Take(path, "issue", new { }, stop);
+        await History(engineer, ct);
+        await Targets(head, ct);
+        var path = $"api/quality-bulletins/{(await engineer.Post("api/quality-bulletins", new { period = $"{LastMonth:yyyy-MM}" }, ct)).GetProperty("id")}";
+        await engineer.Take(path, "edit", new { remarks = "受到预警的区县要查明原因，制定措施，并在下月通报前报告落实情况。" }, ct);
+        await engineer.Take(path, "submit", new { }, ct);
+        await head.Take(path, "issue", new { }, ct);
         return true;
     }
 
     // The network has sent the last two months. Of the year before, two months are enough to compare with.
-    private async Task History(Person engineer, CancellationToken stop)
+    private async Task History(Person engineer, CancellationToken ct)
     {
         (DateOnly From, DateOnly Until)[] spans = [(new(today.Year, 1, 1), today.AddDays(-60)), (LastMonth.AddYears(-1), LastMonth.AddYears(-1).AddMonths(2))];
-        foreach (var known in (await engineer.Get("api/sites/all", stop)).EnumerateArray())
+        foreach (var known in (await engineer.Get("api/sites/all", ct)).EnumerateArray())
         {
             if (Array.Find(DemoSite.All, each => each.Code == known.GetProperty("code").GetString()) is not { Kind: "air" or "water" } site)
                 continue;
@@ -39,15 +39,15 @@ internal sealed class QualityOffice(Func<string, CancellationToken, Task<Person>
                     .Range(HourOf(first), HourOf(until) - HourOf(first))
                     .Select(hour => new { at = DateTimeOffset.FromUnixTimeSeconds(hour * 3600L) - Beijing, values = site.At(hour) })
                     .Where(row => row.values is not null);
-                await engineer.Post($"api/sites/{known.GetProperty("id")}/values", new { rows }, stop);
+                await engineer.Post($"api/sites/{known.GetProperty("id")}/values", new { rows }, ct);
             }
         }
     }
 
     // Near what each has reached, so that some keep up and some fall behind.
-    private static async Task Targets(Person head, CancellationToken stop)
+    private static async Task Targets(Person head, CancellationToken ct)
     {
-        var tracked = await head.Get("api/quality-targets", stop);
+        var tracked = await head.Get("api/quality-targets", ct);
         var year = tracked.GetProperty("year").GetInt32();
         foreach (var (at, row) in tracked.GetProperty("air").EnumerateArray().Index())
         {
@@ -62,7 +62,7 @@ internal sealed class QualityOffice(Func<string, CancellationToken, Task<Person>
                 fineParticles,
                 goodDays,
             };
-            await head.Post("api/quality-targets/air", target, stop);
+            await head.Post("api/quality-targets/air", target, ct);
         }
         foreach (var (at, row) in tracked.GetProperty("water").EnumerateArray().Index())
         {
@@ -73,7 +73,7 @@ internal sealed class QualityOffice(Func<string, CancellationToken, Task<Person>
                 version = row.GetProperty("version"),
                 level = at is 1 or 3 ? 3 : 2,
             };
-            await head.Post("api/quality-targets/water", target, stop);
+            await head.Post("api/quality-targets/water", target, ct);
         }
     }
 

@@ -8,22 +8,22 @@ internal sealed class ReportOffice(Func<string, CancellationToken, Task<Person>>
     private const string Board = "督办一览",
         Canvass = "电子督办办理情况调度";
 
-    public async Task<bool> Work(CancellationToken stop)
+    public async Task<bool> Work(CancellationToken ct)
     {
-        var head = await signIn("zhidui", stop);
-        var board = IdOf(await head.Get("api/boards", stop), Board) ?? await Arrange(head, stop);
-        if (IdOf(await head.Get("api/board-schedules", stop), Board) is null)
-            await head.Post("api/board-schedules", new { boardId = board, rhythm = "week" }, stop);
-        var canvass = IdOf((await head.Get($"api/canvasses?q={Canvass}", stop)).GetProperty("items"), Canvass) ?? await Ask(head, stop);
-        await Answer("shangzhou", canvass, "6", "夜间值守人手不足", stop);
-        await Answer("luonan", canvass, "", "", stop);
+        var head = await signIn("zhidui", ct);
+        var board = IdOf(await head.Get("api/boards", ct), Board) ?? await Arrange(head, ct);
+        if (IdOf(await head.Get("api/board-schedules", ct), Board) is null)
+            await head.Post("api/board-schedules", new { boardId = board, rhythm = "week" }, ct);
+        var canvass = IdOf((await head.Get($"api/canvasses?q={Canvass}", ct)).GetProperty("items"), Canvass) ?? await Ask(head, ct);
+        await Answer("shangzhou", canvass, "6", "夜间值守人手不足", ct);
+        await Answer("luonan", canvass, "", "", ct);
         return true;
     }
 
     private static string? IdOf(JsonElement list, string title) =>
         list.EnumerateArray().Where(one => one.GetProperty("title").GetString() == title).Select(one => one.GetProperty("id").GetString()).FirstOrDefault();
 
-    private static async Task<string> Arrange(Person head, CancellationToken stop)
+    private static async Task<string> Arrange(Person head, CancellationToken ct)
     {
         object[] pieces =
         [
@@ -45,7 +45,7 @@ internal sealed class ReportOffice(Func<string, CancellationToken, Task<Person>>
                     period = "thisMonth",
                     pieces,
                 },
-                stop
+                ct
             )
         ).GetProperty("id").GetString()!;
     }
@@ -76,7 +76,7 @@ internal sealed class ReportOffice(Func<string, CancellationToken, Task<Person>>
         };
     }
 
-    private async Task<string> Ask(Person head, CancellationToken stop)
+    private async Task<string> Ask(Person head, CancellationToken ct)
     {
         object[] columns =
         [
@@ -110,18 +110,18 @@ internal sealed class ReportOffice(Func<string, CancellationToken, Task<Person>>
             columns,
             areas = Array.Empty<string>(),
         };
-        return (await head.Post("api/canvasses", request, stop)).GetProperty("id").GetString()!;
+        return (await head.Post("api/canvasses", request, ct)).GetProperty("id").GetString()!;
     }
 
-    private async Task Answer(string name, string canvass, string patrols, string trouble, CancellationToken stop)
+    private async Task Answer(string name, string canvass, string patrols, string trouble, CancellationToken ct)
     {
-        var county = await signIn(name, stop);
-        var row = (await county.Get($"api/canvasses/{canvass}/table", stop)).GetProperty("rows")[0];
+        var county = await signIn(name, ct);
+        var row = (await county.Get($"api/canvasses/{canvass}/table", ct)).GetProperty("rows")[0];
         if (row.GetProperty("state").GetString() != "waiting")
             return;
         var path = $"api/canvass-replies/{row.GetProperty("id").GetString()}";
-        var version = (await county.Get(path, stop)).GetProperty("version").GetInt64();
+        var version = (await county.Get(path, ct)).GetProperty("version").GetInt64();
         string[] texts = [.. row.GetProperty("prefilled").EnumerateArray().Take(2).Select(count => count.GetProperty("value").ToString()), patrols, trouble];
-        await county.Post($"{path}/answer", new { version, cells = texts.Select(text => new { text }) }, stop);
+        await county.Post($"{path}/answer", new { version, cells = texts.Select(text => new { text }) }, ct);
     }
 }

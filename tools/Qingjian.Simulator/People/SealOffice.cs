@@ -5,13 +5,13 @@ internal sealed class SealOffice(Func<string, CancellationToken, Task<Person>> s
 {
     private static readonly string[] CannotPrint = ["no-libreoffice", "no-chinese-font", "seal-no-font"];
 
-    public async Task Work(CancellationToken stop)
+    public async Task Work(CancellationToken ct)
     {
-        var (leader, officer) = (await signIn("juzhang", stop), await signIn("zhifa1", stop));
+        var (leader, officer) = (await signIn("juzhang", ct), await signIn("zhifa1", ct));
         // A server that cannot print has the keys, but no seal.
-        if ((await leader.Get("api/signing-keys", stop)).GetArrayLength() > 0)
+        if ((await leader.Get("api/signing-keys", ct)).GetArrayLength() > 0)
             return;
-        var agency = (await leader.Get("api/official-seals/choices", stop))[0];
+        var agency = (await leader.Get("api/official-seals/choices", ct))[0];
         var seal = new
         {
             name = "演示市生态环境局公章",
@@ -23,19 +23,19 @@ internal sealed class SealOffice(Func<string, CancellationToken, Task<Person>> s
         };
         try
         {
-            await leader.Take(await leader.Add("api/official-seals", new { agencyId = agency.Text("id"), seal }, stop), "enable", new { }, stop);
+            await leader.Take(await leader.Add("api/official-seals", new { agencyId = agency.Text("id"), seal }, ct), "enable", new { }, ct);
         }
         catch (HttpRequestException fault) when (CannotPrint.Any(code => fault.Message.Contains(code, StringComparison.Ordinal)))
         {
             Console.WriteLine("The seal is not enabled, because the server lacks LibreOffice or a Chinese font.");
             return;
         }
-        var file = (await officer.Rows("api/cases?q=柞水白露药业&state=investigating", stop)).First();
+        var file = (await officer.Rows("api/cases?q=柞水白露药业&state=investigating", ct)).First();
         await officer.Take(
             $"api/cases/{file.Text("id")}",
             "order-rectification",
             new { content = "密闭收集溶剂回收工段的废气。", due = today.AddDays(15) },
-            stop
+            ct
         );
 
         async Task<string> Key(string name, string algorithm)
@@ -46,7 +46,7 @@ internal sealed class SealOffice(Func<string, CancellationToken, Task<Person>> s
                 algorithm,
                 trial = true,
             };
-            return (await leader.Post("api/signing-keys/make", key, stop)).Text("id");
+            return (await leader.Post("api/signing-keys/make", key, ct)).Text("id");
         }
 
         string[] Ids(params string[] names) =>

@@ -14,18 +14,18 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
 
     /// <param name="found">Null where nothing is wrong.</param>
     /// <param name="party">Whose the place turns out to be, where it is no registered source.</param>
-    public async IAsyncEnumerable<Pause> Make(Offence? found, [EnumeratorCancellation] CancellationToken stop, string? party = null)
+    public async IAsyncEnumerable<Pause> Make(Offence? found, [EnumeratorCancellation] CancellationToken ct, string? party = null)
     {
         yield return new(Minutes: 10);
-        await officer.Take(task, "accept", new { }, stop);
+        await officer.Take(task, "accept", new { }, ct);
         yield return new(Minutes: 200);
-        var record = $"api/inspections/{(await officer.Take(task, "arrive", new { }, stop)).Text("id")}";
-        var blank = await officer.Get(record, stop);
+        var record = $"api/inspections/{(await officer.Take(task, "arrive", new { }, ct)).Text("id")}";
+        var blank = await officer.Get(record, ct);
         var startedAt = blank.GetProperty("startedAt").GetDateTimeOffset();
         yield return new(Minutes: 75);
         // A record ends after it began.
         while (clock.GetUtcNow() <= startedAt.AddMilliseconds(50))
-            await Task.Delay(TimeSpan.FromMilliseconds(50), clock, stop);
+            await Task.Delay(TimeSpan.FromMilliseconds(50), clock, ct);
         var endedAt = clock.GetUtcNow();
         var content = Content(blank, found, startedAt, endedAt);
         if (party is not null)
@@ -39,23 +39,23 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
             endedAt,
             content,
         };
-        await officer.Put(record, written, stop);
+        await officer.Put(record, written, ct);
         if (found is not null)
         {
             var photo = new
             {
-                fileId = await officer.Upload(found.Picture, stop),
+                fileId = await officer.Upload(found.Picture, ct),
                 subject = "现场",
                 proves = found.Facts,
                 takenAt = startedAt + (endedAt - startedAt) / 4,
             };
-            await officer.Post($"{record}/photos", photo, stop);
+            await officer.Post($"{record}/photos", photo, ct);
         }
-        foreach (var one in (await officer.Get(task, stop)).GetProperty("crew").EnumerateArray())
-            await Sign(record, "officer", one.Text("name"), one.Text("personId"), stop);
-        await Sign(record, "party", Contact, null, stop);
-        await officer.Take(record, "seal", new { }, stop);
-        await officer.Post($"{record}/recordings/notes", new { reason = "执法记录仪的录像保存在支队的采集站，没有上传。" }, stop);
+        foreach (var one in (await officer.Get(task, ct)).GetProperty("crew").EnumerateArray())
+            await Sign(record, "officer", one.Text("name"), one.Text("personId"), ct);
+        await Sign(record, "party", Contact, null, ct);
+        await officer.Take(record, "seal", new { }, ct);
+        await officer.Post($"{record}/recordings/notes", new { reason = "执法记录仪的录像保存在支队的采集站，没有上传。" }, ct);
     }
 
     private static Dictionary<string, object> Content(JsonElement blank, Offence? found, DateTimeOffset from, DateTimeOffset to)
@@ -130,16 +130,16 @@ internal sealed class SiteVisit(Person officer, string task, TimeProvider clock)
             },
         ];
 
-    private async Task Sign(string record, string role, string name, string? personId, CancellationToken stop)
+    private async Task Sign(string record, string role, string name, string? personId, CancellationToken ct)
     {
         var signature = new
         {
             role,
             personId,
             name,
-            fileId = await officer.Upload($"signature-{Array.IndexOf(Signers, name)}.png", stop),
+            fileId = await officer.Upload($"signature-{Array.IndexOf(Signers, name)}.png", ct),
             refused = false,
         };
-        await officer.Take(record, "signatures", signature, stop);
+        await officer.Take(record, "signatures", signature, ct);
     }
 }

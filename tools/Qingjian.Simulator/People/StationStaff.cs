@@ -35,23 +35,23 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
         OfAir = ["a34004", "a34002", "a05024", "a21004", "a21026", "a21005"];
 
     /// <summary>False while the sites are not there. Where a station is registered, all is left alone.</summary>
-    public async Task<bool> Work(CancellationToken stop)
+    public async Task<bool> Work(CancellationToken ct)
     {
-        var engineer = await signIn("jiankong", stop);
-        if ((await engineer.Get("api/laboratories", stop)).GetArrayLength() > 0)
+        var engineer = await signIn("jiankong", ct);
+        if ((await engineer.Get("api/laboratories", ct)).GetArrayLength() > 0)
             return true;
-        var sites = (await engineer.Get("api/sites/all", stop)).EnumerateArray().ToList();
+        var sites = (await engineer.Get("api/sites/all", ct)).EnumerateArray().ToList();
         if (Stations.Skip(1).Any(station => SiteOf(station, "water") is null || SiteOf(station, "air") is null))
             return false;
-        var officer = await signIn("jianguan", stop);
-        var head = await signIn("juzhang", stop);
-        var units = (await head.Get("api/organisations?size=200", stop)).GetProperty("items").EnumerateArray().ToList();
+        var officer = await signIn("jianguan", ct);
+        var head = await signIn("juzhang", ct);
+        var units = (await head.Get("api/organisations?size=200", ct)).GetProperty("items").EnumerateArray().ToList();
         var ids = Stations.ToDictionary(
             station => station,
             station => units.First(unit => unit.Text("division") == station.Division && unit.Text("kind") is "station" or "branch").Text("id")
         );
         foreach (var (station, id) in ids)
-            await Equip(engineer, station, id, stop);
+            await Equip(engineer, station, id, ct);
         var round = await Open(
             officer,
             "api/blind-rounds",
@@ -64,17 +64,17 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                 due = today,
                 sigma = 0.06m,
             },
-            stop
+            ct
         );
         foreach (var (station, laboratoryId) in ids)
         {
-            await engineer.Take(round, "answer", new { laboratoryId, value = station.Blind }, stop);
+            await engineer.Take(round, "answer", new { laboratoryId, value = station.Blind }, ct);
             if (station == Stations[0])
                 continue;
-            await Plan(engineer, head, station, SiteOf(station, "water")!, SiteOf(station, "air")!, stop);
-            await Audit(officer, station, laboratoryId, stop);
+            await Plan(engineer, head, station, SiteOf(station, "water")!, SiteOf(station, "air")!, ct);
+            await Audit(officer, station, laboratoryId, ct);
         }
-        await officer.Take(round, "close", new { }, stop);
+        await officer.Take(round, "close", new { }, ct);
         await Open(
             officer,
             "api/blind-rounds",
@@ -87,24 +87,24 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                 due = today.AddDays(10),
                 tolerance = 10,
             },
-            stop
+            ct
         );
         foreach (var (at, station) in Stations.Skip(1).Take(3).Index())
         {
-            var sample = await Analyse(engineer, ids[Stations[0]], SiteOf(station, "water")!, late: at == 1, stop);
+            var sample = await Analyse(engineer, ids[Stations[0]], SiteOf(station, "water")!, late: at == 1, ct);
             if (at < 2)
-                await officer.Take(sample, "review", new { }, stop);
+                await officer.Take(sample, "review", new { }, ct);
             if (at < 1)
-                await head.Take(sample, "sign", new { }, stop);
+                await head.Take(sample, "sign", new { }, ct);
         }
-        await Open(officer, "api/monitoring-appraisals", new { year = today.Year }, stop);
+        await Open(officer, "api/monitoring-appraisals", new { year = today.Year }, ct);
         return true;
 
         string? SiteOf(Station station, string kind) =>
             sites.Where(site => site.Text("division") == station.Division && site.Text("kind") == kind).Select(site => site.Text("id")).FirstOrDefault();
     }
 
-    private async Task Equip(Person engineer, Station station, string organisationId, CancellationToken stop)
+    private async Task Equip(Person engineer, Station station, string organisationId, CancellationToken ct)
     {
         var page = await Open(
             engineer,
@@ -116,7 +116,7 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                 area = station.Area,
                 certificate = $"DEMO{station.Division}",
             },
-            stop
+            ct
         );
         foreach (var (name, method, unit, detectionLimit) in Items.Take(station.Items))
             await engineer.Post(
@@ -130,7 +130,7 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                     detectionLimit,
                     validUntil = today.AddYears(3),
                 },
-                stop
+                ct
             );
         for (var kind = 1; kind <= station.Instruments; kind++)
         {
@@ -147,7 +147,7 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                     number,
                     location = "实验室",
                 },
-                stop
+                ct
             );
             await engineer.Post(
                 $"{device}/calibrate",
@@ -159,12 +159,12 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                     on = until.AddYears(-1),
                     until,
                 },
-                stop
+                ct
             );
         }
     }
 
-    private async Task Plan(Person engineer, Person head, Station station, string section, string air, CancellationToken stop)
+    private async Task Plan(Person engineer, Person head, Station station, string section, string air, CancellationToken ct)
     {
         var rows = Enumerable
             .Range(1, today.Month - 1)
@@ -175,8 +175,8 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
             })
             .ToList();
         if (rows.Count > 0)
-            await engineer.Post($"api/sites/{section}/values", new { period = "sample", rows }, stop);
-        var plan = await Open(engineer, "api/monitoring-plans", new { division = station.Division, year = today.Year }, stop);
+            await engineer.Post($"api/sites/{section}/values", new { period = "sample", rows }, ct);
+        var plan = await Open(engineer, "api/monitoring-plans", new { division = station.Division, year = today.Year }, ct);
         var firstMonth = Math.Max(1, today.Month - 1);
         await engineer.Post(
             $"{plan}/plan-site",
@@ -187,7 +187,7 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                 pace = "monthly",
                 factors = ByHand,
             },
-            stop
+            ct
         );
         await engineer.Post(
             $"{plan}/plan-site",
@@ -199,13 +199,13 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                 factors = OfAir,
                 firstMonth,
             },
-            stop
+            ct
         );
-        await engineer.Post($"{plan}/submit", new { version = 3 }, stop);
-        await head.Post($"{plan}/approve", new { version = 4 }, stop);
+        await engineer.Post($"{plan}/submit", new { version = 3 }, ct);
+        await head.Post($"{plan}/approve", new { version = 4 }, ct);
     }
 
-    private async Task Audit(Person officer, Station station, string laboratoryId, CancellationToken stop)
+    private async Task Audit(Person officer, Station station, string laboratoryId, CancellationToken ct)
     {
         var audit = await Open(
             officer,
@@ -216,14 +216,14 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                 day = today,
                 scope = "抽查原始记录、标准物质和仪器检定，核对实验室面积",
             },
-            stop
+            ct
         );
         if (station.Finding is { } text)
-            await officer.Take(audit, "find", new { severity = station.Skips == 3 ? "serious" : "ordinary", text }, stop);
-        await officer.Take(audit, "tell", new { due = today.AddDays(20) }, stop);
+            await officer.Take(audit, "find", new { severity = station.Skips == 3 ? "serious" : "ordinary", text }, ct);
+        await officer.Take(audit, "tell", new { due = today.AddDays(20) }, ct);
     }
 
-    private async Task<string> Analyse(Person engineer, string laboratoryId, string siteId, bool late, CancellationToken stop)
+    private async Task<string> Analyse(Person engineer, string laboratoryId, string siteId, bool late, CancellationToken ct)
     {
         var (takenAt, at) = (Morning(today.AddDays(late ? -2 : -1)), Morning(today.AddDays(-1)).AddHours(6));
         var (wanted, condition) = ("氨氮、总磷", "无色透明，加硫酸，冷藏");
@@ -240,11 +240,11 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                 wanted,
                 condition,
             },
-            stop
+            ct
         );
-        var instruments = (await engineer.Get($"api/laboratories/{laboratoryId}", stop)).GetProperty("instruments").EnumerateArray();
+        var instruments = (await engineer.Get($"api/laboratories/{laboratoryId}", ct)).GetProperty("instruments").EnumerateArray();
         var instrumentId = instruments.First(each => each.Text("kindCode") == "L01").Text("id");
-        string[] fileIds = [await engineer.Upload("paper.jpg", stop)];
+        string[] fileIds = [await engineer.Upload("paper.jpg", ct)];
         await engineer.Take(
             sample,
             "analyse",
@@ -260,7 +260,7 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                 spikeAdded = 0.5m,
                 spikeFound = 0.905m,
             },
-            stop
+            ct
         );
         await engineer.Take(
             sample,
@@ -274,14 +274,14 @@ internal sealed class StationStaff(Func<string, CancellationToken, Task<Person>>
                 fileIds,
                 blank = 0.002m,
             },
-            stop
+            ct
         );
-        await engineer.Take(sample, "submit", new { }, stop);
+        await engineer.Take(sample, "submit", new { }, ct);
         return sample;
     }
 
     private static DateTimeOffset Morning(DateOnly day) => new(day, new TimeOnly(9, 0), TimeSpan.FromHours(8));
 
-    private static async Task<string> Open(Person who, string list, object form, CancellationToken stop) =>
-        $"{list}/{(await who.Post(list, form, stop)).Text("id")}";
+    private static async Task<string> Open(Person who, string list, object form, CancellationToken ct) =>
+        $"{list}/{(await who.Post(list, form, ct)).Text("id")}";
 }

@@ -60,21 +60,21 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
 
     private DateOnly Today => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);
 
-    public async Task<bool> Fill(CancellationToken stop)
+    public async Task<bool> Fill(CancellationToken ct)
     {
-        var keeper = await signIn("zhidui", stop);
-        var holders = (await keeper.Get("api/equipment/holders", stop)).EnumerateArray().ToDictionary(each => each.Text("name"), each => each.Text("id"));
-        var known = await Listed(keeper, "api/equipment?q=SL-&size=200", "number", stop);
-        var colleagues = (await keeper.Get("api/equipment/borrowers", stop)).EnumerateArray();
+        var keeper = await signIn("zhidui", ct);
+        var holders = (await keeper.Get("api/equipment/holders", ct)).EnumerateArray().ToDictionary(each => each.Text("name"), each => each.Text("id"));
+        var known = await Listed(keeper, "api/equipment?q=SL-&size=200", "number", ct);
+        var colleagues = (await keeper.Get("api/equipment/borrowers", ct)).EnumerateArray();
         var borrower = colleagues.First(each => each.Text("unit") == Owners[0]).Text("id");
         foreach (var stock in Stocks)
         foreach (var (at, owner) in Owners.SelectMany((name, place) => Enumerable.Repeat(holders[name], stock.Pieces[place])).Index())
             if ($"SL-{stock.Kind}-{at + 1:D2}" is var number && !known.Contains(number))
-                await Use(keeper, await Register(keeper, stock, number, owner, at, stop), number, borrower, stop);
+                await Use(keeper, await Register(keeper, stock, number, owner, at, ct), number, borrower, ct);
         if (known.Count == 0)
             foreach (var (at, owner) in Owners.Index())
-                await keeper.Post($"api/equipment-gaps/organisations/{holders[owner]}", new { applies = true, offices = at == 0 ? 3 : 2 }, stop);
-        var titles = await Listed(keeper, "api/equipment-library?size=200", "title", stop);
+                await keeper.Post($"api/equipment-gaps/organisations/{holders[owner]}", new { applies = true, offices = at == 0 ? 3 : 2 }, ct);
+        var titles = await Listed(keeper, "api/equipment-library?size=200", "title", ct);
         foreach (var (shelf, title, kind, industry, text) in Library.Where(item => !titles.Contains(item.Title)))
         {
             var (kinds, industries, fileIds) = (new[] { kind }, new[] { industry }, Array.Empty<string>());
@@ -89,13 +89,13 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
                     industries,
                     fileIds,
                 },
-                stop
+                ct
             );
         }
         return true;
     }
 
-    private async Task<string> Register(Person keeper, Stock stock, string number, string organisationId, int at, CancellationToken stop)
+    private async Task<string> Register(Person keeper, Stock stock, string number, string organisationId, int at, CancellationToken ct)
     {
         var (kindCode, model, price, boughtOn, location) = (stock.Kind, stock.Model, stock.Price, Today.AddDays(-500 - (at * 40)), $"装备室{at % 3 + 1}号柜");
         var made = await keeper.Post(
@@ -110,7 +110,7 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
                 boughtOn,
                 price,
             },
-            stop
+            ct
         );
         var path = $"api/equipment/{made.Text("id")}";
         if (stock.Parameters is null)
@@ -134,10 +134,10 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
                 on = until.AddYears(-1).AddDays(1),
                 until,
             },
-            stop
+            ct
         );
-        var described = $"api/equipment-models/{(await keeper.Get(path, stop)).GetProperty("thing").Text("modelId")}";
-        if (await Version(keeper, described, stop) == 1)
+        var described = $"api/equipment-models/{(await keeper.Get(path, ct)).GetProperty("thing").Text("modelId")}";
+        if (await Version(keeper, described, ct) == 1)
             await keeper.Post(
                 $"{described}/describe",
                 new
@@ -147,32 +147,32 @@ internal sealed class Storeroom(Func<string, CancellationToken, Task<Person>> si
                     parameters = stock.Parameters,
                     troubleshooting = stock.Faults,
                 },
-                stop
+                ct
             );
         return path;
     }
 
-    private async Task Use(Person keeper, string path, string number, string borrowerId, CancellationToken stop)
+    private async Task Use(Person keeper, string path, string number, string borrowerId, CancellationToken ct)
     {
         if (number is "SL-B16-01" or "SL-B06-01" or "SL-X06-01")
             await keeper.Post(
                 $"{path}/lend",
                 new
                 {
-                    version = await Version(keeper, path, stop),
+                    version = await Version(keeper, path, ct),
                     borrowerId,
                     until = Today.AddDays(2),
                     purpose = "涉气企业夜查",
                 },
-                stop
+                ct
             );
         if (number == "SL-B09-01")
-            await keeper.Post($"{path}/repair", new { version = 1, reason = "云台抖动，返厂检修" }, stop);
+            await keeper.Post($"{path}/repair", new { version = 1, reason = "云台抖动，返厂检修" }, ct);
     }
 
-    private static async Task<long> Version(Person keeper, string path, CancellationToken stop) =>
-        (await keeper.Get(path, stop)).GetProperty("version").GetInt64();
+    private static async Task<long> Version(Person keeper, string path, CancellationToken ct) =>
+        (await keeper.Get(path, ct)).GetProperty("version").GetInt64();
 
-    private static async Task<HashSet<string>> Listed(Person keeper, string path, string field, CancellationToken stop) =>
-        [.. (await keeper.Get(path, stop)).GetProperty("items").EnumerateArray().Select(row => row.Text(field))];
+    private static async Task<HashSet<string>> Listed(Person keeper, string path, string field, CancellationToken ct) =>
+        [.. (await keeper.Get(path, ct)).GetProperty("items").EnumerateArray().Select(row => row.Text(field))];
 }

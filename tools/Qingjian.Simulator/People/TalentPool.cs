@@ -48,22 +48,22 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
 
     private DateOnly Today => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(TimeSpan.FromHours(8)).DateTime);
 
-    public async Task Fill(CancellationToken stop)
+    public async Task Fill(CancellationToken ct)
     {
-        var centre = await signIn("zhidui", stop);
-        if ((await centre.Get("api/experts", stop)).GetProperty("total").GetInt32() == 0)
-            await Ask(centre, await Enrol(centre, stop), stop);
-        if ((await centre.Get("api/training-bases", stop)).GetArrayLength() > 0)
+        var centre = await signIn("zhidui", ct);
+        if ((await centre.Get("api/experts", ct)).GetProperty("total").GetInt32() == 0)
+            await Ask(centre, await Enrol(centre, ct), ct);
+        if ((await centre.Get("api/training-bases", ct)).GetArrayLength() > 0)
             return;
-        await Book(centre, stop);
+        await Book(centre, ct);
         foreach (var (account, scene, faults) in Runs)
-            await Play(account, scene, faults, stop);
+            await Play(account, scene, faults, ct);
     }
 
-    private static async Task<Dictionary<string, string>> Enrol(Person centre, CancellationToken stop)
+    private static async Task<Dictionary<string, string>> Enrol(Person centre, CancellationToken ct)
     {
         Dictionary<string, string> ids = [];
-        var colleagues = (await centre.Get("api/experts/candidates", stop)).EnumerateArray().ToLookup(each => each.Text("name"), each => each.Text("id"));
+        var colleagues = (await centre.Get("api/experts/candidates", ct)).EnumerateArray().ToLookup(each => each.Text("name"), each => each.Text("id"));
         foreach (var (name, unit, jobTitle, roles, fields, grade) in Experts)
         {
             var facts = new
@@ -75,30 +75,30 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
                 jobTitle,
                 grade,
             };
-            ids[name] = (await centre.Post("api/experts", new { personId = colleagues[name].FirstOrDefault(), facts }, stop)).Text("id");
+            ids[name] = (await centre.Post("api/experts", new { personId = colleagues[name].FirstOrDefault(), facts }, ct)).Text("id");
         }
         return ids;
     }
 
     // Before a visit two experts are asked, and one has answered.
-    private async Task Ask(Person centre, Dictionary<string, string> experts, CancellationToken stop)
+    private async Task Ask(Person centre, Dictionary<string, string> experts, CancellationToken ct)
     {
-        var enterpriseId = (await centre.Get("api/sources?q=垃圾焚烧", stop)).GetProperty("items")[0].Text("id");
+        var enterpriseId = (await centre.Get("api/sources?q=垃圾焚烧", ct)).GetProperty("items")[0].Text("id");
         var visit = new
         {
             enterpriseId,
             element = "air",
             matter = "核查炉温数据和飞灰去向",
         };
-        var matterId = (await centre.Post("api/tasks", visit, stop)).Text("id");
+        var matterId = (await centre.Post("api/tasks", visit, ct)).Text("id");
         await Invite("苏曼", "飞灰螯合后暂存超过半年，现场应当核对哪些记录？");
         var invitation = await Invite("何俊杰", "炉温的5分钟均值连续两天几乎不变，现场应当先查什么？");
-        var engineer = await signIn("jiankong", stop);
-        await engineer.Post($"{invitation}/accept", new { version = 1, impartial = true }, stop);
+        var engineer = await signIn("jiankong", ct);
+        await engineer.Post($"{invitation}/accept", new { version = 1, impartial = true }, ct);
         await engineer.Post(
             $"{invitation}/opine",
             new { version = 2, opinion = "先对照中控系统各测点的原始曲线，再查热电偶的更换记录和上传前有没有限幅。" },
-            stop
+            ct
         );
 
         async Task<string> Invite(string name, string question)
@@ -110,11 +110,11 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
                 question,
                 until = Today.AddDays(7),
             };
-            return $"api/expert-invitations/{(await centre.Post("api/expert-invitations", wish, stop)).Text("id")}";
+            return $"api/expert-invitations/{(await centre.Post("api/expert-invitations", wish, ct)).Text("id")}";
         }
     }
 
-    private async Task Book(Person centre, CancellationToken stop)
+    private async Task Book(Person centre, CancellationToken ct)
     {
         List<string> ids = [];
         foreach (var (kind, name, address, seats, about) in Bases)
@@ -127,11 +127,11 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
                 seats,
                 about,
             };
-            ids.Add((await centre.Post("api/training-bases", site, stop)).Text("id"));
+            ids.Add((await centre.Post("api/training-bases", site, ct)).Text("id"));
         }
         foreach (var (account, at, later, part, people) in Bookings)
         {
-            var head = await signIn(account, stop);
+            var head = await signIn(account, ct);
             var booking = new
             {
                 baseId = ids[at],
@@ -140,17 +140,17 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
                 people,
                 purpose = Bases[at].About,
             };
-            await head.Post("api/base-bookings", booking, stop);
+            await head.Post("api/base-bookings", booking, ct);
         }
     }
 
     // They guess their answers.
-    private async Task Play(string account, string sceneId, (double X, double Y)[] faults, CancellationToken stop)
+    private async Task Play(string account, string sceneId, (double X, double Y)[] faults, CancellationToken ct)
     {
-        var officer = await signIn(account, stop);
-        var bookingId = (await officer.Get("api/scenes", stop)).GetProperty("places").EnumerateArray().Select(each => each.Text("bookingId")).FirstOrDefault();
-        var run = $"api/scene-runs/{(await officer.Post("api/scene-runs", new { sceneId, bookingId }, stop)).Text("id")}";
-        var shown = await officer.Get($"{run}/play", stop);
+        var officer = await signIn(account, ct);
+        var bookingId = (await officer.Get("api/scenes", ct)).GetProperty("places").EnumerateArray().Select(each => each.Text("bookingId")).FirstOrDefault();
+        var run = $"api/scene-runs/{(await officer.Post("api/scene-runs", new { sceneId, bookingId }, ct)).Text("id")}";
+        var shown = await officer.Get($"{run}/play", ct);
         foreach (var (x, y) in faults)
         {
             var click = new
@@ -160,7 +160,7 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
                 x,
                 y,
             };
-            shown = await officer.Post($"{run}/point", click, stop);
+            shown = await officer.Post($"{run}/point", click, ct);
         }
         foreach (var spot in shown.GetProperty("spots").EnumerateArray())
         {
@@ -170,9 +170,9 @@ internal sealed class TalentPool(Func<string, CancellationToken, Task<Person>> s
                 place = spot.GetProperty("place").GetInt32(),
                 option = 0,
             };
-            shown = await officer.Post($"{run}/answer", answer, stop);
+            shown = await officer.Post($"{run}/answer", answer, ct);
         }
-        await officer.Post($"{run}/finish", new { version = Version() }, stop);
+        await officer.Post($"{run}/finish", new { version = Version() }, ct);
 
         long Version() => shown.GetProperty("version").GetInt64();
     }

@@ -28,7 +28,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
     public Action<int>? Report { get; init; }
 
     /// <summary>Plays the matters of the last weeks where the server begins that early, and leaves it at the real time.</summary>
-    public async Task PlayPast(DemoLink server, CancellationToken stop)
+    public async Task PlayPast(DemoLink server, CancellationToken ct)
     {
         var began = clock.GetTimestamp();
         server.MoveTo(DateTimeOffset.MinValue);
@@ -47,7 +47,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
 
         async Task<bool> Play()
         {
-            var workdays = await RecordsOffice.Calendar(await As("zhidui", stop), Today, stop);
+            var workdays = await RecordsOffice.Calendar(await As("zhidui", ct), Today, ct);
             TimeSpan? whole = null;
             var diary = new Diary(workdays, server, time =>
             {
@@ -55,15 +55,15 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
                 Report?.Invoke((int)(PercentOfPast * (1 - server.Behind / (whole ??= server.Behind))));
             });
             var (field, desk, back) = (new FieldOffice(As, server), new FrontDesk(As, server), new BackOffice(As, server));
-            await diary.Play([.. field.Matters(stop), desk.GridReport(stop), .. back.Matters(stop)], Today);
+            await diary.Play([.. field.Matters(ct), desk.GridReport(ct), .. back.Matters(ct)], Today);
             return true;
         }
     }
 
-    public Task Run(Task history, CancellationToken stop) => Run(history, history, stop);
+    public Task Run(Task history, CancellationToken ct) => Run(history, history, ct);
 
     /// <summary>The offices work side by side, and only the monitoring desk waits for the loggers' last days: marks are held against data.</summary>
-    public async Task Run(Task lastDays, Task history, CancellationToken stop)
+    public async Task Run(Task lastDays, Task history, CancellationToken ct)
     {
         var began = clock.GetTimestamp();
         Chore[][] offices = [Enforcement(), Services(), Networks(), Monitoring(lastDays)];
@@ -72,16 +72,16 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
         Count();
         try
         {
-            for (var ready = false; ; await Task.Delay(Turn, clock, stop))
+            for (var ready = false; ; await Task.Delay(Turn, clock, ct))
             {
-                var done = await Task.WhenAll(offices.Select(chores => Chore.InOrder(chores, Count, clock, stop)));
+                var done = await Task.WhenAll(offices.Select(chores => Chore.InOrder(chores, Count, clock, ct)));
                 if (!ready && !done.Contains(false))
                 {
                     ready = true;
                     Console.WriteLine($"The demo city is ready after {(int)clock.GetElapsedTime(began).TotalSeconds} s.");
                 }
                 firstRound.TrySetResult();
-                await Chore.InOrder(later, Count, clock, stop);
+                await Chore.InOrder(later, Count, clock, ct);
             }
         }
         catch (OperationCanceledException) { }
@@ -100,32 +100,32 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
             new("FieldOffice", new FieldOffice(As, clock).Enforce),
             new("FrontDesk", new FrontDesk(As, clock).Work),
             new("BackOffice", new BackOffice(As, clock).Work),
-            new("SealOffice", stop => new SealOffice(As, Today).Work(stop)),
+            new("SealOffice", ct => new SealOffice(As, Today).Work(ct)),
         ];
 
     private Chore[] Services() =>
         [
-            new("RecordsOffice", stop => new RecordsOffice(As, Today).BringIn(stop)),
-            new("Credit", stop => new RecordsOffice(As, Today).RateCredit(stop)),
+            new("RecordsOffice", ct => new RecordsOffice(As, Today).BringIn(ct)),
+            new("Credit", ct => new RecordsOffice(As, Today).RateCredit(ct)),
             new("Reports", new BackOffice(As, clock).Report),
             new("PlanningOffice", new PlanningOffice(As, clock).Prepare, () => Today.Year),
-            new("LegalOffice", stop => new LegalOffice(As, Today).Work(stop)),
-            new("FirmOffices", stop => new FirmOffices(As, Today).Work(stop)),
+            new("LegalOffice", ct => new LegalOffice(As, Today).Work(ct)),
+            new("FirmOffices", ct => new FirmOffices(As, Today).Work(ct)),
             new("Contractor", new Contractor(As, pages, clock).Report),
             new("Draw", new PlanningOffice(As, clock).Draw),
             new("Inspectorate", new Inspectorate(As, clock).Inspect),
-            new("ExamWatch", stop => new ExamWatch(As, Today).Work(stop)),
-            new("EvaluationOffice", stop => new EvaluationOffice(As, Today).Work(stop), () => Day),
+            new("ExamWatch", ct => new ExamWatch(As, Today).Work(ct)),
+            new("EvaluationOffice", ct => new EvaluationOffice(As, Today).Work(ct), () => Day),
         ];
 
     private Chore[] Networks() =>
         [
             new("MonitoringStation", new MonitoringStation(As, clock).Measure, () => clock.GetUtcNow()),
-            new("PersonnelOffice", stop => new PersonnelOffice(As, DateOnly.FromDateTime(Day)).KeepFiles(stop), () => Day),
+            new("PersonnelOffice", ct => new PersonnelOffice(As, DateOnly.FromDateTime(Day)).KeepFiles(ct), () => Day),
             new("TrainingCentre", new TrainingCentre(As, clock).Teach),
             new("Storeroom", new Storeroom(As, clock).Fill),
-            new("ForecastRoom", stop => new ForecastRoom(As, Today).Work(stop), () => Day),
-            new("StationStaff", stop => new StationStaff(As, Today).Work(stop), () => Day),
+            new("ForecastRoom", ct => new ForecastRoom(As, Today).Work(ct), () => Day),
+            new("StationStaff", ct => new StationStaff(As, Today).Work(ct), () => Day),
         ];
 
     private Chore[] Monitoring(Task lastDays) =>
@@ -145,9 +145,9 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
         [
             new("OtherNetworks", new OtherNetworks(As, gateway, clock).Measure, () => clock.GetUtcNow()),
             new("TalentPool", new TalentPool(As, clock).Fill),
-            new("Trackers", stop => new Trackers(As, Today).Track(stop), () => Day),
-            new("ReportOffice", stop => new ReportOffice(As, Today).Work(stop)),
-            new("QualityOffice", stop => new QualityOffice(As, Today).Work(stop)),
+            new("Trackers", ct => new Trackers(As, Today).Track(ct), () => Day),
+            new("ReportOffice", ct => new ReportOffice(As, Today).Work(ct)),
+            new("QualityOffice", ct => new QualityOffice(As, Today).Work(ct)),
             Awaiting("History", history),
             new("OrderDesk", new OrderDesk(As).Work),
             new("Laboratory", new Laboratory(As, clock).Analyse),
@@ -155,7 +155,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
             new("ModelDesk", new ModelDesk(As, clock).Work),
         ];
 
-    private Chore Awaiting(string name, Task data) => new(name, stop => Task.WhenAny(data, Task.Delay(TimeSpan.FromMinutes(10), clock, stop)));
+    private Chore Awaiting(string name, Task data) => new(name, ct => Task.WhenAny(data, Task.Delay(TimeSpan.FromMinutes(10), clock, ct)));
 
     /// <summary>When the shift that is on began: the desk changes at eight and at twenty.</summary>
     private DateTime Shift
@@ -183,32 +183,32 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
 
     private DateOnly Today => DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Beijing).DateTime);
 
-    private Task<Person> As(string name, CancellationToken stop) =>
-        stop.IsCancellationRequested ? Task.FromCanceled<Person>(stop) : Task.FromResult(people.GetOrAdd(name, _ => Person.Of(pages, name, password)));
+    private Task<Person> As(string name, CancellationToken ct) =>
+        ct.IsCancellationRequested ? Task.FromCanceled<Person>(ct) : Task.FromResult(people.GetOrAdd(name, _ => Person.Of(pages, name, password)));
 
     // The system of a plant marks by its own token: one in time, two too late.
-    private async Task PlantMarks(CancellationToken stop)
+    private async Task PlantMarks(CancellationToken ct)
     {
-        var person = await As("qiye1", stop);
-        foreach (var old in (await person.Get("api/tokens", stop)).EnumerateArray().Where(token => token.GetProperty("name").GetString() == TokenName).ToList())
-            await person.Delete($"api/tokens/{old.GetProperty("id").GetString()}", stop);
-        using var system = Person.System(pages, (await person.Post("api/tokens", new { name = TokenName, days = 30 }, stop)).GetProperty("token").GetString()!);
-        await Mark(system, Incinerator, "maintenance", Day.AddHours(9.5), 30, "DCS自动标记：更换采样探头滤芯，工单WX-0930", stop);
-        await Mark(system, Incinerator, "maintenance", Day.AddDays(-2).AddHours(14), 40, "DCS补报：预处理系统检修，当日接口中断未能标记", stop);
-        await Mark(system, Incinerator, "maintenance", Day.AddDays(-2).AddHours(20), 30, "DCS补报：全系统校准，校准记录已上传", stop);
+        var person = await As("qiye1", ct);
+        foreach (var old in (await person.Get("api/tokens", ct)).EnumerateArray().Where(token => token.GetProperty("name").GetString() == TokenName).ToList())
+            await person.Delete($"api/tokens/{old.GetProperty("id").GetString()}", ct);
+        using var system = Person.System(pages, (await person.Post("api/tokens", new { name = TokenName, days = 30 }, ct)).GetProperty("token").GetString()!);
+        await Mark(system, Incinerator, "maintenance", Day.AddHours(9.5), 30, "DCS自动标记：更换采样探头滤芯，工单WX-0930", ct);
+        await Mark(system, Incinerator, "maintenance", Day.AddDays(-2).AddHours(14), 40, "DCS补报：预处理系统检修，当日接口中断未能标记", ct);
+        await Mark(system, Incinerator, "maintenance", Day.AddDays(-2).AddHours(20), 30, "DCS补报：全系统校准，校准记录已上传", ct);
     }
 
     // By hand: one that stands, one that its own data contradict, one for an officer to see.
-    private async Task HandMarks(CancellationToken stop)
+    private async Task HandMarks(CancellationToken ct)
     {
-        var cement = await As("qiye3", stop);
-        await Mark(cement, Cement, "calibration", Day.AddHours(4), 30, "零点、量程漂移核查，记录编号JZ-0400", stop);
-        await Mark(cement, Cement, "stopped", Day.AddHours(10), 90, "停窑检修篦冷机", stop);
-        var power = await As("qiye2", stop);
-        await Mark(power, Power, "calibration", Day.AddHours(5), 60, "季度比对前校准，标气批号N2-0611", stop);
+        var cement = await As("qiye3", ct);
+        await Mark(cement, Cement, "calibration", Day.AddHours(4), 30, "零点、量程漂移核查，记录编号JZ-0400", ct);
+        await Mark(cement, Cement, "stopped", Day.AddHours(10), 90, "停窑检修篦冷机", ct);
+        var power = await As("qiye2", ct);
+        await Mark(power, Power, "calibration", Day.AddHours(5), 60, "季度比对前校准，标气批号N2-0611", ct);
     }
 
-    private static Task<JsonElement> Mark(Person person, string mn, string kind, DateTime from, int minutes, string reason, CancellationToken stop) =>
+    private static Task<JsonElement> Mark(Person person, string mn, string kind, DateTime from, int minutes, string reason, CancellationToken ct) =>
         person.Post(
             "api/marks",
             new
@@ -220,42 +220,42 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
                 reason,
                 key = string.Create(CultureInfo.InvariantCulture, $"demo-{from:yyyyMMddHHmm}"),
             },
-            stop
+            ct
         );
 
     // One late mark is found in order; the others wait for whoever looks at the demo.
-    private async Task Review(CancellationToken stop)
+    private async Task Review(CancellationToken ct)
     {
-        var officer = await As("jianguan", stop);
+        var officer = await As("jianguan", ct);
         foreach (
-            var mark in (await officer.Get("api/marks?state=waiting&size=200", stop))
+            var mark in (await officer.Get("api/marks?state=waiting&size=200", ct))
                 .GetProperty("items")
                 .EnumerateArray()
                 .Where(mark => mark.GetProperty("note").GetString()!.Contains("校准记录已上传", StringComparison.Ordinal))
         )
         {
             var path = $"api/marks/{mark.GetProperty("id").GetString()}";
-            var version = (await officer.Get(path, stop)).GetProperty("mark").GetProperty("version").GetInt64();
-            await officer.Post($"{path}/accept", new { version, reason = "校准记录与时段一致，接口中断情况属实。" }, stop);
+            var version = (await officer.Get(path, ct)).GetProperty("mark").GetProperty("version").GetInt64();
+            await officer.Post($"{path}/accept", new { version, reason = "校准记录与时段一致，接口中断情况属实。" }, ct);
         }
     }
 
     // How the quarter stands for yellow and red cards; again until its days are judged.
-    private async Task<bool> CountCards(CancellationToken stop)
+    private async Task<bool> CountCards(CancellationToken ct)
     {
-        var officer = await As("jianguan", stop);
-        if ((await officer.Get("api/cards/runs", stop)).EnumerateArray().Any(run => run.GetProperty("yellow").GetInt32() > 0))
+        var officer = await As("jianguan", ct);
+        if ((await officer.Get("api/cards/runs", ct)).EnumerateArray().Any(run => run.GetProperty("yellow").GetInt32() > 0))
             return true;
         // A quarter that has just begun has nothing to count.
         var day = Day.AddDays(-15);
-        return (await officer.Post("api/cards/runs", new { year = day.Year, quarter = (day.Month + 2) / 3 }, stop)).GetProperty("yellow").GetInt32() > 0;
+        return (await officer.Post("api/cards/runs", new { year = day.Year, quarter = (day.Month + 2) / 3 }, ct)).GetProperty("yellow").GetInt32() > 0;
     }
 
-    private async Task Messages(CancellationToken stop)
+    private async Task Messages(CancellationToken ct)
     {
-        var administrator = await As("xitong", stop);
-        var text = await Channel(administrator, "sms", "短信网关", $"{phones.Address}/sms", """{"phone":"{手机}","text":"{内容}"}""", stop);
-        var chat = await Channel(administrator, "weCom", "值班工作群", $"{phones.Address}/robot", "", stop);
+        var administrator = await As("xitong", ct);
+        var text = await Channel(administrator, "sms", "短信网关", $"{phones.Address}/sms", """{"phone":"{手机}","text":"{内容}"}""", ct);
+        var chat = await Channel(administrator, "weCom", "值班工作群", $"{phones.Address}/robot", "", ct);
         await Subscribe(
             administrator,
             chat,
@@ -268,11 +268,11 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
                 group = "市局值班工作群",
                 division = "611000",
             },
-            stop
+            ct
         );
         foreach (var (name, phone) in new[] { ("jianguan", "13900000101"), ("jiankong", "13900000102"), ("qiye2", "13900000203") })
         {
-            var person = await As(name, stop);
+            var person = await As(name, ct);
             await Subscribe(
                 person,
                 text,
@@ -283,14 +283,14 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
                     kinds = Array.Empty<string>(),
                     leastLevel = "",
                 },
-                stop
+                ct
             );
         }
     }
 
-    private static async Task<string> Channel(Person administrator, string kind, string name, string url, string body, CancellationToken stop)
+    private static async Task<string> Channel(Person administrator, string kind, string name, string url, string body, CancellationToken ct)
     {
-        var there = (await administrator.Get("api/messages/channels", stop))
+        var there = (await administrator.Get("api/messages/channels", ct))
             .EnumerateArray()
             .FirstOrDefault(channel => channel.GetProperty("name").GetString() == name);
         var (known, version) =
@@ -324,31 +324,31 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
         };
         return (
             known is null
-                ? await administrator.Post("api/messages/channels", request, stop)
-                : await administrator.Put($"api/messages/channels/{known}", request, stop)
+                ? await administrator.Post("api/messages/channels", request, ct)
+                : await administrator.Put($"api/messages/channels/{known}", request, ct)
         )
             .GetProperty("id")
             .GetString()!;
     }
 
-    private static async Task Subscribe(Person person, string channel, object wish, CancellationToken stop)
+    private static async Task Subscribe(Person person, string channel, object wish, CancellationToken ct)
     {
-        var mine = (await person.Get("api/messages/subscriptions", stop)).GetProperty("subscriptions").EnumerateArray();
+        var mine = (await person.Get("api/messages/subscriptions", ct)).GetProperty("subscriptions").EnumerateArray();
         if (
             !mine.Any(each =>
                 each.GetProperty("channelId").GetString() == channel
                 && (each.GetProperty("mine").GetBoolean() || each.GetProperty("level").GetString() == "group")
             )
         )
-            await person.Post("api/messages/subscriptions", wish, stop);
+            await person.Post("api/messages/subscriptions", wish, ct);
     }
 
     // The first two samplers that have never filled a bottle: one logger of 2017 (3015) and one of 2025 (3022).
-    private async Task Sample(CancellationToken stop)
+    private async Task Sample(CancellationToken ct)
     {
-        var officer = await As("jianguan", stop);
+        var officer = await As("jianguan", ct);
         foreach (
-            var sampler in (await officer.Get("api/samplers?size=50", stop))
+            var sampler in (await officer.Get("api/samplers?size=50", ct))
                 .GetProperty("items")
                 .EnumerateArray()
                 .Where(one => one.GetProperty("mn").GetString() is "010000A8900016F061101001" or "010000A8900016F061101301")
@@ -357,7 +357,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
                 await officer.Post(
                     $"api/samplers/{sampler.GetProperty("id").GetString()}/order",
                     new { reason = "汛期加密监督，抽取比对样品", factor = "w01018" },
-                    stop
+                    ct
                 );
     }
 }

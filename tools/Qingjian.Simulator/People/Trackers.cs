@@ -23,25 +23,25 @@ internal sealed class Trackers(Func<string, CancellationToken, Task<Person>> sig
         (2100, -1300),
     ];
 
-    public async Task<bool> Track(CancellationToken stop)
+    public async Task<bool> Track(CancellationToken ct)
     {
-        var officer = await signIn("jianguan", stop);
-        await Trace(officer, stop);
-        if ((await officer.Get($"api/surveys?q={Mission}", stop)).GetProperty("total").GetInt32() > 0)
+        var officer = await signIn("jianguan", ct);
+        await Trace(officer, ct);
+        if ((await officer.Get($"api/surveys?q={Mission}", ct)).GetProperty("total").GetInt32() > 0)
             return true;
-        await Drive(officer, stop);
-        await Enter(officer, "山阳新塬印染", "waterUse", "water", "上月取水4.1万吨，排放口累计流量1.3万吨，差额远大于工艺耗水，去向不明。", stop);
-        await Enter(officer, "山阳三桥矿业", "satellite", "solid", "两期影像对比，尾矿库下游新增约0.6公顷堆存区，未见苫盖。", stop);
-        await Enter(officer, "洛南泽惠钢铁", "drone", "air", "航拍见烧结车间屋顶有烟尘逸出，持续约十分钟。", stop);
+        await Drive(officer, ct);
+        await Enter(officer, "山阳新塬印染", "waterUse", "water", "上月取水4.1万吨，排放口累计流量1.3万吨，差额远大于工艺耗水，去向不明。", ct);
+        await Enter(officer, "山阳三桥矿业", "satellite", "solid", "两期影像对比，尾矿库下游新增约0.6公顷堆存区，未见苫盖。", ct);
+        await Enter(officer, "洛南泽惠钢铁", "drone", "air", "航拍见烧结车间屋顶有烟尘逸出，持续约十分钟。", ct);
         return true;
     }
 
-    private async Task Trace(Person officer, CancellationToken stop)
+    private async Task Trace(Person officer, CancellationToken ct)
     {
         var since1970 = today.DayNumber - DateOnly.FromDateTime(DateTime.UnixEpoch).DayNumber;
         var day = today.AddDays(-1 - (since1970 - 1) % Plumes.EveryDays);
-        var sites = (await officer.Get("api/sites/all", stop)).EnumerateArray().ToDictionary(site => site.Text("code"), site => site.Text("id"));
-        var traced = (await officer.Get($"api/tracings?size=200&from={day:yyyy-MM-dd}&to={day:yyyy-MM-dd}", stop)).GetProperty("items");
+        var sites = (await officer.Get("api/sites/all", ct)).EnumerateArray().ToDictionary(site => site.Text("code"), site => site.Text("id"));
+        var traced = (await officer.Get($"api/tracings?size=200&from={day:yyyy-MM-dd}&to={day:yyyy-MM-dd}", ct)).GetProperty("items");
         foreach (var (site, factor, first, until) in Plumes.Rises)
         {
             var asked = new
@@ -52,11 +52,11 @@ internal sealed class Trackers(Func<string, CancellationToken, Task<Person>> sig
                 until = At(day, until),
             };
             if (!traced.EnumerateArray().Any(row => row.Text("siteId") == asked.siteId && row.GetProperty("fromAt").GetDateTimeOffset() == asked.from))
-                await officer.Post("api/tracings", asked, stop);
+                await officer.Post("api/tracings", asked, ct);
         }
     }
 
-    private async Task Drive(Person officer, CancellationToken stop)
+    private async Task Drive(Person officer, CancellationToken ct)
     {
         const int steps = 60;
         var start = At(today.AddDays(-1), 21);
@@ -89,23 +89,23 @@ internal sealed class Trackers(Func<string, CancellationToken, Task<Person>> sig
             factors = new[] { new { name = "TVOC", unit = "μg/m³" }, new { name = "二氧化氮", unit = "μg/m³" } },
             rows,
         };
-        var path = $"api/surveys/{(await officer.Post("api/surveys", mission, stop)).Text("id")}";
-        var spot = (await officer.Get($"{path}/track", stop)).GetProperty("spots")[0].GetProperty("found");
-        await officer.Post($"{path}/findings", new { spot = 1, enterpriseId = spot.GetProperty("sources")[0].Text("enterpriseId") }, stop);
+        var path = $"api/surveys/{(await officer.Post("api/surveys", mission, ct)).Text("id")}";
+        var spot = (await officer.Get($"{path}/track", ct)).GetProperty("spots")[0].GetProperty("found");
+        await officer.Post($"{path}/findings", new { spot = 1, enterpriseId = spot.GetProperty("sources")[0].Text("enterpriseId") }, ct);
     }
 
-    private async Task Enter(Person officer, string firm, string kind, string element, string text, CancellationToken stop) =>
+    private async Task Enter(Person officer, string firm, string kind, string element, string text, CancellationToken ct) =>
         await officer.Post(
             "api/offsite-findings",
             new
             {
-                enterpriseId = (await officer.Get($"api/sources?q={firm}", stop)).GetProperty("items")[0].Text("id"),
+                enterpriseId = (await officer.Get($"api/sources?q={firm}", ct)).GetProperty("items")[0].Text("id"),
                 kind,
                 element,
                 foundAt = At(today.AddDays(-1), 10),
                 text,
             },
-            stop
+            ct
         );
 
     private static DateTimeOffset At(DateOnly day, int hour) => new(day.ToDateTime(new(hour, 0)), Beijing);

@@ -42,18 +42,18 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
     ];
 
     /// <summary>Does nothing in a house that has its first course already.</summary>
-    public async Task Teach(CancellationToken stop)
+    public async Task Teach(CancellationToken ct)
     {
-        var centre = await signIn("zhidui", stop);
-        if ((await centre.Get($"api/courses?q={Uri.EscapeDataString(Basics)}", stop)).GetProperty("total").GetInt32() > 0)
+        var centre = await signIn("zhidui", ct);
+        if ((await centre.Get($"api/courses?q={Uri.EscapeDataString(Basics)}", ct)).GetProperty("total").GetInt32() > 0)
             return;
         var people = new Dictionary<string, Person>();
         foreach (var name in Pupils.Append("zhifa1"))
-            people[name] = await signIn(name, stop);
-        await Term(centre, people, stop);
+            people[name] = await signIn(name, ct);
+        await Term(centre, people, ct);
     }
 
-    private async Task Term(Person centre, Dictionary<string, Person> people, CancellationToken stop)
+    private async Task Term(Person centre, Dictionary<string, Person> people, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var basics = Id(
@@ -68,7 +68,7 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
                     validMonths = 60,
                     about = "亮证、记录、取证和询问：一次现场检查从进门到签字的全过程。",
                 },
-                stop
+                ct
             )
         );
         var camera = Id(
@@ -83,7 +83,7 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
                     hours = 8,
                     validMonths = 36,
                 },
-                stop
+                ct
             )
         );
         var data = Id(
@@ -97,7 +97,7 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
                     hours = 16,
                     validMonths = 36,
                 },
-                stop
+                ct
             )
         );
         foreach (var (kind, stem, options, solution) in Bank)
@@ -111,7 +111,7 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
                     options = options.Split(' '),
                     solution,
                 },
-                stop
+                ct
             );
 
         await Order("shangzhou", data, 6);
@@ -123,8 +123,8 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
             new DateTimeOffset(now.UtcDateTime.Date.AddDays(7).AddHours(1), TimeSpan.Zero),
             [await Order("shangzhou", camera, 4), await Order("luonan", camera, 3)]
         );
-        await Take(people["shangzhou"], coming, "enrol", stop);
-        await Take(centre, coming, "enrol", stop);
+        await Take(people["shangzhou"], coming, "enrol", ct);
+        await Take(centre, coming, "enrol", ct);
 
         // Attendance is taken while a class lasts, so this one began at the last nine o'clock.
         var held = await Plan(
@@ -133,25 +133,25 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
             [await Order("shangzhou", basics, 5), await Order("luonan", basics, 4)]
         );
         foreach (var name in Pupils)
-            await Take(people[name], held, "enrol", stop);
-        var presentIds = (await centre.Get($"{held}/roll", stop))
+            await Take(people[name], held, "enrol", ct);
+        var presentIds = (await centre.Get($"{held}/roll", ct))
             .GetProperty("people")
             .EnumerateArray()
             .Select(each => each.GetProperty("personId").GetString());
-        await centre.Post($"{held}/attend", new { version = await Version(centre, held, stop), presentIds }, stop);
+        await centre.Post($"{held}/attend", new { version = await Version(centre, held, ct), presentIds }, ct);
         foreach (var (at, name) in Pupils.Take(7).Index())
             await people[name]
                 .Post(
                     $"{held}/rate",
                     new
                     {
-                        version = await Version(centre, held, stop),
+                        version = await Version(centre, held, ct),
                         content = 5 - at % 2,
                         trainer = 5,
                         use = 5 - at % 3,
                         remark = at == 1 ? "希望多安排现场演练。" : "",
                     },
-                    stop
+                    ct
                 );
 
         // A test for everybody before the session's own examination: together they give the questions enough attempts for their measures.
@@ -179,11 +179,11 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
             $"{exam}/make-up",
             new
             {
-                version = await Version(centre, exam, stop),
+                version = await Version(centre, exam, ct),
                 rule.opensAt,
                 rule.closesAt,
             },
-            stop
+            ct
         );
 
         async Task<string> Order(string head, string courseId, int count) =>
@@ -198,14 +198,14 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
                             manner = "inPerson",
                             wishedBy = DateOnly.FromDateTime(now.UtcDateTime).AddDays(20 + count),
                         },
-                        stop
+                        ct
                     )
             );
 
         async Task<string> Plan(string courseId, DateTimeOffset startsAt, string[] orderIds)
         {
             var trainerId = Id(
-                (await centre.Get("api/training-sessions/trainers", stop)).EnumerateArray().First(each => each.GetProperty("name").GetString() == "秦雪峰")
+                (await centre.Get("api/training-sessions/trainers", ct)).EnumerateArray().First(each => each.GetProperty("name").GetString() == "秦雪峰")
             );
             var plan = new
             {
@@ -218,26 +218,26 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
                 trainerId,
                 orderIds,
             };
-            var session = $"api/training-sessions/{Id(await centre.Post("api/training-sessions", plan, stop))}";
-            await Take(people["zhifa1"], session, "accept", stop);
+            var session = $"api/training-sessions/{Id(await centre.Post("api/training-sessions", plan, ct))}";
+            await Take(people["zhifa1"], session, "accept", ct);
             return session;
         }
 
         async Task<string> Examine(object set, int learnt)
         {
-            var path = $"api/exams/{Id(await centre.Post("api/exams", set, stop))}";
+            var path = $"api/exams/{Id(await centre.Post("api/exams", set, ct))}";
             foreach (var (rank, name) in Pupils.Index())
-                await Sit(centre, people[name], path, Pupils.Length - rank + learnt, stop);
-            await centre.Post($"{path}/close", new { version = 1, reason = "学员都已交卷" }, stop);
+                await Sit(centre, people[name], path, Pupils.Length - rank + learnt, ct);
+            await centre.Post($"{path}/close", new { version = 1, reason = "学员都已交卷" }, ct);
             return path;
         }
     }
 
     // The abler somebody is, the more questions he knows; each has one of them that he mistakes all the same.
-    private static async Task Sit(Person centre, Person pupil, string exam, int ability, CancellationToken stop)
+    private static async Task Sit(Person centre, Person pupil, string exam, int ability, CancellationToken ct)
     {
-        var sitting = $"api/sittings/{Id(await pupil.Post($"{exam}/sit", new { }, stop))}";
-        foreach (var (place, question) in (await pupil.Get($"{sitting}/paper", stop)).GetProperty("questions").EnumerateArray().Index())
+        var sitting = $"api/sittings/{Id(await pupil.Post($"{exam}/sit", new { }, ct))}";
+        foreach (var (place, question) in (await pupil.Get($"{sitting}/paper", ct)).GetProperty("questions").EnumerateArray().Index())
         {
             var at = Array.FindIndex(Bank, each => each.Stem == question.GetProperty("stem").GetString());
             var right = Bank[at].Solution switch
@@ -252,16 +252,16 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
                 : knows ? right
                 : right == "A" ? "B"
                 : "A";
-            await pupil.Put($"{sitting}/answers/{place}", new { text, turn = 1 }, stop);
+            await pupil.Put($"{sitting}/answers/{place}", new { text, turn = 1 }, ct);
         }
-        await pupil.Post($"{sitting}/hand-in", new { version = 1 }, stop);
-        await centre.Post($"{sitting}/mark", new { version = 2, marks = new[] { new { place = Bank.Length - 1, points = 5 + ability } } }, stop);
+        await pupil.Post($"{sitting}/hand-in", new { version = 1 }, ct);
+        await centre.Post($"{sitting}/mark", new { version = 2, marks = new[] { new { place = Bank.Length - 1, points = 5 + ability } } }, ct);
     }
 
-    private static async Task Take(Person who, string thing, string act, CancellationToken stop) =>
-        await who.Post($"{thing}/{act}", new { version = await Version(who, thing, stop) }, stop);
+    private static async Task Take(Person who, string thing, string act, CancellationToken ct) =>
+        await who.Post($"{thing}/{act}", new { version = await Version(who, thing, ct) }, ct);
 
-    private static async Task<long> Version(Person who, string thing, CancellationToken stop) => (await who.Get(thing, stop)).GetProperty("version").GetInt64();
+    private static async Task<long> Version(Person who, string thing, CancellationToken ct) => (await who.Get(thing, ct)).GetProperty("version").GetInt64();
 
     private static string Id(JsonElement made) => made.GetProperty("id").GetString()!;
 }

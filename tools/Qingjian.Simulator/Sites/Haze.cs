@@ -8,9 +8,9 @@ internal sealed record Haze(DateOnly First)
     public const int Days = 4;
 
     /// <summary>Those of the warning that is on record. Before there is one, the last days on which the simulated plants were under an order.</summary>
-    public static async Task<Haze> Find(Person reader, DateOnly today, CancellationToken stop) =>
+    public static async Task<Haze> Find(Person reader, DateOnly today, CancellationToken ct) =>
         new(
-            (await reader.Rows("api/episodes?size=200", stop))
+            (await reader.Rows("api/episodes?size=200", ct))
                 .Where(episode => episode.Text("level") == "orange")
                 .Min(episode => (DateOnly?)DateOnly.FromDateTime(episode.GetProperty("fromAt").GetDateTimeOffset().UtcDateTime.AddHours(8)))
                 ?? DateOnly.FromDayNumber((today.DayNumber - 1) / 10 * 10)

@@ -18,12 +18,12 @@ internal static class BeginStationAudit
         AmbientDb db,
         StationCapability capability,
         Desk<StationAudit> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.LaboratoryId, stop) is not { } station)
+        if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.LaboratoryId, ct) is not { } station)
             return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。").ToProblem();
         if (db.Caller.Division.Length >= 6 || db.Caller.OrganisationId == station.Id)
             return Refusal.OfField("station-audit-own", "laboratoryId", "不能核查自己的监测站，请由市级或者省级的其他单位核查。").ToProblem();
@@ -40,10 +40,10 @@ internal static class BeginStationAudit
             AuditorId = db.Caller.PersonId,
             Auditor = db.Caller.Name,
             AuditorDivision = db.Caller.DivisionCode,
-            Capability = (await capability.Of(station, stop)).Checks,
+            Capability = (await capability.Of(station, ct)).Checks,
             BegunAt = db.Now,
         };
-        await desk.Commit(audit, desk.Begin(audit, "begin", "登记核查", stop));
+        await desk.Commit(audit, desk.Begin(audit, "begin", "登记核查", ct));
         return TypedResults.Ok(new Begun(audit.Id));
     }
 }

@@ -14,7 +14,7 @@ internal sealed class MendStation(FileStore files) : ActOn<StationAudit, MendSta
 
     public override async Task<Refusal?> Do(StationAudit thing, Request ask, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Stop) is { } lacking)
+        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         thing.Mendings = [.. thing.Mendings, new(work.Caller.PersonId, work.Caller.Name, work.Now, Typed.Text(ask.Text), ask.FileIds ?? [])];
         work.Keep(thing.Mendings[^1]);

@@ -12,14 +12,14 @@ internal static class BeginMonitoringPlan
         AmbientDb db,
         IDivisions divisions,
         Desk<MonitoringPlan> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (divisions.Find(request.Division) is not { Level: "county" } county || !county.Code.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("monitoring-plan-county", "division", "请选择本辖区内的区县。").ToProblem();
         if (db.Today.Year is var now && (request.Year < now - 1 || request.Year > now + 1))
             return Refusal.OfField("monitoring-plan-year", "year", "只能编制去年、今年或者明年的方案，请核对年度。").ToProblem();
-        var others = await db.Set<MonitoringPlan>().AsNoTracking().Where(each => each.Division == county.Code).ToListAsync(stop);
+        var others = await db.Set<MonitoringPlan>().AsNoTracking().Where(each => each.Division == county.Code).ToListAsync(ct);
         if (others.Exists(each => each.Year == request.Year))
             return Refusal.OfField("monitoring-plan-known", "year", $"{county.Name}已有{request.Year}年的方案，请打开它修改。").ToProblem();
         var plan = new MonitoringPlan
@@ -31,7 +31,7 @@ internal static class BeginMonitoringPlan
             Lines = others.Find(each => each.Year == request.Year - 1)?.Lines ?? [],
             BegunAt = db.Now,
         };
-        await desk.Commit(plan, desk.Begin(plan, "begin", "开始编制", stop));
+        await desk.Commit(plan, desk.Begin(plan, "begin", "开始编制", ct));
         return TypedResults.Ok(new Begun(plan.Id));
     }
 }

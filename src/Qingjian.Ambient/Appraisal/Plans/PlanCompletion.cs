@@ -14,7 +14,7 @@ internal sealed record MonitoringTaskTally(MonitoringTask Line, bool Automatic, 
 /// <summary>Counts a plan against the values that came. Several values in one period count once, and make up for no other period.</summary>
 internal sealed class PlanCompletion(ISites sites, AmbientDb db)
 {
-    public async Task<List<MonitoringTaskTally>> Of(MonitoringPlan plan, CancellationToken stop)
+    public async Task<List<MonitoringTaskTally>> Of(MonitoringPlan plan, CancellationToken ct)
     {
         var (tallies, now) = (new List<MonitoringTaskTally>(), db.Now);
         foreach (var line in plan.Lines)
@@ -24,8 +24,8 @@ internal sealed class PlanCompletion(ISites sites, AmbientDb db)
                 .Values.AsNoTracking()
                 .Where(row => row.SiteId == line.SiteId && row.Period == SitePeriod.Sample && row.At >= from && row.At < until);
             List<PlannedMonth> months = line.IsAutomatic()
-                ? [.. Automatic(line, plan.Year, await sites.Readings([line.SiteId], SitePeriod.Hour, from, until, stop), now)]
-                : [.. Manual(line, plan.Year, await samples.ToListAsync(stop), now)];
+                ? [.. Automatic(line, plan.Year, await sites.Readings([line.SiteId], SitePeriod.Hour, from, until, ct), now)]
+                : [.. Manual(line, plan.Year, await samples.ToListAsync(ct), now)];
             var ended = months.FindAll(month => month.Ended);
             tallies.Add(new(line, line.IsAutomatic(), months, ended.Sum(month => month.Due), ended.Sum(month => month.Done)));
         }

@@ -11,7 +11,7 @@ internal sealed class PlanSite(ISites sites) : ActOn<MonitoringPlan, PlanSite.Re
 
     public override async Task<Refusal?> Do(MonitoringPlan thing, Request ask, Work work)
     {
-        if (await sites.Find(ask.SiteId, work.Stop) is not { } site || !site.Division.StartsWith(thing.Division, StringComparison.Ordinal))
+        if (await sites.Find(ask.SiteId, work.Cancellation) is not { } site || !site.Division.StartsWith(thing.Division, StringComparison.Ordinal))
             return Refusal.OfField("monitoring-plan-site", "siteId", $"请选择{thing.County}的点位。");
         List<PlannedFactor> factors = [.. sites.FactorsOf(site.Kind).Where(f => ask.Factors.Contains(f.Code)).Select(f => new PlannedFactor(f.Code, f.Name))];
         if (factors.Count == 0 || factors.Count < ask.Factors.Distinct().Count())

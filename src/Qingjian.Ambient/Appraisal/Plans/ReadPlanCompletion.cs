@@ -15,15 +15,15 @@ internal static class ReadPlanCompletion
         AmbientDb db,
         PlanCompletion completion,
         ISites sites,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<MonitoringPlan>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } plan)
+        if (await db.Set<MonitoringPlan>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } plan)
             return Problems.NotFound();
         var own =
-            from site in await sites.All(stop)
+            from site in await sites.All(ct)
             where !site.Closed && site.Division.StartsWith(plan.Division, StringComparison.Ordinal)
             select new Choice(site.Id, site.Name, [.. sites.FactorsOf(site.Kind).Select(factor => new PlannedFactor(factor.Code, factor.Name))]);
-        return TypedResults.Ok(new View(plan.Version, await completion.Of(plan, stop), [.. own]));
+        return TypedResults.Ok(new View(plan.Version, await completion.Of(plan, ct), [.. own]));
     }
 }

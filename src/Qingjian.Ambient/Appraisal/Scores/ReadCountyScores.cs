@@ -12,29 +12,29 @@ internal static class ReadCountyScores
         appraisals.MapGet("/{id}/export", ExportKept).Requires(Duty.ReadReports);
     }
 
-    private static async Task<Results<Ok<CountyScores>, ProblemHttpResult>> Present(int? year, AmbientDb db, ScoreCounties scores, CancellationToken stop) =>
-        (await scores.Of(year ?? db.Today.Year, stop)).Try(out var found, out var why) ? TypedResults.Ok(found) : why.ToProblem();
+    private static async Task<Results<Ok<CountyScores>, ProblemHttpResult>> Present(int? year, AmbientDb db, ScoreCounties scores, CancellationToken ct) =>
+        (await scores.Of(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? TypedResults.Ok(found) : why.ToProblem();
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportPresent(
         int? year,
         [AsParameters] SheetRequest sheet,
         AmbientDb db,
         ScoreCounties scores,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        (await scores.Of(year ?? db.Today.Year, stop)).Try(out var found, out var why) ? await Export(sheet, found, "list", "未经审定", stop) : why.ToProblem();
+        (await scores.Of(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? await Export(sheet, found, "list", "未经审定", ct) : why.ToProblem();
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportKept(
         string id,
         [AsParameters] SheetRequest sheet,
         AmbientDb db,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<YearAppraisal>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is { } kept
-            ? await Export(sheet, kept.Sheet, id, kept.State.InChinese(), stop)
+        await db.Set<YearAppraisal>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } kept
+            ? await Export(sheet, kept.Sheet, id, kept.State.InChinese(), ct)
             : Problems.NotFound();
 
-    private static Task<FileStreamHttpResult> Export(SheetRequest sheet, CountyScores scores, string id, string state, CancellationToken stop)
+    private static Task<FileStreamHttpResult> Export(SheetRequest sheet, CountyScores scores, string id, string state, CancellationToken ct)
     {
         var columns = new SheetColumns<CountyScores.County>
         {
@@ -47,6 +47,6 @@ internal static class ReadCountyScores
             columns[$"figure{at}"] = new($"{each.Measure.InChinese()}（%，权重{each.Weight}）", county => (object?)county.Figures[at].Percent ?? NoData, 28);
         var (title, scope) = ($"{scores.Year}年监测绩效评估", $"{state}；数据截至{BeijingTime.ClockOf(scores.At):yyyy-MM-dd HH:mm}；{scores.Source}");
         var type = YearAppraisalLife.Table.Type;
-        return sheet.Answer(title, scope, columns, scores.Counties, new Act($"{type}.export", type, id, $"导出{title}"), stop);
+        return sheet.Answer(title, scope, columns, scores.Counties, new Act($"{type}.export", type, id, $"导出{title}"), ct);
     }
 }

@@ -12,15 +12,15 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
 
     private sealed record Counted(string County, AppraisalMeasure Measure, CountyScores.Row Row);
 
-    public async Task<Outcome<CountyScores>> Of(int year, CancellationToken stop)
+    public async Task<Outcome<CountyScores>> Of(int year, CancellationToken ct)
     {
         if (year < FirstYear || year > db.Today.Year)
             return Refusal.OfField("appraisal-year", "year", "请选择今年或者以前的年度。");
         var version = law.Of(year);
         var rules = version.Body;
-        List<Counted> counted = [.. await Plans(year, stop), .. await Rounds(year, stop), .. await Audits(year, rules, stop)];
+        List<Counted> counted = [.. await Plans(year, ct), .. await Rounds(year, ct), .. await Audits(year, rules, ct)];
         var rows = counted.ToLookup(each => (each.County, each.Measure), each => each.Row);
-        var scored = (await Counties(counted, stop)).ConvertAll(county => Score(county, rules, measure => [.. rows[(county.Code, measure)]]));
+        var scored = (await Counties(counted, ct)).ConvertAll(county => Score(county, rules, measure => [.. rows[(county.Code, measure)]]));
         var ranked = scored.Select(one =>
             one with
             {
@@ -73,9 +73,9 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
         };
 
     // Above a city, those of the cities that have a station or something counted.
-    private async Task<List<Division>> Counties(List<Counted> counted, CancellationToken stop)
+    private async Task<List<Division>> Counties(List<Counted> counted, CancellationToken ct)
     {
-        var known = (await db.Set<Laboratory>().Select(each => each.Division).ToListAsync(stop)).Concat(counted.Select(each => each.County));
+        var known = (await db.Set<Laboratory>().Select(each => each.Division).ToListAsync(ct)).Concat(counted.Select(each => each.County));
         return
         [
             .. known
@@ -88,14 +88,14 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
         ];
     }
 
-    private async Task<List<Counted>> Plans(int year, CancellationToken stop)
+    private async Task<List<Counted>> Plans(int year, CancellationToken ct)
     {
         var counted = new List<Counted>();
         foreach (
-            var plan in await db.Set<MonitoringPlan>().AsNoTracking().Where(p => p.Year == year && p.State == MonitoringPlanState.Approved).ToListAsync(stop)
+            var plan in await db.Set<MonitoringPlan>().AsNoTracking().Where(p => p.Year == year && p.State == MonitoringPlanState.Approved).ToListAsync(ct)
         )
             counted.AddRange(
-                from tally in await completion.Of(plan, stop)
+                from tally in await completion.Of(plan, ct)
                 where tally.Due > 0
                 let line = tally.Line
                 let note = $"{line.Pace.InChinese()}：{string.Join("、", line.Factors.Select(factor => factor.Name))}"
@@ -105,24 +105,24 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
         return counted;
     }
 
-    private async Task<IEnumerable<Counted>> Rounds(int year, CancellationToken stop)
+    private async Task<IEnumerable<Counted>> Rounds(int year, CancellationToken ct)
     {
         var (since, until) = (BeijingTime.StartOf(new(year, 1, 1)), BeijingTime.EndOf(new(year, 12, 31)));
         var closed = db.Set<BlindRound>().AsNoTracking().Where(each => each.State == BlindRoundState.Closed && each.SentAt >= since && each.SentAt <= until);
-        return from round in await closed.OrderBy(each => each.SentAt).ToListAsync(stop)
+        return from round in await closed.OrderBy(each => each.SentAt).ToListAsync(ct)
             from answer in round.Answers
             let note = $"{answer.Laboratory}：{answer.Verdict?.InChinese()}"
             let row = new CountyScores.Row(round.Title, round.Standing().Path, answer.Verdict is BlindVerdict.Satisfactory ? 1 : 0, 1, note)
             select new Counted(answer.Division, AppraisalMeasure.Control, row);
     }
 
-    private async Task<IEnumerable<Counted>> Audits(int year, AppraisalRules rules, CancellationToken stop)
+    private async Task<IEnumerable<Counted>> Audits(int year, AppraisalRules rules, CancellationToken ct)
     {
         var (first, last) = (new DateOnly(year, 1, 1), new DateOnly(year, 12, 31));
         var told = db.Set<StationAudit>()
             .AsNoTracking()
             .Where(each => each.Day >= first && each.Day <= last && each.State != StationAuditState.Auditing && each.State != StationAuditState.Cancelled);
-        return from audit in await told.OrderBy(each => each.Day).ToListAsync(stop)
+        return from audit in await told.OrderBy(each => each.Day).ToListAsync(ct)
             let left = Math.Max(0, 100 - audit.Findings.Sum(each => rules.Deductions.GetValueOrDefault(each.Severity)))
             let note = $"{BeijingTime.InChinese(audit.Day)}，{audit.Findings.Count}个问题"
             select new Counted(audit.Division, AppraisalMeasure.Audit, new(audit.LaboratoryName, audit.Standing().Path, left, 100, note));

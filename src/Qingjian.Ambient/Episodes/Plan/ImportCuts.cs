@@ -34,7 +34,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
     public int Order => 88;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Owners.EnterpriseTitle, "统一社会信用代码或者全称。", Required: true, Width: 36) { Also = Owners.EnterpriseAlso },
             Measure(Yellow, "黄色", "不限产"),
@@ -46,10 +46,10 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
             Mass(Organics, "VOCs", "挥发性有机物"),
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(stop);
-        var plan = await db.EmissionCuts.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(each => each.Id, stop);
+        var owners = await sources.Owners(ct);
+        var plan = await db.EmissionCuts.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(each => each.Id, ct);
         var seen = new Dictionary<string, string>();
         return row =>
         {
@@ -79,7 +79,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(EmissionCut.Topic);
         return Task.CompletedTask;

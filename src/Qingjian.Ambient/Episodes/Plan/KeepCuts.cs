@@ -30,12 +30,12 @@ internal static class KeepCuts
         AmbientDb db,
         ISources sources,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } unfit)
             return unfit.ToProblem();
-        if (await sources.Enterprise(request.EnterpriseId, stop) is not { } enterprise)
+        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } enterprise)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "企业不存在或者不在您的辖区，请从列表中选择。").ToProblem();
         var cut = new EmissionCut
         {
@@ -53,20 +53,20 @@ internal static class KeepCuts
         };
         if (cut.Fault() is { } fault)
             return fault.ToProblem();
-        if (request.Version is null && await db.EmissionCuts.IgnoreQueryFilters().AnyAsync(each => each.Id == cut.Id, stop))
+        if (request.Version is null && await db.EmissionCuts.IgnoreQueryFilters().AnyAsync(each => each.Id == cut.Id, ct))
             return Refusal.OfField("cut-known", "enterpriseId", "这家企业已在清单中，请在它的那一行修改。").ToProblem();
         db.Entry(cut).State = request.Version is null ? EntityState.Added : EntityState.Modified;
-        await db.Commit(new Act("emission-cut.keep", EmissionCut.Type, cut.Id, $"应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"), stop);
+        await db.Commit(new Act("emission-cut.keep", EmissionCut.Type, cut.Id, $"应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"), ct);
         live.Raise(EmissionCut.Topic);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, AmbientDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.EmissionCuts.FirstOrDefaultAsync(each => each.Id == id, stop) is not { } cut)
+        if (await db.EmissionCuts.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } cut)
             return Problems.NotFound();
         db.Remove(cut);
-        await db.Commit(new Act("emission-cut.remove", EmissionCut.Type, id, $"将{cut.EnterpriseName}移出应急减排清单"), stop);
+        await db.Commit(new Act("emission-cut.remove", EmissionCut.Type, id, $"将{cut.EnterpriseName}移出应急减排清单"), ct);
         live.Raise(EmissionCut.Topic);
         return TypedResults.NoContent();
     }

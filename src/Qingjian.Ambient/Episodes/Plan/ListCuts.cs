@@ -50,9 +50,9 @@ internal static class ListCuts
 
     private static IQueryable<EmissionCut> Found(AmbientDb db) => db.EmissionCuts.AsNoTracking();
 
-    private static async Task<Ok<List<Total>>> Totals([AsParameters] ListQuery query, AmbientDb db, CancellationToken stop)
+    private static async Task<Ok<List<Total>>> Totals([AsParameters] ListQuery query, AmbientDb db, CancellationToken ct)
     {
-        var cuts = await Register.Narrowed(Found(db), query).ToListAsync(stop);
+        var cuts = await Register.Narrowed(Found(db), query).ToListAsync(ct);
         return TypedResults.Ok(
             Enum.GetValues<ControlLevel>()
                 .Select(level => new Total(

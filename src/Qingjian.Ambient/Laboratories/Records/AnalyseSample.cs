@@ -27,17 +27,17 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
 
     public override async Task<Refusal?> Do(LabSample thing, Request ask, Work work)
     {
-        if ((Fault(thing, ask, work.Now) ?? await files.Lacking(ask.FileIds, work.Stop)) is { } fault)
+        if ((Fault(thing, ask, work.Now) ?? await files.Lacking(ask.FileIds, work.Cancellation)) is { } fault)
             return fault;
         var day = BeijingTime.DayOf(ask.At);
-        if (!(await Accredited(thing, ask, day, work.Stop)).Try(out var item, out var why))
+        if (!(await Accredited(thing, ask, day, work.Cancellation)).Try(out var item, out var why))
             return why;
         if (item.Unit.Length == 0 && !ItemName.Same(item.Name, "pH"))
             return Refusal.OfField("lab-unit", "item", $"认定项目{item.Name}未登记单位。请先在监测站页面补登单位；没有单位的项目填写“无量纲”。");
         foreach (var (field, reading) in new[] { ("value", ask.Value), ("duplicate", ask.Duplicate) })
-            if (await results.Impossible(thing, item, field, reading, work.Stop) is { } impossible)
+            if (await results.Impossible(thing, item, field, reading, work.Cancellation) is { } impossible)
                 return impossible;
-        if ((await register.Of(thing.LaboratoryId, day, work.Stop)).FirstOrDefault(each => each.Id == ask.InstrumentId) is not { } used)
+        if ((await register.Of(thing.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == ask.InstrumentId) is not { } used)
             return Refusal.OfField("lab-instrument", "instrumentId", $"请选择{thing.LaboratoryName}装备台账里的仪器。");
         if (used.Unfit is { } unfit)
             return Refusal.OfField("lab-calibration", "instrumentId", $"仪器{used.Number}在分析当天不能使用：{unfit}。请换用合格的仪器重新分析。");
@@ -85,10 +85,10 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
             ?? Concentration.Fault("spikeFound", ask.SpikeFound);
     }
 
-    private async Task<Outcome<AccreditedItem>> Accredited(LabSample sample, Request ask, DateOnly day, CancellationToken stop)
+    private async Task<Outcome<AccreditedItem>> Accredited(LabSample sample, Request ask, DateOnly day, CancellationToken ct)
     {
         var all = db.Set<AccreditedItem>().AsNoTracking().Where(each => each.LaboratoryId == sample.LaboratoryId && each.Matrix == sample.Matrix);
-        var named = (await all.ToListAsync(stop)).FindAll(each => ItemName.Same(each.Name, ask.Item));
+        var named = (await all.ToListAsync(ct)).FindAll(each => ItemName.Same(each.Name, ask.Item));
         if (named is not [{ Name: var name }, ..])
             return Refusal.OfField(
                 "lab-item",

@@ -26,10 +26,10 @@ internal sealed class LabAnalysisSet(AmbientDb db) : IDataset
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var samples = db.Set<LabSample>().AsNoTracking().In(slice.Division).Between(slice, sample => sample.ReceivedAt);
-        var found = await samples.Where(sample => sample.State != LabSampleState.Void).OrderBy(sample => sample.Id).Take(IDataset.Most + 1).ToListAsync(stop);
+        var found = await samples.Where(sample => sample.State != LabSampleState.Void).OrderBy(sample => sample.Id).Take(IDataset.Most + 1).ToListAsync(ct);
         return [.. found.SelectMany(sample => sample.Analyses.Select(each => new Row(sample, each)))];
     }
 }

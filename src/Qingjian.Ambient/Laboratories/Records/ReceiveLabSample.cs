@@ -36,20 +36,20 @@ internal static class ReceiveLabSample
         public InspectionBottle? Bottle { get; init; }
     }
 
-    public static async Task<Ok<List<InspectionBottle>>> Bottles(AmbientDb db, IBottles bottles, CancellationToken stop) =>
-        TypedResults.Ok(await Unreceived(db, bottles, stop));
+    public static async Task<Ok<List<InspectionBottle>>> Bottles(AmbientDb db, IBottles bottles, CancellationToken ct) =>
+        TypedResults.Ok(await Unreceived(db, bottles, ct));
 
     public static async Task<Results<Ok<Received>, ProblemHttpResult>> OfSite(
         FromSite request,
         AmbientDb db,
         ISites sites,
         Desk<LabSample> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (await sites.Find(request.SiteId, stop) is not { Closed: false } site)
+        if (await sites.Find(request.SiteId, ct) is not { Closed: false } site)
             return Refusal.OfField("lab-site", "siteId", "请选择管辖范围内在用的点位。").ToProblem();
         if (request.TakenAt < db.Now.AddYears(-1))
             return Refusal.OfField("lab-time", "takenAt", "采样时间在一年以前，请核对年份。").ToProblem();
@@ -61,7 +61,7 @@ internal static class ReceiveLabSample
             Typed.Line(request.Wanted),
             Typed.Line(request.Condition)
         );
-        return await Begin(request.LaboratoryId, request.ReceivedAt, source with { SiteId = site.Id }, db, desk, stop);
+        return await Begin(request.LaboratoryId, request.ReceivedAt, source with { SiteId = site.Id }, db, desk, ct);
     }
 
     public static async Task<Results<Ok<Received>, ProblemHttpResult>> OfBottle(
@@ -69,16 +69,16 @@ internal static class ReceiveLabSample
         AmbientDb db,
         IBottles bottles,
         Desk<LabSample> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if ((await Unreceived(db, bottles, stop)).Find(each => each.Id == request.BottleId) is not { } bottle)
+        if ((await Unreceived(db, bottles, ct)).Find(each => each.Id == request.BottleId) is not { } bottle)
             return Refusal.OfField("lab-bottle", "bottleId", "这个样品瓶已经接收、已有结果或者已经作废，请重新选择。").ToProblem();
         var origin = $"执法样品{bottle.Code}（封条{bottle.Seal}）";
         var source = new Source(origin, request.Matrix, bottle.TakenAt, bottle.TakenBy, bottle.Factors, Typed.Line(request.Condition)) { Bottle = bottle };
-        return await Begin(request.LaboratoryId, request.ReceivedAt, source, db, desk, stop);
+        return await Begin(request.LaboratoryId, request.ReceivedAt, source, db, desk, ct);
     }
 
     private static async Task<Results<Ok<Received>, ProblemHttpResult>> Begin(
@@ -87,10 +87,10 @@ internal static class ReceiveLabSample
         Source source,
         AmbientDb db,
         Desk<LabSample> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == laboratoryId, stop) is not { } station)
+        if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == laboratoryId, ct) is not { } station)
             return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。").ToProblem();
         if (at > db.Now + Slack || at < source.TakenAt - Slack)
             return Refusal.OfField("lab-time", "receivedAt", "接收时间应在采样之后、现在之前，请核对。").ToProblem();
@@ -99,7 +99,7 @@ internal static class ReceiveLabSample
         {
             Id = NewId.Make(),
             Division = station.Division,
-            Number = $"YP{station.Division}-{year}-{await db.NextNumber("lab-sample", station.Division, year, stop):D4}",
+            Number = $"YP{station.Division}-{year}-{await db.NextNumber("lab-sample", station.Division, year, ct):D4}",
             LaboratoryId = station.Id,
             LaboratoryName = station.Name,
             SiteId = source.SiteId,
@@ -114,19 +114,19 @@ internal static class ReceiveLabSample
             ReceivedAt = at,
             ReceivedBy = db.Caller.Name,
         };
-        await desk.Commit(sample, desk.Begin(sample, "receive", "接收样品", stop));
+        await desk.Commit(sample, desk.Begin(sample, "receive", "接收样品", ct));
         return TypedResults.Ok(new Received(sample.Id, sample.Number));
     }
 
-    private static async Task<List<InspectionBottle>> Unreceived(AmbientDb db, IBottles bottles, CancellationToken stop)
+    private static async Task<List<InspectionBottle>> Unreceived(AmbientDb db, IBottles bottles, CancellationToken ct)
     {
-        var waiting = await bottles.Waiting(stop);
+        var waiting = await bottles.Waiting(ct);
         var ids = waiting.Select(string? (each) => each.Id).ToList();
         var received = await db.Set<LabSample>()
             .IgnoreQueryFilters()
             .Where(sample => sample.State != LabSampleState.Void && ids.Contains(sample.BottleId))
             .Select(sample => sample.BottleId)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         return [.. waiting.Where(each => !received.Contains(each.Id))];
     }
 

@@ -10,11 +10,11 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
     private sealed record Result(string Item, string Code, SiteValue Value);
 
     /// <summary>Refuses a reading above what is possible at its site. Waste water has no such bounds, save for a scale such as pH.</summary>
-    public async Task<Refusal?> Impossible(LabSample sample, AccreditedItem item, string field, decimal? reading, CancellationToken stop)
+    public async Task<Refusal?> Impossible(LabSample sample, AccreditedItem item, string field, decimal? reading, CancellationToken ct)
     {
         if (reading is not { } number)
             return null;
-        var kinds = await db.Sites.IgnoreQueryFilters().Where(site => site.Id == sample.SiteId).Select(site => site.Kind).ToListAsync(stop);
+        var kinds = await db.Sites.IgnoreQueryFilters().Where(site => site.Id == sample.SiteId).Select(site => site.Kind).ToListAsync(ct);
         var bounded = kinds.SelectMany(kind => law.Of(kind).Factors).Concat(law.Of(SiteKind.Water).Factors.Where(factor => factor.Unit.Length == 0));
         return Named(bounded, item.Name).FirstOrDefault(factor => Read(factor, number, item.Unit)?.Number > factor.Most) is { } passed
             ? Refusal.OfField("lab-impossible", field, $"{item.Name}不可能高于{passed.Most}{passed.Unit}，请对照原始记录核对小数点和单位。")
@@ -22,29 +22,29 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
     }
 
     /// <summary>Why the caller's signature cannot put them there. A county replaces at a higher site only what this sample brought.</summary>
-    public async Task<Refusal?> Bar(LabSample sample, CancellationToken stop)
+    public async Task<Refusal?> Bar(LabSample sample, CancellationToken ct)
     {
         if (sample.SiteId is null)
             return null;
-        if (await SiteOf(sample, stop) is not { } site)
+        if (await SiteOf(sample, ct) is not { } site)
             return Refusal.Of("lab-site-foreign", "点位不在本岗位的辖区内，结果无法记入；请由上级负责人签发。");
         if (site.NotCorrectedBy(db.Caller) is null)
             return null;
-        var own = await Brought(sample, stop);
-        return await gate.Replaces(site, SitePeriod.Sample, Arrival(sample, Counting(sample, site).Where(each => !own.Contains(each.Code))), stop)
+        var own = await Brought(sample, ct);
+        return await gate.Replaces(site, SitePeriod.Sample, Arrival(sample, Counting(sample, site).Where(each => !own.Contains(each.Code))), ct)
             ? Refusal.Of("site-level", $"{site.Name}是{site.Level.InChinese()}点位，这个采样时间已有别的数值；请由上级负责人签发。")
             : null;
     }
 
     /// <summary>Enters them in the commit of the signature. What an earlier report of the sample brought, and this one does not, becomes void.</summary>
     /// <returns>Which items stay in the report alone, and why; null when all count.</returns>
-    public async Task<string?> Enter(LabSample sample, CancellationToken stop)
+    public async Task<string?> Enter(LabSample sample, CancellationToken ct)
     {
-        if (await SiteOf(sample, stop) is not { } site)
+        if (await SiteOf(sample, ct) is not { } site)
             return null;
         var counting = Counting(sample, site);
-        var withdrawn = (await Brought(sample, stop)).Select(code => new Result("", code, new(null, Flaw: ValueFlaw.Void)));
-        await gate.Admit(site, SitePeriod.Sample, Arrival(sample, counting.Concat(withdrawn)), stop);
+        var withdrawn = (await Brought(sample, ct)).Select(code => new Result("", code, new(null, Flaw: ValueFlaw.Void)));
+        await gate.Admit(site, SitePeriod.Sample, Arrival(sample, counting.Concat(withdrawn)), ct);
         var apart =
             from each in sample.Counting().ExceptBy(counting.Select(result => result.Item), analysis => analysis.Item)
             group each.Item by each.Overheld ? "超过了保存期，仅供参考" : "点位没有这个项目、单位不能换算，或者数值不合理" into same
@@ -52,7 +52,7 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
         return string.Concat(apart) is { Length: > 0 } words ? words : null;
     }
 
-    private Task<Site?> SiteOf(LabSample sample, CancellationToken stop) => db.Sites.FirstOrDefaultAsync(each => each.Id == sample.SiteId, stop);
+    private Task<Site?> SiteOf(LabSample sample, CancellationToken ct) => db.Sites.FirstOrDefaultAsync(each => each.Id == sample.SiteId, ct);
 
     private List<Result> Counting(LabSample sample, Site site) =>
         [
@@ -65,8 +65,8 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
         ];
 
     // The codes whose value at the site is this sample's.
-    private async Task<List<string>> Brought(LabSample sample, CancellationToken stop) =>
-        await db.Values.FindAsync([sample.SiteId, SitePeriod.Sample, sample.TakenAt], stop) is { } row
+    private async Task<List<string>> Brought(LabSample sample, CancellationToken ct) =>
+        await db.Values.FindAsync([sample.SiteId, SitePeriod.Sample, sample.TakenAt], ct) is { } row
             ?
             [
                 .. row

@@ -43,9 +43,9 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
     public int Order => 96;
     public ModuleDb Db => db;
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         [
-            new(Station, "已登记的监测站；不填为本单位。", Choices: [.. (await Stations(stop)).Select(each => each.Name)], Width: 30) { Also = ["机构名称"] },
+            new(Station, "已登记的监测站；不填为本单位。", Choices: [.. (await Stations(ct)).Select(each => each.Name)], Width: 30) { Also = ["机构名称"] },
             new(Matrix, "样品的类别。", Required: true, Choices: Cells.Words(Matrices))
             {
                 Also = ["检测类别", "检测对象", "样品类别", "类别（产品/项目/参数）"],
@@ -65,10 +65,10 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
             new(Until, "证书上的最后一天。", Required: true, Example: "2030-06-17", Width: 14) { Also = ["有效期", "证书有效期"] },
         ];
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (stations, today) = (await Stations(stop), db.Today);
-        var stored = (await db.Set<AccreditedItem>().AsNoTracking().ToListAsync(stop)).ToDictionary(each => each.Key());
+        var (stations, today) = (await Stations(ct), db.Today);
+        var stored = (await db.Set<AccreditedItem>().AsNoTracking().ToListAsync(ct)).ToDictionary(each => each.Key());
         var seen = new Dictionary<(string, SampleMatrix, string, string), string>();
         return row =>
         {
@@ -86,11 +86,11 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
                 cells.Fault(Method, "这个项目和方法已经登记；换证续期的，请选择同时修改已有的数据。");
             return ValueTask.FromResult(cells.Close(Titles, Take) with { Changes = known is null ? null : Changes(known, item!, columns) });
 
-            async Task<Act?> Take() => KeepAccreditation.Put(db, item!, known is null ? null : await db.Set<AccreditedItem>().FindAsync([known.Id], stop));
+            async Task<Act?> Take() => KeepAccreditation.Put(db, item!, known is null ? null : await db.Set<AccreditedItem>().FindAsync([known.Id], ct));
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(Laboratory.Topic);
         return Task.CompletedTask;
@@ -157,5 +157,5 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
         return null;
     }
 
-    private Task<List<Laboratory>> Stations(CancellationToken stop) => db.Set<Laboratory>().AsNoTracking().OrderBy(each => each.Division).ToListAsync(stop);
+    private Task<List<Laboratory>> Stations(CancellationToken ct) => db.Set<Laboratory>().AsNoTracking().OrderBy(each => each.Division).ToListAsync(ct);
 }

@@ -20,25 +20,25 @@ internal static class KeepAccreditation
         [Asks("保存期（小时）", Optional = true, Hint = "按方法标准和本站的保存方式填写；不填的按通用的保存期判定。")] int? HoldingHours = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Enter(string id, Request request, AmbientDb db, LiveSignals live, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Enter(string id, Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } station)
+        if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } station)
             return Problems.NotFound();
         if (Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         var item = Make(station, request);
-        var known = (await db.Set<AccreditedItem>().Where(each => each.LaboratoryId == id).ToListAsync(stop)).Find(each => each.Key() == item.Key());
-        await db.Commit(Put(db, item, known), stop);
+        var known = (await db.Set<AccreditedItem>().Where(each => each.LaboratoryId == id).ToListAsync(ct)).Find(each => each.Key() == item.Key());
+        await db.Commit(Put(db, item, known), ct);
         live.Raise(Laboratory.Topic);
         return TypedResults.NoContent();
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, string itemId, AmbientDb db, LiveSignals live, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, string itemId, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Set<AccreditedItem>().FirstOrDefaultAsync(each => each.Id == itemId && each.LaboratoryId == id, stop) is not { } item)
+        if (await db.Set<AccreditedItem>().FirstOrDefaultAsync(each => each.Id == itemId && each.LaboratoryId == id, ct) is not { } item)
             return Problems.NotFound();
         db.Remove(item);
-        await db.Commit(new Act("laboratory.remove-item", Laboratory.Type, id, $"删除认定项目{item.Name}（{item.Method}）"), stop);
+        await db.Commit(new Act("laboratory.remove-item", Laboratory.Type, id, $"删除认定项目{item.Name}（{item.Method}）"), ct);
         live.Raise(Laboratory.Topic);
         return TypedResults.NoContent();
     }

@@ -26,14 +26,14 @@ internal static class KeepLaboratory
         AmbientDb db,
         IPersonnel personnel,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if ((AskedFields.Fault(request) ?? Fault(request.Area)) is { } fault)
             return fault.ToProblem();
-        if ((await personnel.Employers(stop)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var card })
+        if ((await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var card })
             return Refusal.OfField("laboratory-organisation", "organisationId", "请选择管辖范围内的机构。").ToProblem();
-        if (await db.Set<Laboratory>().IgnoreQueryFilters().AnyAsync(each => each.Id == card.Id, stop))
+        if (await db.Set<Laboratory>().IgnoreQueryFilters().AnyAsync(each => each.Id == card.Id, ct))
             return Refusal.OfField("laboratory-known", "organisationId", $"{card.Name}已经登记为监测站，请在它的页面上修改。").ToProblem();
         var station = new Laboratory
         {
@@ -44,20 +44,20 @@ internal static class KeepLaboratory
             Certificate = Typed.Narrow(request.Certificate ?? ""),
         };
         db.Add(station);
-        await db.Commit(new Act("laboratory.register", Laboratory.Type, station.Id, $"登记监测站{station.Name}"), stop);
+        await db.Commit(new Act("laboratory.register", Laboratory.Type, station.Id, $"登记监测站{station.Name}"), ct);
         live.Raise(Laboratory.Topic);
         return TypedResults.Ok(new Registered(station.Id));
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Amend(string id, Change request, AmbientDb db, LiveSignals live, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Amend(string id, Change request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Set<Laboratory>().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } station)
+        if (await db.Set<Laboratory>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } station)
             return Problems.NotFound();
         if ((AskedFields.Fault(request) ?? Fault(request.Area)) is { } fault)
             return fault.ToProblem();
         db.Expect(station, request.Version);
         (station.Name, station.Area, station.Certificate) = (Typed.Line(request.Name), request.Area, Typed.Narrow(request.Certificate ?? ""));
-        await db.Commit(new Act("laboratory.amend", Laboratory.Type, id, $"修改监测站{station.Name}"), stop);
+        await db.Commit(new Act("laboratory.amend", Laboratory.Type, id, $"修改监测站{station.Name}"), ct);
         live.Raise(Laboratory.Topic);
         return TypedResults.NoContent();
     }

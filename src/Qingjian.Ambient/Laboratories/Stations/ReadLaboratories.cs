@@ -47,22 +47,22 @@ internal static class ReadLaboratories
         stations.MapGet("/{id}", One).Requires(Duty.ReadReports).WithSummary("监测站详情");
     }
 
-    private static async Task<Ok<List<Row>>> All(AmbientDb db, StationCapability capability, CancellationToken stop)
+    private static async Task<Ok<List<Row>>> All(AmbientDb db, StationCapability capability, CancellationToken ct)
     {
         var (rows, today) = (new List<Row>(), db.Today);
-        foreach (var station in await db.Set<Laboratory>().AsNoTracking().OrderBy(each => each.Division).ThenBy(each => each.Name).ToListAsync(stop))
+        foreach (var station in await db.Set<Laboratory>().AsNoTracking().OrderBy(each => each.Division).ThenBy(each => each.Name).ToListAsync(ct))
         {
-            var found = await capability.Of(station, stop);
+            var found = await capability.Of(station, ct);
             var accredited = found.Items.Where(item => item.HoldsOn(today)).Select(item => item.Name).Distinct();
             rows.Add(new(station.Id, station.Division, station.Name, found.Checks, [.. accredited]));
         }
         return TypedResults.Ok(rows);
     }
 
-    private static async Task<Ok<List<Named>>> Unregistered(AmbientDb db, IPersonnel personnel, CancellationToken stop)
+    private static async Task<Ok<List<Named>>> Unregistered(AmbientDb db, IPersonnel personnel, CancellationToken ct)
     {
-        var known = await db.Set<Laboratory>().Select(each => each.Id).ToHashSetAsync(stop);
-        var others = (await personnel.Employers(stop)).Select(each => each.Card).Where(card => !known.Contains(card.Id));
+        var known = await db.Set<Laboratory>().Select(each => each.Id).ToHashSetAsync(ct);
+        var others = (await personnel.Employers(ct)).Select(each => each.Card).Where(card => !known.Contains(card.Id));
         return TypedResults.Ok(others.Select(card => new Named(card.Id, card.Name)).ToList());
     }
 
@@ -72,12 +72,12 @@ internal static class ReadLaboratories
         StationCapability capability,
         LaboratoryLaw law,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } station)
+        if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } station)
             return Problems.NotFound();
-        var (found, today) = (await capability.Of(station, stop), db.Today);
+        var (found, today) = (await capability.Of(station, ct), db.Today);
         var usual = law.Controls(today).Body;
         return TypedResults.Ok(
             new View(

@@ -19,19 +19,19 @@ internal sealed class StationCapability(AmbientDb db, LaboratoryLaw law, IInstru
 
     private IReadOnlyList<Employee>? present;
 
-    public async Task<Found> Of(Laboratory station, CancellationToken stop)
+    public async Task<Found> Of(Laboratory station, CancellationToken ct)
     {
         var today = db.Today;
         var standard = law.Stations(today).Body;
         var needs = DivisionScope.Prefix(station.Division).Length < 6 ? standard.City : standard.County;
-        var people = (present ??= await personnel.Present(stop)).Where(person => person.OrganisationId == station.Id).ToList();
+        var people = (present ??= await personnel.Present(ct)).Where(person => person.OrganisationId == station.Id).ToList();
         var kinds = standard.Equipment.ToDictionary(kind => kind.Code, kind => kind.Name);
 
         // Cars and computers of the organisation are none of the laboratory's.
-        var instruments = (await register.Of(station.Id, today, stop))
+        var instruments = (await register.Of(station.Id, today, ct))
             .Where(each => kinds.ContainsKey(each.KindCode) || each.Certificate is not null || each.Unfit is not null)
             .ToList();
-        var items = await db.Set<AccreditedItem>().AsNoTracking().Where(item => item.LaboratoryId == station.Id).ToListAsync(stop);
+        var items = await db.Set<AccreditedItem>().AsNoTracking().Where(item => item.LaboratoryId == station.Id).ToListAsync(ct);
         List<string> noInstrument =
         [
             .. from code in needs.Codes

@@ -26,24 +26,24 @@ internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger
             .Where(file => db.Set<FineStretch>().Any(row => row.AccountId == file.Id && row.Unsettled && row.UntilDay == FineStretch.Never))
             .Select(file => file.Id);
 
-    protected override async Task<List<string>> Find(string[]? changed, CancellationToken stop) =>
-        [.. (await Among(Behind, changed, stop)).Union(await Among(Unwatched, changed, stop))];
+    protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct) =>
+        [.. (await Among(Behind, changed, ct)).Union(await Among(Unwatched, changed, ct))];
 
-    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        if (await Among(Behind, [.. ids], stop) is { Count: > 0 } behind)
-            await Post(behind, stop);
-        await desk.Each<OpenCourtWindow, Plain>(await Among(Unwatched, [.. ids], stop), file => new(file.Version), stop);
+        if (await Among(Behind, [.. ids], ct) is { Count: > 0 } behind)
+            await Post(behind, ct);
+        await desk.Each<OpenCourtWindow, Plain>(await Among(Unwatched, [.. ids], ct), file => new(file.Version), ct);
     }
 
-    private async Task Post(List<string> ids, CancellationToken stop)
+    private async Task Post(List<string> ids, CancellationToken ct)
     {
-        var files = await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(stop);
-        var clocks = (await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => ids.Contains(clock.OwnerId)).ToListAsync(stop)).ToLookup(clock =>
+        var files = await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(ct);
+        var clocks = (await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => ids.Contains(clock.OwnerId)).ToListAsync(ct)).ToLookup(clock =>
             clock.OwnerId
         );
-        await ledger.Post([.. files.Select(file => (Debts.DebtorOf(file, file.Version), debts.BookOf(file, [.. clocks[file.Id]])))], stop);
-        await db.Commit(new Act("fines.post", "case", "ledger", $"罚没台账补记 {files.Count} 件"), stop);
+        await ledger.Post([.. files.Select(file => (Debts.DebtorOf(file, file.Version), debts.BookOf(file, [.. clocks[file.Id]])))], ct);
+        await db.Commit(new Act("fines.post", "case", "ledger", $"罚没台账补记 {files.Count} 件"), ct);
         await db.Forget();
         live.Raise("cases");
     }

@@ -4,14 +4,14 @@ namespace Qingjian.Cases.Collection.Ledger;
 /// out its instalments.</summary>
 internal sealed class FillNotYetDue(HouseStore house) : IDataMigration
 {
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
         await house.Execute(
             """
             UPDATE matters_fine_stretch SET not_yet_due = CASE WHEN fee = 0 THEN imposed - paid - written_off - cancelled ELSE 0 END, posted_version = 0
             WHERE not_yet_due IS NULL
             """,
-            stop
+            ct
         );
         return true;
     }

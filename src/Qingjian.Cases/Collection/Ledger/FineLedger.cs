@@ -8,20 +8,20 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
     // A few fen that stay open reach the cap after thousands of years; no row looks further than this.
     private const int FarthestDays = 100 * 366;
 
-    public async Task Post(Debtor debtor, FineBook book, CancellationToken stop)
+    public async Task Post(Debtor debtor, FineBook book, CancellationToken ct)
     {
-        await db.Set<FineStretch>().IgnoreQueryFilters().Where(row => row.AccountId == debtor.Id).LoadAsync(stop);
-        await db.Set<FineReceipt>().IgnoreQueryFilters().Where(row => row.AccountId == debtor.Id).LoadAsync(stop);
+        await db.Set<FineStretch>().IgnoreQueryFilters().Where(row => row.AccountId == debtor.Id).LoadAsync(ct);
+        await db.Set<FineReceipt>().IgnoreQueryFilters().Where(row => row.AccountId == debtor.Id).LoadAsync(ct);
         Replace([.. db.Set<FineStretch>().Local.Where(row => row.AccountId == debtor.Id)], Stretches(debtor, book), row => row.Id);
         Replace([.. db.Set<FineReceipt>().Local.Where(row => row.AccountId == debtor.Id)], Receipts(debtor, book), row => row.Id);
     }
 
     /// <summary>The same for many, none of which has a pending change.</summary>
-    public async Task Post(IReadOnlyList<(Debtor Debtor, FineBook Book)> books, CancellationToken stop)
+    public async Task Post(IReadOnlyList<(Debtor Debtor, FineBook Book)> books, CancellationToken ct)
     {
         var ids = books.Select(each => each.Debtor.Id).ToList();
-        var rows = await db.Set<FineStretch>().IgnoreQueryFilters().Where(row => ids.Contains(row.AccountId)).ToListAsync(stop);
-        var receipts = await db.Set<FineReceipt>().IgnoreQueryFilters().Where(row => ids.Contains(row.AccountId)).ToListAsync(stop);
+        var rows = await db.Set<FineStretch>().IgnoreQueryFilters().Where(row => ids.Contains(row.AccountId)).ToListAsync(ct);
+        var receipts = await db.Set<FineReceipt>().IgnoreQueryFilters().Where(row => ids.Contains(row.AccountId)).ToListAsync(ct);
         Replace(rows, books.SelectMany(each => Stretches(each.Debtor, each.Book)), row => row.Id);
         Replace(receipts, books.SelectMany(each => Receipts(each.Debtor, each.Book)), row => row.Id);
     }

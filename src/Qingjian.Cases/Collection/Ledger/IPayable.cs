@@ -11,10 +11,10 @@ internal interface IPayable
     bool OnTheSpot { get; }
 
     /// <summary>The money of one of them.</summary>
-    Task<FineBook> Book(string id, CancellationToken stop);
+    Task<FineBook> Book(string id, CancellationToken ct);
 
     /// <summary>Records a payment as the caller, in a commit of its own; says why not.</summary>
-    Task<Refusal?> Pay(string id, Payment payment, CancellationToken stop);
+    Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct);
 }
 
 /// <summary>Cases as they take payments.</summary>
@@ -22,19 +22,19 @@ internal sealed class PayableCases(MattersDb db, Debts debts, Desk<Case> desk) :
 {
     public bool OnTheSpot => false;
 
-    public async Task<FineBook> Book(string id, CancellationToken stop) =>
+    public async Task<FineBook> Book(string id, CancellationToken ct) =>
         debts.BookOf(
-            await db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == id, stop),
-            await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == id).ToListAsync(stop)
+            await db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == id, ct),
+            await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.OwnerId == id).ToListAsync(ct)
         );
 
-    public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken stop)
+    public async Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct)
     {
-        var file = await db.Set<Case>().SingleAsync(each => each.Id == id, stop);
+        var file = await db.Set<Case>().SingleAsync(each => each.Id == id, ct);
         return await desk.Take<RecordPayment, RecordPayment.Request>(
             file,
             new(payment.On, payment.Principal, payment.LateFee, payment.ReceiptNo, payment.Channel, file.Version, payment.Confiscated),
-            stop
+            ct
         );
     }
 }

@@ -33,7 +33,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
     public int Order => 85;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Day, "银行收款的日期。", Required: true, Example: "2026-11-09", Width: 12)
             {
@@ -61,10 +61,10 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             new(Side, "银行明细有这一列的请保留：支出不登记。", Width: 10) { Also = ["借贷方向", "借贷", "借/贷", "收支方向", "收支", "收/支", "收付标志"] },
         ]);
 
-    public Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         var today = db.Today;
-        var (seen, match) = (new Dictionary<string, string>(), new PaymentMatch(db, kinds, stop));
+        var (seen, match) = (new Dictionary<string, string>(), new PaymentMatch(db, kinds, ct));
         return Task.FromResult<CheckRow>(async row =>
         {
             var cells = new Cells(columns, row);
@@ -79,7 +79,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
                 cells.Fault(Side, $"看不出“{cells.Text(Side)}”是收入还是支出。确是收到的款项，请改填“贷”或者“收入”。");
             if (fee < Money.Zero || fee > amount)
                 cells.Fault(Fee, "加处罚款应在零和缴款金额之间。");
-            if (await Twice(receipt, seen, stop) is { } twice)
+            if (await Twice(receipt, seen, ct) is { } twice)
             {
                 if (twice.StartsWith(Booked, StringComparison.Ordinal))
                     cells.Known(Receipt, twice);
@@ -124,7 +124,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             if (fee > Money.Zero)
                 cells.Fills(Fee, $"{fee}", "没有填写，按尚欠的数额算出。");
             cells.Note("", $"{(found.ByNumber ? "" : "按缴款人和金额")}记入{found.Account.Number}（{found.Party}）：{PaymentGuard.Said(payment)}。");
-            return cells.Close(new Dictionary<string, string>(), () => Take(found, payment, stop));
+            return cells.Close(new Dictionary<string, string>(), () => Take(found, payment, ct));
         });
 
         static CheckedRow Faulty(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Act?>(null));
@@ -142,22 +142,22 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
         return payment with { Principal = amount - late - confiscated, Confiscated = confiscated, LateFee = late };
     }
 
-    private async Task<string?> Twice(string receipt, Dictionary<string, string> seen, CancellationToken stop)
+    private async Task<string?> Twice(string receipt, Dictionary<string, string> seen, CancellationToken ct)
     {
         var key = FineReceipt.KeyOf(receipt);
         return key.Length is 0 or > 60 ? "请填写票据号，不超过60个字。"
             : seen.TryGetValue(key, out var place) ? $"与{place}是同一张票据。"
-            : await receipts.BookedOn(key, null, stop) is { } decision ? $"{Booked}{decision}。"
+            : await receipts.BookedOn(key, null, ct) is { } decision ? $"{Booked}{decision}。"
             : null;
     }
 
     // Each payment is an act on its own case. A part that is tried again row by row finds its earlier rows booked.
-    private async Task<Act?> Take(PaymentMatch.Found found, Payment payment, CancellationToken stop)
+    private async Task<Act?> Take(PaymentMatch.Found found, Payment payment, CancellationToken ct)
     {
         var key = FineReceipt.KeyOf(payment.ReceiptNo);
-        if (await db.Set<FineReceipt>().AnyAsync(each => each.AccountId == found.Id && each.ReceiptKey == key, stop))
+        if (await db.Set<FineReceipt>().AnyAsync(each => each.AccountId == found.Id && each.ReceiptKey == key, ct))
             return null;
-        var why = await found.Kind.Pay(found.Id, payment, stop);
+        var why = await found.Kind.Pay(found.Id, payment, ct);
         await db.Forget();
         return why is null ? null : throw new DbUpdateConcurrencyException(why.Message);
     }

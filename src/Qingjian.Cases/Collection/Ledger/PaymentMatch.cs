@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 namespace Qingjian.Cases.Collection.Ledger;
 
 /// <summary>Finds the decision that each payment of one list is for, counting the payments above it.</summary>
-internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, CancellationToken stop)
+internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, CancellationToken ct)
 {
     private readonly Dictionary<string, FineBook> books = [];
 
@@ -79,9 +79,9 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
     }
 
     private Task<List<Candidate>> Candidates(Expression<Func<FineStretch, bool>> fits) =>
-        db.Set<FineStretch>().Where(fits).Select(row => new Candidate(row.AccountId, row.OnTheSpot, row.Number, row.Party)).Distinct().ToListAsync(stop);
+        db.Set<FineStretch>().Where(fits).Select(row => new Candidate(row.AccountId, row.OnTheSpot, row.Number, row.Party)).Distinct().ToListAsync(ct);
 
-    private async Task<FineBook> Book(Candidate of) => books.TryGetValue(of.Id, out var book) ? book : books[of.Id] = await KindOf(of).Book(of.Id, stop);
+    private async Task<FineBook> Book(Candidate of) => books.TryGetValue(of.Id, out var book) ? book : books[of.Id] = await KindOf(of).Book(of.Id, ct);
 
     private IPayable KindOf(Candidate of) => kinds.Single(kind => kind.OnTheSpot == of.OnTheSpot);
 

@@ -136,12 +136,12 @@ internal static class ReadFines
     private static ExportHead HeadOf(MattersDb db, ListQuery query, Filter filter) =>
         new(Title, string.Join('，', new[] { $"截至{BeijingTime.InChinese(filter.On ?? db.Today)}", query.Scope }.OfType<string>()));
 
-    private static async Task<Results<Ok<Totals>, ProblemHttpResult>> Total([AsParameters] ListQuery query, DateOnly? on, MattersDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Totals>, ProblemHttpResult>> Total([AsParameters] ListQuery query, DateOnly? on, MattersDb db, CancellationToken ct)
     {
         if (!DayOf(on, db).Try(out var day, out var why))
             return why.ToProblem();
         var rows = Found(db, query);
-        var total = await Sum(On(rows, day), day, stop);
+        var total = await Sum(On(rows, day), day, ct);
         var (first, last) = (FineStretch.MonthOf(day) - Months + 1, FineStretch.MonthOf(day));
         // Rows whose late fee stands still are the same at the end of each of their months, and are added once for all of these.
         var still = await rows.Where(row => !row.Growing && row.FromMonth < row.UntilMonth && row.FromMonth < last && row.UntilMonth > first)
@@ -162,12 +162,12 @@ internal static class ReadFines
                     same.Sum(row => row.NotYetDue)
                 ),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var months = new List<Sums>();
         for (var month = first; month < last; month++)
         {
             var end = new DateOnly(month / 12, (month % 12) + 1, 1).AddMonths(1).AddDays(-1);
-            var growing = await Sum(On(rows.Where(row => row.Growing), end), end, stop);
+            var growing = await Sum(On(rows.Where(row => row.Growing), end), end, ct);
             months.Add(still.Where(each => each.From <= month && month < each.Until).Aggregate(growing, (sum, each) => Plus(sum, each.Sums)));
         }
         return TypedResults.Ok(new Totals(total, [.. months, total]));
@@ -193,7 +193,7 @@ internal static class ReadFines
         };
     }
 
-    private static async Task<Sums> Sum(IQueryable<Line> lines, DateOnly day, CancellationToken stop) =>
+    private static async Task<Sums> Sum(IQueryable<Line> lines, DateOnly day, CancellationToken ct) =>
         await lines
             .GroupBy(line => 1)
             .Select(all => new Sums(
@@ -207,7 +207,7 @@ internal static class ReadFines
                 all.Sum(line => line.ToRefund),
                 all.Sum(line => line.NotYetDue)
             ))
-            .SingleOrDefaultAsync(stop)
+            .SingleOrDefaultAsync(ct)
         ?? new(day, 0, 0, 0, 0, 0, 0, 0, 0);
 
     private static Sums Plus(Sums one, Sums other) =>

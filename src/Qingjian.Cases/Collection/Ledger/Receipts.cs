@@ -4,9 +4,9 @@ namespace Qingjian.Cases.Collection.Ledger;
 
 internal sealed class Receipts(MattersDb db) : IReceipts
 {
-    public async Task<Refusal?> Book(string receiptNo, string accountId, string division, string name, CancellationToken stop)
+    public async Task<Refusal?> Book(string receiptNo, string accountId, string division, string name, CancellationToken ct)
     {
-        if (await Claim(receiptNo, null, "receipt", stop) is { } why)
+        if (await Claim(receiptNo, null, "receipt", ct) is { } why)
             return why;
         db.Add(
             new FineReceipt
@@ -21,11 +21,11 @@ internal sealed class Receipts(MattersDb db) : IReceipts
         return null;
     }
 
-    public async Task<Refusal?> Claim(string receiptNo, string? accountId, string field, CancellationToken stop)
+    public async Task<Refusal?> Claim(string receiptNo, string? accountId, string field, CancellationToken ct)
     {
         var key = FineReceipt.KeyOf(receiptNo);
-        await db.ClaimUnique(["receipt", key], stop);
-        if (await BookedOn(key, accountId, stop) is { } other)
+        await db.ClaimUnique(["receipt", key], ct);
+        if (await BookedOn(key, accountId, ct) is { } other)
             return Refusal.OfField(
                 "payment-twice",
                 field,
@@ -35,12 +35,12 @@ internal sealed class Receipts(MattersDb db) : IReceipts
     }
 
     /// <summary>The decision that a receipt has paid, named only to somebody who may see it; null where it has paid none but the one excepted.</summary>
-    public async Task<string?> BookedOn(string key, string? exceptId, CancellationToken stop)
+    public async Task<string?> BookedOn(string key, string? exceptId, CancellationToken ct)
     {
         var booked = db.Set<FineReceipt>().AsNoTracking().Where(each => each.ReceiptKey == key && each.AccountId != exceptId).OrderBy(each => each.Id);
-        if (!await booked.IgnoreQueryFilters().AnyAsync(stop))
+        if (!await booked.IgnoreQueryFilters().AnyAsync(ct))
             return null;
-        return await booked.FirstOrDefaultAsync(stop) is { } seen && !await db.IsSealedFrom(seen.AccountId, db.Caller.PersonId, stop)
+        return await booked.FirstOrDefaultAsync(ct) is { } seen && !await db.IsSealedFrom(seen.AccountId, db.Caller.PersonId, ct)
             ? seen.Number
             : "另一份决定";
     }

@@ -50,9 +50,9 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
     /// <param name="Terms">Its terms.</param>
     internal sealed record Found(IReadOnlyList<Like> Cases, int Compared, FineSpread? Spread, string Formula, IReadOnlyList<DistanceTerm> Terms);
 
-    public async Task<Found> Of(Case file, Violation one, CancellationToken stop)
+    public async Task<Found> Of(Case file, Violation one, CancellationToken ct)
     {
-        var (known, today) = (await gather.Of(file, one, false, stop), db.Today);
+        var (known, today) = (await gather.Of(file, one, false, ct), db.Today);
         var mine = new Traits(
             Value(known, KnownFact.Multiple),
             Days(one.ActFrom, one.ActTo),
@@ -82,7 +82,7 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
                 each.Decision,
                 each.Assessment,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // A case against a person alone came of no other, and only its party tells it from that of a firm.
         own.RemoveAll(each => (each.Party.Post != null) != person);
         var ours = own.Select(each =>
@@ -114,7 +114,7 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
             .Select(each => Compare(each.Name, LikeOrigin.Published, each.Source, each.Fine, each.Traits))
             .ToList();
         var ids = own.ConvertAll(each => each.Id);
-        var open = await db.Set<Case>().Where(each => ids.Contains(each.Id)).Select(each => "/cases/" + each.Id).ToHashSetAsync(stop);
+        var open = await db.Set<Case>().Where(each => ids.Contains(each.Id)).Select(each => "/cases/" + each.Id).ToHashSetAsync(ct);
         var nearest = Near(ours).Where(each => open.Contains(each.Path)).Take(Nearest);
         var spread = FineSpread.Of(Near(ours).Take(Nearest).Where(each => each.Fine > Money.Zero).Select(each => each.Fine!.Value));
         return new([.. Near(nearest.Concat(Near(others).Take(NearestPublished)))], ours.Count + others.Count, spread, Traits.Formula, Traits.Terms);

@@ -43,7 +43,7 @@ internal sealed class ClaimGround(CaseOffice office, Rulebook book, IWeighing we
         var file = work.Case;
         if (!file.Violation(request.Violation).Try(out var one, out var why))
             return why;
-        var items = await ItemFit.Of(work.Db, book, file, one, await weighing.Known(file, one, false, work.Stop), work.Stop);
+        var items = await ItemFit.Of(work.Db, book, file, one, await weighing.Known(file, one, false, work.Cancellation), work.Cancellation);
         if (items.FirstOrDefault(each => each.Id == request.ItemId && each.Kinds.Contains(request.Kind)) is not { } item)
             return Refusal.OfField("no-list-item", "itemId", "本案的案由和区域没有这个清单事项，请刷新后再选。");
         var (onFile, shown) = ((await work.Evidence()).Select(each => each.Id).ToHashSet(), new List<ConditionShown>());

@@ -18,7 +18,7 @@ internal static class CountGrounds
 
     public static void Map(RouteGroupBuilder grounds) => grounds.MapGet("/counts", Count).Requires(Duty.ReadCases).WithSummary("按清单事项统计适用的决定");
 
-    private static async Task<Ok<List<Line>>> Count(string? division, DateOnly? from, DateOnly? to, MattersDb db, Rulebook book, CancellationToken stop)
+    private static async Task<Ok<List<Line>>> Count(string? division, DateOnly? from, DateOnly? to, MattersDb db, Rulebook book, CancellationToken ct)
     {
         var counted = await ListGrounds
             .Decided(db, new ListQuery(Division: division, From: from, To: to))
@@ -46,9 +46,9 @@ internal static class CountGrounds
                 Decisions = same.Count(),
                 Enterprises = same.Where(each => each.EnterpriseId != null).Select(each => each.EnterpriseId).Distinct().Count(),
             })
-            .ToDictionaryAsync(same => (same.ItemId, same.Kind), stop);
+            .ToDictionaryAsync(same => (same.ItemId, same.Kind), ct);
         var area = string.IsNullOrEmpty(division) ? db.Caller.DivisionCode : division;
-        var own = await OwnTable.Around(db, area).Where(each => each.IsItem).OrderBy(each => each.Id).ToListAsync(stop);
+        var own = await OwnTable.Around(db, area).Where(each => each.IsItem).OrderBy(each => each.Id).ToListAsync(ct);
         var listed =
             from list in book.LeniencyOn(area, db.Today).Concat(own.Where(each => each.HoldsOn(db.Today)).Select(each => each.ReadItem()))
             from item in list.Items

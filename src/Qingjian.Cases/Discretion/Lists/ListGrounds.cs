@@ -55,7 +55,7 @@ internal static class ListGrounds
         return found.Where(each => named.Any(file => file.Id == each.CaseId));
     }
 
-    private static async Task<List<Row>> Rows(MattersDb db, IReadOnlyList<CaseGround> grounds, CancellationToken stop)
+    private static async Task<List<Row>> Rows(MattersDb db, IReadOnlyList<CaseGround> grounds, CancellationToken ct)
     {
         var ids = grounds.Select(each => each.CaseId).ToList();
         var files = await db.Set<Case>()
@@ -67,7 +67,7 @@ internal static class ListGrounds
                 file.Title,
                 file.Decision,
             })
-            .ToDictionaryAsync(file => file.Id, stop);
+            .ToDictionaryAsync(file => file.Id, ct);
         return
         [
             .. from each in grounds

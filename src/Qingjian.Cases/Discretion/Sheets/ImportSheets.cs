@@ -71,14 +71,14 @@ internal static class ImportSheets
         Rulebook book,
         IDivisions divisions,
         Desk<OwnTable> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AmendTable.NotKeeper(db.Caller) is { } other)
             return other.ToProblem(StatusCodes.Status403Forbidden);
         if (!Checked(request).Try(out var head, out var why))
             return why.ToProblem();
-        var file = request.FileId is { Length: > 0 } fileId && await files.Find([fileId], stop) is [var found] ? found : null;
+        var file = request.FileId is { Length: > 0 } fileId && await files.Find([fileId], ct) is [var found] ? found : null;
         if (file is null && request.Pasted is not { Length: > 0 and <= LongestPaste })
             return Refusal.OfField("table-file", "fileId", "请选择表格文件，或者粘贴表格；粘贴的内容太多的，请存成文件再导入。").ToProblem();
         await using var content = file is null ? new MemoryStream(Encoding.UTF8.GetBytes(request.Pasted!)) : files.Open(file);
@@ -94,7 +94,7 @@ internal static class ImportSheets
             .AsNoTracking()
             .Where(each => each.Division == division && each.Document == head.Document)
             .Where(each => each.State == OwnTableState.Drafted || each.State == OwnTableState.Confirmed)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var sheet in sheets)
             lines.Add(await Take(sheet));
         return TypedResults.Ok(lines);
@@ -136,7 +136,7 @@ internal static class ImportSheets
             string[] several = own.TierKeys().Length > 1 ? ["对应了不止一个档次。有不适用的，请在“更正适用范围”中去掉。"] : [];
             if (!head.Preview)
             {
-                var work = desk.Begin(own, "import", file is null ? "粘贴导入" : $"导入{file.Name}", stop);
+                var work = desk.Begin(own, "import", file is null ? "粘贴导入" : $"导入{file.Name}", ct);
                 await desk.Commit(own, file is null ? work : work.Fixed(file.Sha256));
                 db.ChangeTracker.Clear();
             }

@@ -15,10 +15,10 @@ internal static class ImportTable
         Rulebook book,
         IDivisions divisions,
         Desk<OwnTable> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await files.Find([request.FileId], stop) is not [var file])
+        if (await files.Find([request.FileId], ct) is not [var file])
             return Refusal.Of("table-file", "没有找到上传的文件，请重新选择。").ToProblem();
         var (id, division) = (NewId.Make(), db.Caller.DivisionCode);
         await using var content = files.Open(file);
@@ -41,7 +41,7 @@ internal static class ImportTable
             ImportedByName = db.Caller.Name,
             ImportedAt = db.Now,
         };
-        await desk.Commit(own, desk.Begin(own, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", stop).Fixed(file.Sha256));
+        await desk.Commit(own, desk.Begin(own, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", ct).Fixed(file.Sha256));
         return TypedResults.Ok(new Imported(id));
     }
 }

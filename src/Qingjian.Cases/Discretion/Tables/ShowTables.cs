@@ -78,10 +78,10 @@ internal static class ShowTables
 
     public static void Map(RouteGroupBuilder own, RouteGroupBuilder shipped)
     {
-        own.MapGet("/{id}/sheet", async (string id, [AsParameters] Shelf shelf, CancellationToken stop) => shelf.ShowOwn(await shelf.Own(id, stop)))
+        own.MapGet("/{id}/sheet", async (string id, [AsParameters] Shelf shelf, CancellationToken ct) => shelf.ShowOwn(await shelf.Own(id, ct)))
             .Requires(Duty.ReadCases)
             .WithSummary("裁量表的内容");
-        own.MapGet("/{id}/workbook", async (string id, [AsParameters] Shelf shelf, CancellationToken stop) => DownloadOwn(await shelf.Own(id, stop)))
+        own.MapGet("/{id}/workbook", async (string id, [AsParameters] Shelf shelf, CancellationToken ct) => DownloadOwn(await shelf.Own(id, ct)))
             .Requires(Duty.ReadCases)
             .WithSummary("下载裁量表");
         own.MapGet("/{id}/tiers", Tiers).Requires(Duty.ReadCases).WithSummary("裁量表可以对应的案由和档次");
@@ -107,9 +107,9 @@ internal static class ShowTables
         own is { Cited.Length: > 0 } ? Refusal.Of("table-not-template", "这张表不是按模板导入的，请下载导入时的原文件。").ToProblem() : Download(own?.Read());
 
     // Those for which it holds, then those that it could hold for: by the words asked for, or without any by the articles that it cites.
-    private static async Task<Results<Ok<List<Tier>>, ProblemHttpResult>> Tiers(string id, string? q, [AsParameters] Shelf shelf, CancellationToken stop)
+    private static async Task<Results<Ok<List<Tier>>, ProblemHttpResult>> Tiers(string id, string? q, [AsParameters] Shelf shelf, CancellationToken ct)
     {
-        if (await shelf.Own(id, stop) is not { } own)
+        if (await shelf.Own(id, ct) is not { } own)
             return Problems.NotFound();
         var (all, keys, table) = (TierChoice.All(shelf.Book, shelf.Db.Today, own.Division), own.TierKeys(), own.IsItem ? null : own.Read());
         var (words, cited) = (Typed.Narrow(q ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries), Citation.Read(own.Cited) ?? []);
@@ -157,7 +157,7 @@ internal static class ShowTables
     {
         private DateOnly Today => BeijingTime.DayOf(Db.Now);
 
-        internal Task<OwnTable?> Own(string id, CancellationToken stop) => Db.Set<OwnTable>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop);
+        internal Task<OwnTable?> Own(string id, CancellationToken ct) => Db.Set<OwnTable>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
 
         internal Results<Ok<Sheet>, ProblemHttpResult> ShowOwn(OwnTable? own) => own is null ? Problems.NotFound() : TypedResults.Ok(SheetOf(own));
 

@@ -5,9 +5,9 @@ namespace Qingjian.Cases.Discretion.Tables;
 /// <summary>For the opening guide: whether fines can be weighed by a table that is no example.</summary>
 internal sealed class TableOpening(MattersDb db, Rulebook book) : IOpeningSource
 {
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var states = await db.Set<OwnTable>().Where(each => !each.ExampleOnly && !each.IsItem).Select(each => each.State).Distinct().ToListAsync(stop);
+        var states = await db.Set<OwnTable>().Where(each => !each.ExampleOnly && !each.IsItem).Select(each => each.State).Distinct().ToListAsync(ct);
         var has = states.Contains(OwnTableState.Confirmed) || book.DiscretionTables.Any(table => !table.ExampleOnly);
         const string why = "没有本省的裁量基准，罚款数额只能由承办人在法定幅度内提出并说明理由。";
         OpeningLack lack = states.Contains(OwnTableState.Drafted)

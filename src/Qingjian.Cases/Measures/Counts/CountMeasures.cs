@@ -24,14 +24,14 @@ internal static class CountMeasures
         MattersDb db,
         CountedKinds kinds,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var asked = new ListQuery(Division: division, From: from, To: to, Segment: segment);
         var rows = new List<(CountedKind Kind, string Area, DateOnly Day)>();
         foreach (var kind in kinds.All)
             rows.AddRange(
-                (await kind.Within(db, asked).Select(row => new { row.Division, row.At }).ToListAsync(stop)).Select(row =>
+                (await kind.Within(db, asked).Select(row => new { row.Division, row.At }).ToListAsync(ct)).Select(row =>
                     (kind, row.Division[..Math.Min(6, row.Division.Length)], BeijingTime.DayOf(row.At!.Value))
                 )
             );

@@ -19,7 +19,7 @@ internal sealed class CurbServed(CaseOffice office) : ActOnTrack<Curb, PaperServ
         await work.Start(Curb.PlanTerm, request.On, request.Paper);
         if (track.Kind == CurbKind.Limit)
             await work.Start(Curb.Term, request.On, request.Paper);
-        track.EndsOn = (await work.Clocks.Running(track.Id, Curb.Term, work.Stop))?.DueOn;
+        track.EndsOn = (await work.Clocks.Running(track.Id, Curb.Term, work.Cancellation))?.DueOn;
         return null;
     }
 }

@@ -13,13 +13,13 @@ internal sealed class CurbTrustInbox(MattersDb db, MeasureLaw law, IRuleConfirma
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules) || await confirmations.Missing([law.Digest(db.Today)], stop) is not [var rule, ..])
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules) || await confirmations.Missing([law.Digest(db.Today)], ct) is not [var rule, ..])
             return InboxSlice.Empty;
-        var ids = await db.Awaiting("case", PenaltyKinds.CurbStep).ToListAsync(stop);
-        ids.AddRange(await db.Set<Curb>().Where(curb => Running.Contains(curb.State)).Select(curb => curb.CaseId).ToListAsync(stop));
-        var cases = await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).OrderBy(file => file.ActedAt).ToListAsync(stop);
+        var ids = await db.Awaiting("case", PenaltyKinds.CurbStep).ToListAsync(ct);
+        ids.AddRange(await db.Set<Curb>().Where(curb => Running.Contains(curb.State)).Select(curb => curb.CaseId).ToListAsync(ct));
+        var cases = await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).OrderBy(file => file.ActedAt).ToListAsync(ct);
         if (cases is not [var first, ..])
             return InboxSlice.Empty;
         var title = $"{rule.Title}：确认后，{first.Number}{(cases.Count > 1 ? $"等{cases.Count}件案件" : "")}才能制作限产停产的文书";

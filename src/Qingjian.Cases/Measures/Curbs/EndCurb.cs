@@ -11,7 +11,7 @@ internal sealed class EndCurb(CaseOffice office) : ActOnTrack<Curb, Reasoned>(of
     protected override async Task<Refusal?> Do(Curb track, Reasoned request, CaseWork work)
     {
         (track.EndedOn, track.Unserved) = (track.EndedOn ?? work.Today, 0);
-        await work.Clocks.EndAll(track.Id, work.Today, "终止", work.Stop);
+        await work.Clocks.EndAll(track.Id, work.Today, "终止", work.Cancellation);
         return null;
     }
 }

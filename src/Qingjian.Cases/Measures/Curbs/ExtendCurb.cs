@@ -20,9 +20,9 @@ internal sealed class ExtendCurb(CaseOffice office, CurbTrust trust) : ActOnTrac
 
     protected override async Task<Refusal?> Do(Curb track, Ticked request, CaseWork work)
     {
-        if (await work.Clocks.Extend(track.Id, Curb.Term, work.Caller.Name, request.Reason.Trim(), work.Today, work.Stop) is { } why)
+        if (await work.Clocks.Extend(track.Id, Curb.Term, work.Caller.Name, request.Reason.Trim(), work.Today, work.Cancellation) is { } why)
             return why;
-        (track.ExtendedOn, track.EndsOn) = (work.Today, (await work.Clocks.Running(track.Id, Curb.Term, work.Stop))!.DueOn);
+        (track.ExtendedOn, track.EndsOn) = (work.Today, (await work.Clocks.Running(track.Id, Curb.Term, work.Cancellation))!.DueOn);
         await track.Issued(work.Issue("DOC34E", head => CurbPapers.Extension(work, track, request.Reason, head)));
         work.Say($"延长期限至{BeijingTime.InChinese(track.EndsOn!.Value)}");
         return null;

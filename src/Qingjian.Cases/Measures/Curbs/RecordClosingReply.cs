@@ -33,7 +33,7 @@ internal sealed class RecordClosingReply(CaseOffice office, FileStore files) : A
         if (request.Approved)
         {
             track.EndedOn ??= on;
-            await work.Clocks.EndAll(track.Id, on, "停业、关闭", work.Stop);
+            await work.Clocks.EndAll(track.Id, on, "停业、关闭", work.Cancellation);
         }
 
         work.Say(answer);

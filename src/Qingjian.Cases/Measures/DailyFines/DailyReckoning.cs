@@ -7,25 +7,25 @@ namespace Qingjian.Cases.Measures.DailyFines;
 internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook book, CaseLaw causes, MeasureLaw law)
 {
     /// <summary>The daily cases that follow on a case, oldest first.</summary>
-    public Task<List<Case>> Following(string originalId, CancellationToken stop) =>
-        db.Set<Case>().AsNoTracking().Where(file => file.OriginalId == originalId).OrderBy(file => file.CreatedAt).ToListAsync(stop);
+    public Task<List<Case>> Following(string originalId, CancellationToken ct) =>
+        db.Set<Case>().AsNoTracking().Where(file => file.OriginalId == originalId).OrderBy(file => file.CreatedAt).ToListAsync(ct);
 
     /// <summary>The rounds of a case with the days that are not charged yet.</summary>
     /// <param name="original">The case of the first fine.</param>
     /// <param name="daily">A daily case whose own days count as not charged.</param>
     /// <param name="stoppedOn">A further day from which the discharge is proven to have ended.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<OrderRound>> Rounds(Case original, Case? daily, DateOnly? stoppedOn, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<OrderRound>> Rounds(Case original, Case? daily, DateOnly? stoppedOn, CancellationToken ct)
     {
         var orders = original.Orders();
         var ids = orders.Select(order => order.PaperId).ToList();
-        var numbers = await db.Set<Paper>().Where(paper => ids.Contains(paper.Id)).Select(paper => new { paper.Id, paper.Number }).ToListAsync(stop);
-        var following = await Following(original.Id, stop);
+        var numbers = await db.Set<Paper>().Where(paper => ids.Contains(paper.Id)).Select(paper => new { paper.Id, paper.Number }).ToListAsync(ct);
+        var following = await Following(original.Id, ct);
         var others = following.FindAll(file => file.Id != daily?.Id && file.State is not (CaseState.NotFiled or CaseState.FilingRevoked));
         var halts = new List<DateOnly?> { stoppedOn };
         halts.AddRange(others.Select(file => file.Daily!.StoppedOn));
         foreach (var file in following.Prepend(original))
-            halts.AddRange((await tracks.Of(file, stop)).OfType<Restraint>().Select(measure => measure.HaltedOn));
+            halts.AddRange((await tracks.Of(file, ct)).OfType<Restraint>().Select(measure => measure.HaltedOn));
         return DailyDays.Count([.. orders.Select(Round)], halts.OfType<DateOnly>());
 
         OrderRound Round(Rectification order) =>
@@ -67,7 +67,7 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
 
     /// <summary>The daily fine that the rounds of a case give now, or why there is none.</summary>
     /// <param name="violation">Number of the one that goes on; null takes the first for which the law knows a daily fine.</param>
-    public async Task<Outcome<DailyFine>> Fine(Case original, int? violation, Case? daily, DateOnly? stoppedOn, CancellationToken stop)
+    public async Task<Outcome<DailyFine>> Fine(Case original, int? violation, Case? daily, DateOnly? stoppedOn, CancellationToken ct)
     {
         if (!original.Violation(violation ?? Liable(original).FirstOrDefault()?.Number).Try(out var one, out var unknown))
             return unknown;
@@ -82,7 +82,7 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
                 "no-original-fine",
                 $"{decision.Number}没有写明{original.Which(one.Number)}的罚款数额，无从按日计罚（按日连续处罚办法第十九条）。"
             );
-        var rounds = await Rounds(original, daily, stoppedOn, stop);
+        var rounds = await Rounds(original, daily, stoppedOn, ct);
         if (rounds.TrueForAll(round => round.Days == 0))
             return Refusal.Of("no-days", $"没有可以计罚的日子。{string.Join("；", rounds.Select(round => round.Working))}。");
         List<DailyStretch> stretches =
@@ -116,7 +116,7 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
         daily.Assessment = new("", "", "", false, [], fine.Working, fine.Total, "", fine.Total, reason, work.Caller.Name, work.Now);
         daily.EvidenceVersion++;
 
-        var known = await db.Set<CaseEvidence>().Where(one => one.CaseId == daily.Id).Select(one => one.OriginId).ToListAsync(work.Stop);
+        var known = await db.Set<CaseEvidence>().Where(one => one.CaseId == daily.Id).Select(one => one.OriginId).ToListAsync(work.Cancellation);
         var papers = fine
             .Stretches.Select(one =>
                 (Id: one.PaperId, Name: $"《责令改正违法行为决定书》（{one.Number}）及送达回证", Proves: "已责令改正并送达", On: one.ServedOn)
@@ -130,7 +130,7 @@ internal sealed class DailyReckoning(MattersDb db, SideTracks tracks, Rulebook b
             .AsNoTracking()
             .Where(one => one.CaseId == original.Id && one.Point == ProofPoint.Correction && one.Excluded == null)
             .OrderBy(one => one.Ordinal)
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         var last = known.Count + papers.Count(paper => !known.Contains(paper.Id));
         var ofRounds = found.Where(one => fine.Stretches.Any(days => days.From <= one.TakenOn && one.TakenOn <= days.FoundOn));
         foreach (var piece in ofRounds.Where(one => !known.Contains(one.OriginId)))

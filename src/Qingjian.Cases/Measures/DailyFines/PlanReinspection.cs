@@ -25,7 +25,7 @@ internal sealed class PlanReinspection(CaseOffice office) : ActOnCase<PlanReinsp
     protected override Rule<Sent<Request>>[] RequestRules =>
         [
             new("reinspection-late", "暗查安排在今天至复查期限之间", "按日连续处罚办法第十条", async it =>
-                await it.Work.Clocks.Running(it.Case.Id, "daily_reinspection", it.Work.Stop) is var clock
+                await it.Work.Clocks.Running(it.Case.Id, "daily_reinspection", it.Work.Cancellation) is var clock
                 && (it.Ask.On < it.Today || it.Ask.On > (clock?.DueOn ?? clock?.NotBefore))
                     ? $"暗查应安排在今天至复查期限（{clock?.Shown}）之间，逾期复查的不能按日计罚。"
                     : null

@@ -27,7 +27,7 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
             ),
             .. CaseRules.Officers,
             new("daily-unfounded", "违法排污已经受到罚款处罚，责令改正后按期复查，发现拒不改正", "按日连续处罚办法第五条、第十条", async it =>
-                (await reckoning.Fine(it.Case, null, null, null, it.Stop)).Fault()
+                (await reckoning.Fine(it.Case, null, null, null, it.Cancellation)).Fault()
             ),
         ];
 
@@ -48,7 +48,7 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var original = work.Case;
-        if (!(await reckoning.Fine(original, request.Violation, null, null, work.Stop)).Try(out var fine, out var why))
+        if (!(await reckoning.Fine(original, request.Violation, null, null, work.Cancellation)).Try(out var fine, out var why))
             return why;
         var (id, found, lasting) = (NewId.Make(), fine.Stretches[^1].FoundOn, original.Violations()[fine.Violation - 1]);
         var daily = new Case
@@ -77,8 +77,8 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
         };
         await reckoning.Write(work, original, daily, fine);
         // It could not be filed before the first fine was decided.
-        await work.Clocks.Start(new("case", id, daily.Division), "case_filing", found > fine.OriginalOn ? found : fine.OriginalOn, null, null, work.Stop);
-        daily.Acted(work.Now, await work.Clocks.Running(id, work.Stop));
+        await work.Clocks.Start(new("case", id, daily.Division), "case_filing", found > fine.OriginalOn ? found : fine.OriginalOn, null, null, work.Cancellation);
+        daily.Acted(work.Now, await work.Clocks.Running(id, work.Cancellation));
         work.Opens(daily, "提请按日连续处罚立案");
         work.Say($"提请按日连续处罚：{fine.Days}日，{fine.Total} 元");
         return null;

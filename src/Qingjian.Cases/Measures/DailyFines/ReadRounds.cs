@@ -10,17 +10,17 @@ internal static class ReadRounds
     /// <param name="Cases">The daily cases that follow on it.</param>
     internal sealed record Sheet(IReadOnlyList<OrderRound> Rounds, IReadOnlyList<string> Working, IReadOnlyList<ListDailyFines.Row> Cases);
 
-    public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Handle(string id, MattersDb db, DailyReckoning reckoning, CancellationToken stop)
+    public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Handle(string id, MattersDb db, DailyReckoning reckoning, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } file)
             return Problems.NotFound();
-        var rounds = await reckoning.Rounds(file, null, null, stop);
+        var rounds = await reckoning.Rounds(file, null, null, ct);
         var working =
-            (await reckoning.Fine(file, null, null, null, stop)).Try(out var fine, out var why) ? fine.Working
+            (await reckoning.Fine(file, null, null, null, ct)).Try(out var fine, out var why) ? fine.Working
             : why.Code == "no-daily-fine" ? [why.Message]
             : [.. rounds.Select(round => round.Working)];
         if (why?.Code == "no-daily-fine")
             rounds = rounds.ConvertAll(round => round with { Days = 0, Working = "" });
-        return TypedResults.Ok(new Sheet(rounds, working, (await reckoning.Following(id, stop)).ConvertAll(ListDailyFines.View)));
+        return TypedResults.Ok(new Sheet(rounds, working, (await reckoning.Following(id, ct)).ConvertAll(ListDailyFines.View)));
     }
 }

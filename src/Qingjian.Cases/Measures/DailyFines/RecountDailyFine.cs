@@ -34,9 +34,9 @@ internal sealed class RecountDailyFine(CaseOffice office, DailyReckoning reckoni
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var daily = work.Case;
-        var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == daily.OriginalId, work.Stop);
+        var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(file => file.Id == daily.OriginalId, work.Cancellation);
         if (
-            !(await reckoning.Fine(original, daily.Daily!.Violation, daily, request.StoppedOn ?? daily.Daily.StoppedOn, work.Stop)).Try(
+            !(await reckoning.Fine(original, daily.Daily!.Violation, daily, request.StoppedOn ?? daily.Daily.StoppedOn, work.Cancellation)).Try(
                 out var fine,
                 out var why
             )

@@ -39,7 +39,7 @@ internal sealed class DisposeOfEvidence(CaseOffice office, FileStore files) : Ac
                 "本案没有已批准并实施的查封、扣押（生态环境行政处罚办法第三十三条、第三十四条），请先在案件页提请查封扣押。"
             );
 
-        var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(one => one.CaseId == file.Id, work.Stop);
+        var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(one => one.CaseId == file.Id, work.Cancellation);
         foreach (var one in stored)
         {
             Exhibits.Add(work, file, ++ordinal, one.Name, $"先行登记保存（{track.Number}）的{HeldThing.Line(track.Things)}的情况", work.Today, one);

@@ -79,7 +79,7 @@ internal sealed class Preservation : Measure, ILiving<PreservationState>
 
     /// <summary>Refuses once its time is over, also before the house has noted that.</summary>
     public async Task<Refusal?> Over(CaseWork work) =>
-        await work.Clocks.Running(Id, Term, work.Stop) is { } clock && clock.DueOn < work.Today ? HasLapsed : null;
+        await work.Clocks.Running(Id, Term, work.Cancellation) is { } clock && clock.DueOn < work.Today ? HasLapsed : null;
 
     public static Refusal HasLapsed =>
         Refusal.Of(

@@ -23,7 +23,7 @@ internal sealed class RefusePreservation(CaseOffice office) : ActOnTrack<Preserv
 
         (track.State, track.Disposal, track.EndedOn) = (PreservationState.Disposed, PreservationDisposal.Released, work.Today);
         await track.Issued(work.Issue("DOC10", head => PreservationPapers.Release(work.Case, track, "该措施未获本机关负责人批准。", head)));
-        await work.Clocks.EndAll(track.Id, work.Today, "不予批准，已解除", work.Stop);
+        await work.Clocks.EndAll(track.Id, work.Today, "不予批准，已解除", work.Cancellation);
         return null;
     }
 }

@@ -21,7 +21,7 @@ internal sealed class ExtendSeizure(CaseOffice office, MeasureLaw law) : ActOnTr
 
     protected override async Task<Refusal?> Do(Seizure track, Ticked request, CaseWork work)
     {
-        if (await work.Clocks.Extend(track.Id, Seizure.Term, work.Caller.Name, request.Reason.Trim(), work.Today, work.Stop) is { } why)
+        if (await work.Clocks.Extend(track.Id, Seizure.Term, work.Caller.Name, request.Reason.Trim(), work.Today, work.Cancellation) is { } why)
             return why;
         await track.Follow(work, law);
         (track.ExtendedOn, track.Report) = (work.Today, track.Application is null ? null : track.Report);

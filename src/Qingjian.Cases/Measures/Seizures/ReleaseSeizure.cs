@@ -72,7 +72,7 @@ internal sealed class ReleaseSeizure(CaseOffice office) : ActOnTrack<Seizure, Re
         (track.EndedOn, track.Application, track.Report) = (work.Today, null, null);
         var paper = await track.Issued(work.Issue("DOC33", head => SeizurePapers.Release(work.Case, track, why, article, head)));
         // The release of a part is still to be served.
-        foreach (var clock in (await work.Clocks.Running(track.Id, work.Stop)).Where(clock => clock.Key != Seizure.Service))
+        foreach (var clock in (await work.Clocks.Running(track.Id, work.Cancellation)).Where(clock => clock.Key != Seizure.Service))
             clock.End(work.Today, "已解除", work.Now);
         await work.Start(Seizure.Service, work.Today, paper);
     }

@@ -20,7 +20,7 @@ internal static class SecondSeizure
     {
         var (enterprise, party, division) = (work.Case.EnterpriseId, work.Case.Party.Name, work.Case.Division);
         var others = seizures.Where(one => enterprise != null ? one.EnterpriseId == enterprise : one.PartyName == party && one.Division == division);
-        foreach (var other in await others.AsNoTracking().ToListAsync(work.Stop))
+        foreach (var other in await others.AsNoTracking().ToListAsync(work.Cancellation))
             if (things.FirstOrDefault(thing => other.Left().Any(thing.MayBe)) is { } same)
                 return Refusal.OfField(
                     "seized-already",

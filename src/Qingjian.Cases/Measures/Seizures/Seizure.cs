@@ -176,7 +176,7 @@ internal sealed class Seizure : Restraint, ILiving<SeizureState>, IHoldsFiles
     /// <summary>Takes its last day from its clock.</summary>
     public async Task Follow(CaseWork work, MeasureLaw law)
     {
-        EndsOn = (await work.Clocks.Running(Id, Term, work.Stop))!.DueOn;
+        EndsOn = (await work.Clocks.Running(Id, Term, work.Cancellation))!.DueOn;
         WarnOn = EndsOn?.AddDays(-law.On(work.Today).SeizureWarnDays);
     }
 

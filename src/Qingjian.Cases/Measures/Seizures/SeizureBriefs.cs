@@ -7,8 +7,8 @@ internal sealed class SeizureBriefs(MattersDb db) : IBriefs
 
     public string Type => "seizure";
 
-    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken stop) =>
-        (await db.Set<Seizure>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToListAsync(stop)).ConvertAll(Of);
+    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct) =>
+        (await db.Set<Seizure>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToListAsync(ct)).ConvertAll(Of);
 
     private static SigningBrief Of(Seizure seizure)
     {

@@ -11,7 +11,7 @@ internal sealed class SeizureServed(CaseOffice office, MeasureLaw law) : ActOnTr
         track.Served(request.Paper);
         work.Say($"《{request.Paper.Title}》已送达");
         // Each release has its own time to be served.
-        (await work.Clocks.Running(track.Id, work.Stop))
+        (await work.Clocks.Running(track.Id, work.Cancellation))
             .FirstOrDefault(clock => clock.Key == Seizure.Service && clock.PaperId == request.Paper.Id)
             ?.End(request.On, "已送达", work.Now);
         track.Releases = track.Releases.ConvertAll(part => part.PaperId == request.Paper.Id ? part with { ServedOn = request.On } : part);
@@ -26,7 +26,7 @@ internal sealed class SeizureServed(CaseOffice office, MeasureLaw law) : ActOnTr
             return null;
         }
 
-        if (await work.Clocks.Pause(track.Id, Seizure.Term, test.From, test.To.AddDays(1), "test", "检测、鉴定", work.Stop) is { } why)
+        if (await work.Clocks.Pause(track.Id, Seizure.Term, test.From, test.To.AddDays(1), "test", "检测、鉴定", work.Cancellation) is { } why)
             return why;
         track.Tests = [.. track.Tests.Select(each => each == test ? test with { Excluded = true } : each)];
         await track.Follow(work, law);

@@ -56,15 +56,15 @@ internal sealed record Debtor(string Id, bool OnTheSpot, string Division, string
 internal interface IFineLedger
 {
     /// <summary>Lets the ledger say what the book says, with the next commit.</summary>
-    Task Post(Debtor debtor, FineBook book, CancellationToken stop);
+    Task Post(Debtor debtor, FineBook book, CancellationToken ct);
 }
 
 /// <summary>Keeps one receipt from paying two debts, in whatever area they lie.</summary>
 internal interface IReceipts
 {
     /// <summary>Takes a receipt for a case, a penalty on the spot or a claim with the next commit, or says which other one it has paid.</summary>
-    Task<Refusal?> Claim(string receiptNo, string accountId, string field, CancellationToken stop);
+    Task<Refusal?> Claim(string receiptNo, string accountId, string field, CancellationToken ct);
 
     /// <summary>The same for money that is not posted to the ledger, from the field <c>receipt</c>. Later refusals call it by the name.</summary>
-    Task<Refusal?> Book(string receiptNo, string accountId, string division, string name, CancellationToken stop);
+    Task<Refusal?> Book(string receiptNo, string accountId, string division, string name, CancellationToken ct);
 }

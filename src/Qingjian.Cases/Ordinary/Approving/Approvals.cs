@@ -63,7 +63,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
             CaseId = caseId,
             OwnerId = work.Act.ObjectId,
             Division = division,
-            Ordinal = await db.Set<Approval>().CountAsync(each => each.CaseId == caseId, work.Stop) + 1,
+            Ordinal = await db.Set<Approval>().CountAsync(each => each.CaseId == caseId, work.Cancellation) + 1,
             Act = work.Act.Kind,
             Word = work.Act.Title,
             Items =
@@ -85,7 +85,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         var steps = law.On(work.Today).Where(step => step.Paper == code).ToList();
         if (steps.Count == 0)
             return [];
-        await db.Set<Approval>().Where(each => each.CaseId == caseId).LoadAsync(work.Stop);
+        await db.Set<Approval>().Where(each => each.CaseId == caseId).LoadAsync(work.Cancellation);
         var own = db.Set<Approval>().Local.Where(each => each.OwnerId == work.Act.ObjectId).OrderBy(each => each.Ordinal).ToList();
         return [.. steps.Select(step => own.FindLast(each => step.Has(each.Act))).OfType<Approval>().Where(each => each.Items.Count > 0).SelectMany(Table)];
     }

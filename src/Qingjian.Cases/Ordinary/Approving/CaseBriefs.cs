@@ -5,8 +5,8 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
 {
     public string Type => "case";
 
-    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken stop) =>
-        [.. (await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(stop)).Select(Of).OfType<SigningBrief>()];
+    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct) =>
+        [.. (await db.Set<Case>().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(ct)).Select(Of).OfType<SigningBrief>()];
 
     // In the order of the inbox items, of which he is shown the first.
     private SigningBrief? Of(Case file)

@@ -28,13 +28,13 @@ internal static class ReadApprovals
         approvals.MapGet("/{id}/{act}", ReadSheet).Requires(Duty.ReadCases).WithSummary("一个审核审批步骤须勾选的事项");
     }
 
-    private static async Task<Results<Ok<List<Taken>>, ProblemHttpResult>> ReadTaken(string id, CaseOffice office, CancellationToken stop)
+    private static async Task<Results<Ok<List<Taken>>, ProblemHttpResult>> ReadTaken(string id, CaseOffice office, CancellationToken ct)
     {
-        if (await Find(id, office, stop) is not var (file, _))
+        if (await Find(id, office, ct) is not var (file, _))
             return Problems.NotFound();
         var own = office.Db.Set<Approval>().AsNoTracking().Where(each => each.CaseId == file.Id && each.OwnerId == id).OrderBy(each => each.Ordinal);
         return TypedResults.Ok(
-            (await own.ToListAsync(stop)).Where(each => each.Items.Count > 0).Select(each => new Taken(each.Word, each.ByName, each.At, each.Items)).ToList()
+            (await own.ToListAsync(ct)).Where(each => each.Items.Count > 0).Select(each => new Taken(each.Word, each.ByName, each.At, each.Items)).ToList()
         );
     }
 
@@ -44,10 +44,10 @@ internal static class ReadApprovals
         CaseOffice office,
         ApprovalLaw law,
         FileMaterials materials,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, office, stop) is not var (file, track))
+        if (await Find(id, office, ct) is not var (file, track))
             return Problems.NotFound();
         var kind = $"{(track is null ? file.ClockOwner().Type : office.Tracks.TypeOf(track))}.{act}";
         var (step, items) = (law.Of(kind, BeijingTime.DayOf(office.Db.Now)), new List<Item>());
@@ -55,17 +55,17 @@ internal static class ReadApprovals
         {
             var beside = new List<ItemMaterial>();
             foreach (var material in item.Materials)
-                beside.AddRange(await materials.Of(material, file, track, stop));
+                beside.AddRange(await materials.Of(material, file, track, ct));
             items.Add(new(item.Name, item.Text, CaseText.Article(item.Article), beside));
         }
         return TypedResults.Ok(new Sheet(step.Refusals.Contains(kind), items));
     }
 
-    private static async Task<(Case File, SideTrack? Track)?> Find(string id, CaseOffice office, CancellationToken stop) =>
-        await CaseOf(id, office, stop) is { } file ? (file, null)
-        : await office.Tracks.WithId(id, stop) is { } track && await CaseOf(track.CaseId, office, stop) is { } its ? (its, track)
+    private static async Task<(Case File, SideTrack? Track)?> Find(string id, CaseOffice office, CancellationToken ct) =>
+        await CaseOf(id, office, ct) is { } file ? (file, null)
+        : await office.Tracks.WithId(id, ct) is { } track && await CaseOf(track.CaseId, office, ct) is { } its ? (its, track)
         : null;
 
-    private static async Task<Case?> CaseOf(string id, CaseOffice office, CancellationToken stop) =>
-        await office.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) ?? await office.StandIns.Find(id, stop);
+    private static async Task<Case?> CaseOf(string id, CaseOffice office, CancellationToken ct) =>
+        await office.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) ?? await office.StandIns.Find(id, ct);
 }

@@ -43,9 +43,9 @@ internal abstract class ActOnTrack<T, TAsk>(CaseOffice office) : ActOn<T, TAsk>
                 ticks = onCase.Approval?.Items,
             }
         );
-        thing.Acted(work.Now, await office.Clocks.Running(thing.Id, work.Stop));
+        thing.Acted(work.Now, await office.Clocks.Running(thing.Id, work.Cancellation));
         if (onCase.Case.OnTheSpot)
-            await office.StandIns.Keep(onCase.Case, work.Stop);
+            await office.StandIns.Keep(onCase.Case, work.Cancellation);
         return null;
     }
 
@@ -54,8 +54,8 @@ internal abstract class ActOnTrack<T, TAsk>(CaseOffice office) : ActOn<T, TAsk>
         new(
             office,
             office.Db.Set<Case>().Local.FindEntry(track.CaseId)?.Entity
-                ?? await office.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(file => file.Id == track.CaseId, work.Stop)
-                ?? (await office.StandIns.Find(track.CaseId, work.Stop))!,
+                ?? await office.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(file => file.Id == track.CaseId, work.Cancellation)
+                ?? (await office.StandIns.Find(track.CaseId, work.Cancellation))!,
             work,
             track
         );

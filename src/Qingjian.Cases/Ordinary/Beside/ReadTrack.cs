@@ -19,21 +19,21 @@ internal static class ReadTrack
     public static void Map(RouteGroupBuilder cases) =>
         cases.MapGet("/{id}/tracks/{track}", Handle).Requires(Duty.ReadCases).WithSummary("案件的一项并行程序的详情");
 
-    private static async Task<Results<Ok<TrackFile>, ProblemHttpResult>> Handle(string id, string track, MattersDb db, Desk<Case> desk, CancellationToken stop)
+    private static async Task<Results<Ok<TrackFile>, ProblemHttpResult>> Handle(string id, string track, MattersDb db, Desk<Case> desk, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, stop) is not { } file || file.Tracks.All(each => each.Id != track))
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file || file.Tracks.All(each => each.Id != track))
             return Problems.NotFound();
-        var online = await PortalService.Consent(db, file, stop) is not null;
+        var online = await PortalService.Consent(db, file, ct) is not null;
         var papers = new List<ReadCase.PaperView>();
-        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(p => p.OwnerId == track).OldestFirst().ToListAsync(stop))
-            papers.Add(ReadCase.View(paper) with { Next = await desk.Next(file, paper, stop), ByPortal = online && paper.GoesToParty() });
+        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(p => p.OwnerId == track).OldestFirst().ToListAsync(ct))
+            papers.Add(ReadCase.View(paper) with { Next = await desk.Next(file, paper, ct), ByPortal = online && paper.GoesToParty() });
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
             .Where(d => d.OwnerId == track)
             .OrderBy(d => d.Position)
             .ThenBy(d => d.OpenedAt)
-            .ToListAsync(stop);
-        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(stop);
+            .ToListAsync(ct);
+        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(ct);
         return TypedResults.Ok(
             new TrackFile(file.Version, clocks.ConvertAll(ClockLine.Of), papers)
             {

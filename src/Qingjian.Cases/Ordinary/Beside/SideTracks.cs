@@ -45,35 +45,35 @@ internal sealed class SideTracks(MattersDb db, IEnumerable<TrackKind> kinds)
     public string TypeOf(SideTrack track) => kinds.Single(kind => kind.Row == track.GetType()).Type;
 
     /// <summary>The tracks of a case in the order in which they began.</summary>
-    public async Task<IReadOnlyList<SideTrack>> Of(Case file, CancellationToken stop)
+    public async Task<IReadOnlyList<SideTrack>> Of(Case file, CancellationToken ct)
     {
         var tracks = new List<SideTrack>();
         foreach (var name in file.Tracks)
-            if (await Find(name, stop) is { } track)
+            if (await Find(name, ct) is { } track)
                 tracks.Add(track);
         return tracks;
     }
 
     /// <summary>One track; null where the caller may not see it, or it is of no kind of track.</summary>
-    public async Task<SideTrack?> Find(TrackName name, CancellationToken stop) =>
-        kinds.SingleOrDefault(kind => kind.Type == name.Type) is { } known ? (SideTrack?)await db.FindAsync(known.Row, [name.Id], stop) : null;
+    public async Task<SideTrack?> Find(TrackName name, CancellationToken ct) =>
+        kinds.SingleOrDefault(kind => kind.Type == name.Type) is { } known ? (SideTrack?)await db.FindAsync(known.Row, [name.Id], ct) : null;
 
     /// <summary>The track of this id, whatever its kind; null where the caller sees none.</summary>
-    public async Task<SideTrack?> WithId(string id, CancellationToken stop)
+    public async Task<SideTrack?> WithId(string id, CancellationToken ct)
     {
         foreach (var kind in kinds)
-            if (await db.FindAsync(kind.Row, [id], stop) is SideTrack track)
+            if (await db.FindAsync(kind.Row, [id], ct) is SideTrack track)
                 return track;
         return null;
     }
 
     /// <summary>The cases of those ids that name a track, whatever its kind and area.</summary>
-    public Task<List<string>> CasesOf(string[] ids, CancellationToken stop) =>
-        OfAllKinds().Where(track => ids.Contains(track.Id)).Select(track => track.CaseId).ToListAsync(stop);
+    public Task<List<string>> CasesOf(string[] ids, CancellationToken ct) =>
+        OfAllKinds().Where(track => ids.Contains(track.Id)).Select(track => track.CaseId).ToListAsync(ct);
 
     /// <summary>Ids of the tracks of an officer's cases, whatever their kind and area.</summary>
-    public Task<List<string>> HandledBy(string personId, CancellationToken stop) =>
-        OfAllKinds().Where(track => track.Handlers.Contains(personId)).Select(track => track.Id).ToListAsync(stop);
+    public Task<List<string>> HandledBy(string personId, CancellationToken ct) =>
+        OfAllKinds().Where(track => track.Handlers.Contains(personId)).Select(track => track.Id).ToListAsync(ct);
 
     private IQueryable<OfCase> OfAllKinds()
     {
@@ -90,7 +90,7 @@ internal sealed class SideTracks(MattersDb db, IEnumerable<TrackKind> kinds)
     public async Task<Refusal?> Served(CaseWork work, Paper paper, DateOnly on)
     {
         var name = new TrackName(paper.OwnerType, paper.OwnerId);
-        return KindOf(name).Served is { } tell ? await tell(work, (await Find(name, work.Stop))!, new(paper, on)) : null;
+        return KindOf(name).Served is { } tell ? await tell(work, (await Find(name, work.Cancellation))!, new(paper, on)) : null;
     }
 
     private sealed record OfCase(string Id, string CaseId, string Handlers);

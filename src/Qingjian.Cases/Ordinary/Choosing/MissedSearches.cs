@@ -39,10 +39,10 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
     }
 
     /// <summary>The most frequent first; without those that find a cause by now.</summary>
-    public async Task<IReadOnlyList<MissedWords>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<MissedWords>> Read(CancellationToken ct)
     {
         var since = Since;
-        var rows = await db.Set<MissedSearch>().AsNoTracking().Where(each => each.At >= since).ToListAsync(stop);
+        var rows = await db.Set<MissedSearch>().AsNoTracking().Where(each => each.At >= since).ToListAsync(ct);
         return
         [
             .. rows.GroupBy(each => each.Words, (words, same) => new MissedWords(words, same.Count(), same.Max(each => each.At)))
@@ -53,21 +53,21 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
     }
 
     /// <summary>Forgets some words with the caller's next commit.</summary>
-    public async Task Clear(IReadOnlyList<string> words, CancellationToken stop) =>
-        db.RemoveRange(await db.Set<MissedSearch>().Where(each => words.Contains(each.Words)).ToListAsync(stop));
+    public async Task Clear(IReadOnlyList<string> words, CancellationToken ct) =>
+        db.RemoveRange(await db.Set<MissedSearch>().Where(each => words.Contains(each.Words)).ToListAsync(ct));
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var since = Since;
-        await db.Set<MissedSearch>().Where(each => each.At < since).ExecuteDeleteAsync(stop);
+        await db.Set<MissedSearch>().Where(each => each.At < since).ExecuteDeleteAsync(ct);
     }
 
     private bool Finds(string words) => book.Causes(db.Today).Search(words, "", db.Today).Count > 0;
 
-    private async Task Keep(string typed, CancellationToken stop)
+    private async Task Keep(string typed, CancellationToken ct)
     {
         var words = Typed.Narrow(Typed.Line(typed));
-        if (words.Length is < 2 or > Longest || LongNumber.IsMatch(words) || Finds(words) || await db.Set<MissedSearch>().CountAsync(stop) >= Most)
+        if (words.Length is < 2 or > Longest || LongNumber.IsMatch(words) || Finds(words) || await db.Set<MissedSearch>().CountAsync(ct) >= Most)
             return;
         db.Add(
             new MissedSearch
@@ -77,21 +77,21 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
                 At = db.Now,
             }
         );
-        await db.Commit(new Act("cause.search.missed", "list", "missed-searches", "检索案由，没有找到"), stop);
+        await db.Commit(new Act("cause.search.missed", "list", "missed-searches", "检索案由，没有找到"), ct);
     }
 
-    private static async Task<NoContent> Note(Request request, MissedSearches missed, CancellationToken stop)
+    private static async Task<NoContent> Note(Request request, MissedSearches missed, CancellationToken ct)
     {
-        await missed.Keep(request.Words, stop);
+        await missed.Keep(request.Words, ct);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Ok<Answer>> List(MissedSearches missed, CancellationToken stop) => TypedResults.Ok(new Answer(await missed.Read(stop), KeptDays));
+    private static async Task<Ok<Answer>> List(MissedSearches missed, CancellationToken ct) => TypedResults.Ok(new Answer(await missed.Read(ct), KeptDays));
 
-    private static async Task<NoContent> Dismiss(Request request, MissedSearches missed, MattersDb db, CancellationToken stop)
+    private static async Task<NoContent> Dismiss(Request request, MissedSearches missed, MattersDb db, CancellationToken ct)
     {
-        await missed.Clear([request.Words], stop);
-        await db.Commit(new Act("cause.search.clear", "list", "missed-searches", "清除没有找到案由的检索词"), stop);
+        await missed.Clear([request.Words], ct);
+        await db.Commit(new Act("cause.search.clear", "list", "missed-searches", "清除没有找到案由的检索词"), ct);
         return TypedResults.NoContent();
     }
 }

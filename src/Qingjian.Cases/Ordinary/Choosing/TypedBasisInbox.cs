@@ -9,7 +9,7 @@ internal sealed class TypedBasisInbox(MattersDb db, Rulebook book) : IInboxSourc
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules))
             return InboxSlice.Empty;
@@ -23,7 +23,7 @@ internal sealed class TypedBasisInbox(MattersDb db, Rulebook book) : IInboxSourc
                 file.Law,
                 file.Further,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var typed = cases
             .SelectMany(file => file.Further.Select(one => one.Law).Prepend(file.Law).OfType<LawChoice>(), (file, basis) => (File: file, Basis: basis))
             .Where(each => each.Basis.Chosen.Code == TypedBasis.Code)

@@ -64,7 +64,7 @@ internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        var debt = (await debts.Of(file, work.Today, work.Stop))!;
+        var debt = (await debts.Of(file, work.Today, work.Cancellation))!;
         var names = await PaperNames.Of(work);
         var paper = await work.Issue("DOC40", _ => EnforcementPapers.CourtApplication(file, names, debt, request.Court.Trim(), work.Limits, work.Today));
         file.Execution = file.Execution! with { AppliedToCourtOn = work.Today, CourtPaperId = paper.Id, Court = request.Court.Trim() };
@@ -77,7 +77,7 @@ internal sealed class ApplyToCourt(CaseOffice office, Debts debts, Rulebook book
         return null;
     }
 
-    private async Task<IReadOnlyList<DeadlineInstance>> Clocks(CaseWork work) => await work.Once(() => debts.ClocksOf(work.Case, work.Stop));
+    private async Task<IReadOnlyList<DeadlineInstance>> Clocks(CaseWork work) => await work.Once(() => debts.ClocksOf(work.Case, work.Cancellation));
 
     private async Task<string?> Late(CaseWork work)
     {

@@ -6,12 +6,12 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>The papers of an archived case and of its sub-procedures are neither stamped nor signed any more (办法30 art 80).</summary>
 internal sealed class ArchivedPapers(MattersDb db, SideTracks tracks) : IArchivedPapers
 {
-    public async Task<bool> Hold(Paper paper, CancellationToken stop)
+    public async Task<bool> Hold(Paper paper, CancellationToken ct)
     {
-        var id = paper.OwnerType == "case" ? paper.OwnerId : (await tracks.Find(new(paper.OwnerType, paper.OwnerId), stop))?.CaseId;
+        var id = paper.OwnerType == "case" ? paper.OwnerId : (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId;
         return id is not null
-            && await db.Set<Case>().Where(file => file.Id == id).Select(file => file.Closing).SingleOrDefaultAsync(stop) is { Archived: not null }
+            && await db.Set<Case>().Where(file => file.Id == id).Select(file => file.Closing).SingleOrDefaultAsync(ct) is { Archived: not null }
             // A review or a transfer may still issue papers afterwards.
-            && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.archive" && step.At >= paper.IssuedAt, stop);
+            && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.archive" && step.At >= paper.IssuedAt, ct);
     }
 }

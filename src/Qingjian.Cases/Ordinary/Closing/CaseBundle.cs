@@ -9,17 +9,17 @@ internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle
 {
     public string ObjectType => "case";
 
-    public async Task<BundleRequest?> Gather(string id, CancellationToken stop)
+    public async Task<BundleRequest?> Gather(string id, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
             return null;
         var visits = new List<BundleRequest>();
         foreach (var record in file.Visits.Select(visit => visit.InspectionId).Prepend(file.InspectionId).OfType<string>())
-            if (await inspections.Gather(record, stop) is { } visit)
+            if (await inspections.Gather(record, ct) is { } visit)
                 visits.Add(visit);
-        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id && e.FileId != null).ToListAsync(stop);
-        var stored = await files.FindNamed(evidence.ConvertAll(e => e.FileId!), stop);
-        var entered = await files.EnteredBy([(ObjectType, id), .. file.Companions().Select(track => (track.Type, track.Id))], stop);
+        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id && e.FileId != null).ToListAsync(ct);
+        var stored = await files.FindNamed(evidence.ConvertAll(e => e.FileId!), ct);
+        var entered = await files.EnteredBy([(ObjectType, id), .. file.Companions().Select(track => (track.Type, track.Id))], ct);
         List<string?> handedIn =
         [
             .. entered.Select(each => each.File.Id),
@@ -27,7 +27,7 @@ internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle
             file.Defence?.WaiverFileId,
             file.Defence?.HearingWaiverFileId,
         ];
-        var papers = await db.IssuedPapers([.. file.Owners(), file.ClueId], stop);
+        var papers = await db.IssuedPapers([.. file.Owners(), file.ClueId], ct);
 
         List<EvidenceObject> further = [new("clue", file.ClueId), .. file.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
         if (file.OrderId is { } order)

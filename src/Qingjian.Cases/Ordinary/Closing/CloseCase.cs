@@ -35,13 +35,13 @@ internal sealed class CloseCase(CaseOffice office, Debts debts, ICrimeHints hint
     {
         var (file, closing) = (work.Case, work.Case.Closing!);
         var owners = file.Owners();
-        var papers = await work.Db.Set<Paper>().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(work.Stop);
+        var papers = await work.Db.Set<Paper>().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(work.Cancellation);
         var tracks = await work.Tracks();
         var paper = await work.Issue("DOC41", _ => ClosingApproval.Blocks(file, papers, tracks, work.Caller.Name, work.Today));
         file.Closing = closing with { PaperId = paper.Id, ApprovedByName = work.Caller.Name, On = work.Today };
         if ((await EndTasks(work) ?? await CaseProblems.Submit(work)) is { } open)
             return open;
-        await work.Clocks.Close(file.Id, work.Today, "已结案", work.Stop);
+        await work.Clocks.Close(file.Id, work.Today, "已结案", work.Cancellation);
         work.Act.Tell(new CaseClosed(file.Id, file.Number, file.Division, work.Today));
         var outcome =
             file.Decision is { } decision ? $"{decision.Number}，{CaseText.PenaltyLine(decision.Penalty)}"
@@ -60,7 +60,7 @@ internal sealed class CloseCase(CaseOffice office, Debts debts, ICrimeHints hint
         var tasks = work.Db.Tasks.Where(task =>
             (visited.Contains(task.Id) || asked.Contains(task.Id)) && (task.State == TaskState.Feedback || task.State == TaskState.Verified)
         );
-        foreach (var task in await tasks.ToListAsync(work.Stop))
+        foreach (var task in await tasks.ToListAsync(work.Cancellation))
             if (await work.Along<FieldTask, EndTaskWithCase, EndTaskWithCase.CaseClosed>(task, new(work.Case.Number)) is { } why)
                 return why;
         return null;

@@ -40,7 +40,7 @@ internal static class ClosingGrounds
                 $"{Article}第六项",
                 async it =>
                     it.Case is { State: CaseState.Revoked, Undone: [.., { PaperId: { } id }] }
-                    && (await it.Db.Set<Paper>().SingleAsync(paper => paper.Id == id, it.Stop)).Service is null,
+                    && (await it.Db.Set<Paper>().SingleAsync(paper => paper.Id == id, it.Cancellation)).Service is null,
                 "撤销决定书尚未送达，请送达后再结案。"
             ),
         ];
@@ -93,7 +93,7 @@ internal static class ClosingGrounds
             ),
         ];
 
-    private static Task<FineBalance> Balance(CaseWork work, Debts debts) => work.Once(async () => (await debts.Book(work.Case, work.Stop)).On(work.Today));
+    private static Task<FineBalance> Balance(CaseWork work, Debts debts) => work.Once(async () => (await debts.Book(work.Case, work.Cancellation)).On(work.Today));
 
     /// <summary>Those that the file bears out, in their order.</summary>
     public static IReadOnlyList<string> Fitting(Case file, FineBalance balance, IReadOnlyList<SideTrack> tracks) =>

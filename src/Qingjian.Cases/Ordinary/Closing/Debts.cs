@@ -28,14 +28,14 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
         Contesting = ["review_apply", "litigation"];
 
     /// <summary>What is still owed today, with the late fee.</summary>
-    public async Task<Money> Owed(CaseWork work) => (await Of(work.Case, work.Today, work.Stop))?.Total ?? Money.Zero;
+    public async Task<Money> Owed(CaseWork work) => (await Of(work.Case, work.Today, work.Cancellation))?.Total ?? Money.Zero;
 
     /// <summary>The debt at the end of a day, or null for a case that imposes no money yet.</summary>
-    public async Task<Debt?> Of(Case file, DateOnly on, CancellationToken stop)
+    public async Task<Debt?> Of(Case file, DateOnly on, CancellationToken ct)
     {
         if (OwedFrom(file) is null)
             return null;
-        var all = await ClocksOf(file, stop);
+        var all = await ClocksOf(file, ct);
         var account = AccountOf(file, all)!;
         var (left, parts) = (account.Left(on), account.Parts(on));
         var pay = PayClock(file, all);
@@ -59,10 +59,10 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     }
 
     /// <summary>The account of the decision that stands; null where it imposes no money yet.</summary>
-    public async Task<FineAccount?> Account(Case file, CancellationToken stop) => OwedFrom(file) is null ? null : AccountOf(file, await ClocksOf(file, stop));
+    public async Task<FineAccount?> Account(Case file, CancellationToken ct) => OwedFrom(file) is null ? null : AccountOf(file, await ClocksOf(file, ct));
 
     /// <summary>All money of a case, that of earlier decisions too.</summary>
-    public async Task<FineBook> Book(Case file, CancellationToken stop) => BookOf(file, await ClocksOf(file, stop));
+    public async Task<FineBook> Book(Case file, CancellationToken ct) => BookOf(file, await ClocksOf(file, ct));
 
     /// <summary>The same from clocks at hand.</summary>
     public FineBook BookOf(Case file, IReadOnlyList<DeadlineInstance> all) =>
@@ -78,29 +78,29 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
     {
         var file = work.Case;
         file.Decision = file.Decision! with { ReceivedOn = received };
-        await clocks.End(file.Id, "service", received, "已送达", work.Stop);
+        await clocks.End(file.Id, "service", received, "已送达", work.Cancellation);
         string[] keys = [.. file.Decision.Penalty is { Fine: null, Confiscated: null } ? [] : Paying, .. contestable ? Contesting : []];
         foreach (var key in keys)
-            await clocks.Start(file.ClockOwner(), key, received, paperId, printedOn, work.Stop);
+            await clocks.Start(file.ClockOwner(), key, received, paperId, printedOn, work.Cancellation);
         await Settle(work);
     }
 
     /// <summary>After an act that bears on money: what is paid stops its clock, the time to ask the court follows, and so does the ledger.</summary>
     public async Task Settle(CaseWork work)
     {
-        var (file, all) = (work.Case, await ClocksOf(work.Case, work.Stop));
+        var (file, all) = (work.Case, await ClocksOf(work.Case, work.Cancellation));
         var account = AccountOf(file, all);
         if (account is not null)
             EndPaid(work, account, all);
         window.Keep(work, all, owed: account?.Left(work.Today).Total > Money.Zero);
-        await ledger.Post(DebtorOf(file, file.Version + 1), BookOf(file, all), work.Stop);
-        file.Watch(await clocks.Running(file.Id, work.Stop));
+        await ledger.Post(DebtorOf(file, file.Version + 1), BookOf(file, all), work.Cancellation);
+        file.Watch(await clocks.Running(file.Id, work.Cancellation));
     }
 
     /// <summary>Every clock of the case, oldest first, as the pending change leaves them.</summary>
-    public async Task<IReadOnlyList<DeadlineInstance>> ClocksOf(Case file, CancellationToken stop)
+    public async Task<IReadOnlyList<DeadlineInstance>> ClocksOf(Case file, CancellationToken ct)
     {
-        await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == file.Id).LoadAsync(stop);
+        await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == file.Id).LoadAsync(ct);
         return [.. db.Set<DeadlineInstance>().Local.Where(clock => clock.OwnerId == file.Id).OrderBy(clock => clock.Position).ThenBy(clock => clock.OpenedAt)];
     }
 

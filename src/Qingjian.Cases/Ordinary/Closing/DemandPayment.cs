@@ -26,7 +26,7 @@ internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<
                 "当事人申请了延期（分期）缴纳，请先答复再催告。"
             ),
             new("not-due", "缴款期限已经届满", "行政处罚法第七十二条", async it =>
-                (CourtWindow.DeferredUntil(it.Case, await debts.ClocksOf(it.Case, it.Stop)) ?? (await debts.Of(it.Case, it.Today, it.Stop))!.DueOn) is var due
+                (CourtWindow.DeferredUntil(it.Case, await debts.ClocksOf(it.Case, it.Cancellation)) ?? (await debts.Of(it.Case, it.Today, it.Cancellation))!.DueOn) is var due
                 && !(it.Today > due)
                     ? $"缴款期限{(due is { } day ? $"至{BeijingTime.InChinese(day)}" : "尚未确定")}，期满未缴的才能催告。"
                     : null
@@ -36,7 +36,7 @@ internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<
     protected override async Task<Refusal?> Do(CaseWork work, Plain request)
     {
         var file = work.Case;
-        var debt = (await debts.Of(file, work.Today, work.Stop))!;
+        var debt = (await debts.Of(file, work.Today, work.Cancellation))!;
         if (await work.VoidUnserved("已重新催告", "DOC39") is { } unvoided)
             return unvoided;
         var names = await PaperNames.Of(work);
@@ -48,5 +48,5 @@ internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<
 
     private static async Task<bool> Demanded(CaseWork work) =>
         work.Case is { State: CaseState.Demanded, Execution.DemandPaperId: { } id }
-        && await work.Db.Set<Paper>().AnyAsync(paper => paper.Id == id && paper.CancelledReason == null, work.Stop);
+        && await work.Db.Set<Paper>().AnyAsync(paper => paper.Id == id && paper.CancelledReason == null, work.Cancellation);
 }

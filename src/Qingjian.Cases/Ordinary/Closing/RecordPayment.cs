@@ -36,9 +36,9 @@ internal sealed class RecordPayment(CaseOffice office, Debts debts, IReceipts re
         {
             Confiscated = request.Confiscated ?? Money.Zero,
         };
-        if (PaymentGuard.Fault((await debts.Account(file, work.Stop))!, payment, work.Today) is { } why)
+        if (PaymentGuard.Fault((await debts.Account(file, work.Cancellation))!, payment, work.Today) is { } why)
             return why;
-        if (await receipts.Claim(payment.ReceiptNo, file.Id, "receiptNo", work.Stop) is { } twice)
+        if (await receipts.Claim(payment.ReceiptNo, file.Id, "receiptNo", work.Cancellation) is { } twice)
             return twice;
         file.Execution = (file.Execution ?? new([])) with { Payments = [.. file.Execution?.Payments ?? [], payment] };
         if (file.State == CaseState.Served)

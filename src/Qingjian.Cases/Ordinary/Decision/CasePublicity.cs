@@ -9,20 +9,20 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Answers those who post notices, repair credit and report to the credit platforms.</summary>
 internal sealed class CasePublicity(MattersDb db, Desk<Case> desk, Debts debts, SideTracks tracks, Clocks clocks, IStandIns standIns) : ICasePublicity
 {
-    public async Task NoteUnpublished(string caseId, string? why, CancellationToken stop)
+    public async Task NoteUnpublished(string caseId, string? why, CancellationToken ct)
     {
-        if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, stop) is not { } file || file.Unpublished == why)
+        if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } file || file.Unpublished == why)
             return;
         file.Unpublished = why;
-        await desk.Commit(file, desk.BeginChange(file, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", stop));
+        await desk.Commit(file, desk.BeginChange(file, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", ct));
     }
 
     // The row of the case is left alone: whoever has its page open is not made to look again.
-    public async Task NoteDue(string caseId, PublicityDue due, CancellationToken stop)
+    public async Task NoteDue(string caseId, PublicityDue due, CancellationToken ct)
     {
-        if (await Find(caseId, stop) is not { } file)
+        if (await Find(caseId, ct) is not { } file)
             return;
-        var running = await clocks.Running(caseId, stop);
+        var running = await clocks.Running(caseId, ct);
         var moved = false;
         foreach (var (key, from) in new[] { ("disclosure", due.PublishFrom), ("disclosure_withdraw", due.WithdrawFrom) })
         {
@@ -31,40 +31,40 @@ internal sealed class CasePublicity(MattersDb db, Desk<Case> desk, Debts debts, 
             if (from is null)
                 clock?.End(due.On, due.Result, db.Now);
             else if (clock is null)
-                await clocks.Start(file.ClockOwner(), key, from.Value, due.PaperId, null, stop);
+                await clocks.Start(file.ClockOwner(), key, from.Value, due.PaperId, null, ct);
         }
         if (moved)
-            await db.Commit(new Act("deadline.publicity", "deadline", due.PaperId, $"决定{due.Result}，更新公开、撤回的期限"), stop);
+            await db.Commit(new Act("deadline.publicity", "deadline", due.PaperId, $"决定{due.Result}，更新公开、撤回的期限"), ct);
     }
 
-    public async Task<Performance?> Performed(string caseId, CancellationToken stop)
+    public async Task<Performance?> Performed(string caseId, CancellationToken ct)
     {
-        if (await Find(caseId, stop) is not { Decision: { } decision } file)
+        if (await Find(caseId, ct) is not { Decision: { } decision } file)
             return null;
-        var debt = await debts.Of(file, db.Today, stop);
+        var debt = await debts.Of(file, db.Today, ct);
         return new(
             decision.ReceivedOn is not null,
             debt?.Total ?? decision.Penalty.Fine ?? Money.Zero,
             file.Rectification is { } order ? order.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped : null,
-            [.. (await tracks.Of(file, stop)).Select(track => track.BeforeClosing()).OfType<string>()]
+            [.. (await tracks.Of(file, ct)).Select(track => track.BeforeClosing()).OfType<string>()]
         );
     }
 
-    public async Task<string?> IdentityNumber(string caseId, CancellationToken stop) =>
-        await Find(caseId, stop) is { Party: { Kind: PartyKind.Person } person } ? person.CreditCode : null;
+    public async Task<string?> IdentityNumber(string caseId, CancellationToken ct) =>
+        await Find(caseId, ct) is { Party: { Kind: PartyKind.Person } person } ? person.CreditCode : null;
 
-    public async Task<CaseInPublic?> Announceable(string caseId, CancellationToken stop)
+    public async Task<CaseInPublic?> Announceable(string caseId, CancellationToken ct)
     {
-        if (await Find(caseId, stop) is not { } file)
+        if (await Find(caseId, ct) is not { } file)
             return null;
         var owners = file.Owners();
         var papers = await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => owners.Contains(p.OwnerId) && p.ForParty && p.CancelledReason == null)
             .OldestFirst()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var ids = papers.ConvertAll(p => p.Id);
-        var announced = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.PublishedOn, stop);
+        var announced = await db.Set<Announcement>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.PublishedOn, ct);
         var hearing = file.Hearing is { RecordedAt: null, Secret: null } set && papers.Exists(p => p.Id == set.NoticePaperId) ? set : null;
         return new(
             file.Division,
@@ -88,6 +88,6 @@ internal sealed class CasePublicity(MattersDb db, Desk<Case> desk, Debts debts, 
     private string Gist(Case file, Paper paper) =>
         string.Concat(ServicePapers.Gist(file, paper, clocks.Limits(paper.PrintedOn))).Replace(PartyAddress.Either, file.Party.You(), StringComparison.Ordinal);
 
-    private async Task<Case?> Find(string caseId, CancellationToken stop) =>
-        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, stop) ?? await standIns.Find(caseId, stop);
+    private async Task<Case?> Find(string caseId, CancellationToken ct) =>
+        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
 }

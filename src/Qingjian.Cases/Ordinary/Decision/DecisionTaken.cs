@@ -12,7 +12,7 @@ internal static class DecisionTaken
         (file.PublishedOn, file.Unpublished) = (null, null);
         await CaseGround.Decided(work, decision);
         await work.EndWindow("已作出决定");
-        await work.Clocks.End(file.Id, "decision", work.Today, "已作出决定", work.Stop);
+        await work.Clocks.End(file.Id, "decision", work.Today, "已作出决定", work.Cancellation);
         await work.Start("service", work.Today, work.Paper);
         work.Act.Tell(new CaseDecided(file.Id, decision.PaperId, decision.Number, file.Division, file.EnterpriseId, decision.On, decision.NoPenalty));
     }

@@ -7,9 +7,9 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Answers the publication desk.</summary>
 internal sealed class Decisions(MattersDb db, Desk<Case> desk, Rulebook book, IStandIns standIns) : IDecisions
 {
-    public async Task<DecisionText?> Find(string caseId, CancellationToken stop)
+    public async Task<DecisionText?> Find(string caseId, CancellationToken ct)
     {
-        var file = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, stop) ?? await standIns.Find(caseId, stop);
+        var file = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
         if (file is not { Decision: { } decision })
             return null;
         var organisation = file.Party.Kind == PartyKind.Organisation;
@@ -35,7 +35,7 @@ internal sealed class Decisions(MattersDb db, Desk<Case> desk, Rulebook book, IS
             file.Agency.Name,
             decision.On,
             file.Division,
-            await Others(file, stop)
+            await Others(file, ct)
         )
         {
             EnterpriseId = file.EnterpriseId,
@@ -71,12 +71,12 @@ internal sealed class Decisions(MattersDb db, Desk<Case> desk, Rulebook book, IS
             yield return other;
     }
 
-    public async Task NotePublished(string caseId, DateOnly? publishedOn, string byName, CancellationToken stop)
+    public async Task NotePublished(string caseId, DateOnly? publishedOn, string byName, CancellationToken ct)
     {
-        if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, stop) is not { } file || file.PublishedOn == publishedOn)
+        if (await db.Set<Case>().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } file || file.PublishedOn == publishedOn)
             return;
         file.PublishedOn = publishedOn;
-        var work = desk.BeginChange(file, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{Late(file)}）", stop);
+        var work = desk.BeginChange(file, "published", $"{(publishedOn is null ? "决定书撤回公开" : "决定书已公开")}（{byName}{Late(file)}）", ct);
         work.Act.Enter("publish", new { caseId, publishedOn });
         await desk.Commit(file, work);
     }
@@ -89,7 +89,7 @@ internal sealed class Decisions(MattersDb db, Desk<Case> desk, Rulebook book, IS
             : "";
 
     // Everybody the file knows by name who is neither the party nor its representative.
-    private async Task<IReadOnlyList<string>> Others(Case file, CancellationToken stop)
+    private async Task<IReadOnlyList<string>> Others(Case file, CancellationToken ct)
     {
         var names = new List<string>();
         names.AddRange(file.Roles.Select(r => r.Name));
@@ -99,7 +99,7 @@ internal sealed class Decisions(MattersDb db, Desk<Case> desk, Rulebook book, IS
         names.AddRange(file.Defence?.Agents.Select(agent => agent.Name) ?? []);
         if (file.Defence?.StatedByName is { } stated)
             names.Add(stated);
-        foreach (var record in await db.Inspections.AsNoTracking().Where(i => i.ThreadId == file.ThreadId).ToListAsync(stop))
+        foreach (var record in await db.Inspections.AsNoTracking().Where(i => i.ThreadId == file.ThreadId).ToListAsync(ct))
         {
             names.AddRange(record.Crew.Select(c => c.Name));
             names.Add(record.Content.SiteContact);
@@ -107,8 +107,8 @@ internal sealed class Decisions(MattersDb db, Desk<Case> desk, Rulebook book, IS
             names.AddRange(record.Signatures.Select(s => s.Name));
             names.AddRange(record.Signatures.Select(s => s.Witness ?? ""));
         }
-        names.AddRange((await db.Set<CaseInterview>().AsNoTracking().Where(each => each.CaseId == file.Id).ToListAsync(stop)).Select(each => each.Text.Person));
-        names.AddRange(await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == file.Id).Select(e => e.AddedByName).ToListAsync(stop));
+        names.AddRange((await db.Set<CaseInterview>().AsNoTracking().Where(each => each.CaseId == file.Id).ToListAsync(ct)).Select(each => each.Text.Person));
+        names.AddRange(await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == file.Id).Select(e => e.AddedByName).ToListAsync(ct));
         return [.. names.Select(n => n.Trim()).Where(n => n.Length >= 2 && n != file.Party.Name && n != file.Party.LegalRepresentative).Distinct()];
     }
 }

@@ -82,7 +82,7 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
             approver = "负责人集体讨论";
         }
         var asked = file.Extension is { Open: true } waiting ? waiting.On : work.Today;
-        if (await work.Clocks.Extend(file.Id, "decision", approver, reason, asked, work.Stop) is { } refused)
+        if (await work.Clocks.Extend(file.Id, "decision", approver, reason, asked, work.Cancellation) is { } refused)
             return refused;
         Answer(work, "同意延期", reason);
         work.Say($"延长办案期限{next.LimitInChinese}，由{was}延至{clock.Shown}");
@@ -108,7 +108,7 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
     ];
 
     /// <summary>The running time to decide.</summary>
-    public static Task<DeadlineInstance?> Clock(CaseWork work) => work.Clocks.Running(work.Case.Id, "decision", work.Stop);
+    public static Task<DeadlineInstance?> Clock(CaseWork work) => work.Clocks.Running(work.Case.Id, "decision", work.Cancellation);
 
     private static ExtensionRule? Next(CaseWork work, DeadlineInstance clock) =>
         work.Clocks.LimitOf(clock).Extensions.FirstOrDefault(each => each.Step == clock.Extensions.Count + 1);

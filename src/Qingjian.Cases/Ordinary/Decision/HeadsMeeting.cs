@@ -58,9 +58,9 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
         ];
 
     /// <summary>The heads who may vote on a case, whether they have an account or not; those of its own agency first.</summary>
-    public async Task<IReadOnlyList<PersonCard>> Eligible(Case file, IReadOnlyList<Caller> posts, DateOnly day, CancellationToken stop) =>
+    public async Task<IReadOnlyList<PersonCard>> Eligible(Case file, IReadOnlyList<Caller> posts, DateOnly day, CancellationToken ct) =>
         [
-            .. from person in await people.Colleagues(file.Division, stop)
+            .. from person in await people.Colleagues(file.Division, ct)
             where heads.Include(person, day) || posts.Any(post => post.Role == Role.BureauLeader && post.PersonId == person.PersonId)
             where Covers(person, file) && CaseSeparation.Check(file.Roles, person.PersonId, CaseRoleKind.Voter) is null
             orderby person.Organisation.Id != file.Agency.Id
@@ -73,10 +73,10 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
     /// <summary>A discussion as held, with its record (DOC24) issued; the voters are entered and may not have investigated.</summary>
     public async Task<Outcome<Discussion>> Held(CaseWork work, DiscussCase.Request request, string proposed)
     {
-        var (voters, leaders) = (new List<Voter>(), (await officials.Posts(work.Stop)).Where(each => each.Role == Role.BureauLeader).ToList());
+        var (voters, leaders) = (new List<Voter>(), (await officials.Posts(work.Cancellation)).Where(each => each.Role == Role.BureauLeader).ToList());
         foreach (var given in request.Votes.DistinctBy(v => v.PersonId))
         {
-            if (await people.Person(given.PersonId, work.Stop) is not { } person)
+            if (await people.Person(given.PersonId, work.Cancellation) is not { } person)
                 return Refusal.OfField("no-person", "votes", "没有找到参加讨论的人员，请重新选择。");
             voters.Add(new(person, leaders.Find(each => each.PersonId == person.PersonId)?.PostTitle, given));
         }

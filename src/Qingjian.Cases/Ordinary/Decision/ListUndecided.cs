@@ -15,7 +15,7 @@ internal static class ListUndecided
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapGet("/api/workbench/cases", Handle).WithTags("工作台").Requires(Duty.ReadCases).WithSummary("已立案、还没有作出决定的案件");
 
-    private static async Task<Ok<Undecided>> Handle(MattersDb db, CancellationToken stop, bool mine = false)
+    private static async Task<Ok<Undecided>> Handle(MattersDb db, CancellationToken ct, bool mine = false)
     {
         var toDecide = db.Set<DeadlineInstance>().Where(clock => clock.OwnerType == "case" && clock.Key == "decision" && clock.DoneOn == null);
         var undecided = db.Set<Case>()
@@ -32,7 +32,7 @@ internal static class ListUndecided
                 DueOn = toDecide.Where(clock => clock.OwnerId == file.Id).Min(clock => clock.DueOn) ?? file.WorkDueOn,
                 file.Party,
             });
-        var rows = await db.Shared("undecided cases", () => undecided.ToListAsync(stop), stop);
+        var rows = await db.Shared("undecided cases", () => undecided.ToListAsync(ct), ct);
         var lines = (
             from row in rows
             let officers = row.Roles.FindAll(role => role.Role == CaseRoleKind.Investigator)

@@ -71,7 +71,7 @@ internal sealed class PauseDecision(CaseOffice office) : ActOnCase<PauseDecision
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var (file, code, word) = (work.Case, CodeOf(request.Ground), request.Ground.InChinese());
-        if (await work.Clocks.Pause(file.Id, "decision", request.From, request.Until?.AddDays(1), code, word, work.Stop) is { } why)
+        if (await work.Clocks.Pause(file.Id, "decision", request.From, request.Until?.AddDays(1), code, word, work.Cancellation) is { } why)
             return why;
         work.Say(
             $"{word}不计入办案期限：{BeijingTime.InChinese(request.From)}起{(request.Until is { } last ? $"至{BeijingTime.InChinese(last)}" : "")}",

@@ -36,13 +36,13 @@ internal sealed class ResumeDecision(CaseOffice office) : ActOnCase<ResumeDecisi
     {
         var (code, word) = (PauseDecision.CodeOf(request.Ground), request.Ground.InChinese());
         work.Say($"{word}于{BeijingTime.InChinese(request.Until)}结束，办案期限继续计算");
-        return await work.Clocks.Resume(work.Case.Id, "decision", request.Until.AddDays(1), code, work.Stop);
+        return await work.Clocks.Resume(work.Case.Id, "decision", request.Until.AddDays(1), code, work.Cancellation);
     }
 
     private static async Task<List<PausedDays>> Open(CaseWork work)
     {
         var codes = Enum.GetValues<TimeNotCounted>().Select(PauseDecision.CodeOf);
-        return (await work.Clocks.Running(work.Case.Id, "decision", work.Stop))?.Pauses.FindAll(pause =>
+        return (await work.Clocks.Running(work.Case.Id, "decision", work.Cancellation))?.Pauses.FindAll(pause =>
             pause.Until is null && codes.Contains(pause.ReasonCode)
         )
             ?? [];

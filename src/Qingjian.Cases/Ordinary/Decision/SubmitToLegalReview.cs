@@ -7,7 +7,7 @@ internal sealed class SubmitToLegalReview(CaseOffice office) : ActOnCase<Plain>(
     protected override async Task<bool> Useful(CaseWork work) =>
         work.Case.State != CaseState.Collective
         || (CaseGuards.LegalReviewNeeded(work.Case) is not null && !work.Case.LegalReviewStands())
-        || await Doubts.Unreviewed(work.Db, work.Case, work.Stop) is not null;
+        || await Doubts.Unreviewed(work.Db, work.Case, work.Cancellation) is not null;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Reviewed.When(it => it.Case.Notice is null), CaseRules.BasisCurrent];
 

@@ -86,19 +86,19 @@ internal sealed partial class CaseOrigin(
     private const int MostSuggested = 5;
     private static readonly Func<Clue, bool> IsHearsay = Clue.IsHearsay.Compile();
 
-    public Task<CaseDraft> Draft(Clue clue, CancellationToken stop) => Draft(clue, [], stop);
+    public Task<CaseDraft> Draft(Clue clue, CancellationToken ct) => Draft(clue, [], ct);
 
     /// <summary>The draft of a clue together with others on the same matter, whose days and words it takes in.</summary>
-    public Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, CancellationToken stop) => Draft(clue, along, null, stop);
+    public Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, CancellationToken ct) => Draft(clue, along, null, ct);
 
     /// <summary>The same with the last Beijing day of the act as an officer gives it; null takes that of the clues.</summary>
-    public async Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, DateOnly? actTo, CancellationToken stop)
+    public async Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, DateOnly? actTo, CancellationToken ct)
     {
         List<Clue> all = [.. along.Prepend(clue).OrderBy(each => each.FactFrom ?? each.FoundAt)];
-        var record = await Record(clue, stop);
-        var order = await Order(record, stop);
+        var record = await Record(clue, ct);
+        var order = await Order(record, ct);
         var ordered = order is null ? null : OrderWording.RowOf(order, book);
-        var (party, partyFrom) = await Entered(clue, record, order, stop);
+        var (party, partyFrom) = await Entered(clue, record, order, ct);
         var found = BeijingTime.DayOf(clue.FoundAt);
         // The day of a complaint is no day of the act.
         var first = all.Min(each =>
@@ -113,7 +113,7 @@ internal sealed partial class CaseOrigin(
         var impressions = await db.Set<Sighting>()
             .Where(each => ids.Contains(each.ClueId!) && (recorded || each.ByGridWorker))
             .Select(each => each.ClueId)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // The suspicion of a model or a tracing gives way to the record too, and tables that disagree establish nothing.
         var established = all.FindAll(each =>
             each is { SourceCode: not "public_complaint", SourceSubcode: not ("grid" or Clue.CrossChecked) }
@@ -126,7 +126,7 @@ internal sealed partial class CaseOrigin(
             clue.Number,
             clue.SourceCode,
             found,
-            await agencies.For(clue.Division, stop),
+            await agencies.For(clue.Division, ct),
             party,
             record?.Content.Place is { Length: > 0 } place ? place : clue.Place,
             Discharge(clue) + Facts(established, record, dated: true),
@@ -139,7 +139,7 @@ internal sealed partial class CaseOrigin(
             [.. causes.Select(c => new CauseChoice(c.Code, c.Name, c.Element, c.PenaltyArticle, c.FineMin, c.FineMax, c.FineBasis, c.Trust.Word()))]
         )
         {
-            Branch = await Branch(clue.Division, stop),
+            Branch = await Branch(clue.Division, ct),
             OnSite = record?.Content is { SiteContact.Length: > 0 } met ? new(met.SiteContact, met.SiteContactIdentity) : null,
             VerdictCause = clue.VerdictIds.Count > 0 && clue.Element is "water" or "air" ? Exceeded(clue) : null,
             OrderedCause = ordered,
@@ -164,8 +164,8 @@ internal sealed partial class CaseOrigin(
     }
 
     /// <summary>The clues on the same matter that go into the one case: all, unless the officer leaves their days out.</summary>
-    public async Task<IReadOnlyList<Clue>> Along(Clue clue, DateOnly? from, DateOnly? to, CancellationToken stop) =>
-        (await db.ConfirmedWith(clue, stop)).FindAll(other => Within(other, from ?? DateOnly.MinValue, to ?? DateOnly.MaxValue));
+    public async Task<IReadOnlyList<Clue>> Along(Clue clue, DateOnly? from, DateOnly? to, CancellationToken ct) =>
+        (await db.ConfirmedWith(clue, ct)).FindAll(other => Within(other, from ?? DateOnly.MinValue, to ?? DateOnly.MaxValue));
 
     /// <summary>Whether a clue speaks of these Beijing days. One that names no days of its own does.</summary>
     private static bool Within(Clue clue, DateOnly from, DateOnly to) => LastDay(clue) is not { } last || (FirstDay(clue) <= to && last >= from);
@@ -176,9 +176,9 @@ internal sealed partial class CaseOrigin(
     private static DateOnly? LastDay(Clue clue) => clue.FactTo is { } last ? BeijingTime.DayOf(last.AddMilliseconds(-1)) : null;
 
     /// <summary>Record, photos, supervision record and clips of cameras as evidence rows of a new case.</summary>
-    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Clue clue, IReadOnlyList<Clue> along, Case file, CancellationToken stop)
+    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Clue clue, IReadOnlyList<Clue> along, Case file, CancellationToken ct)
     {
-        List<Piece> pieces = await Record(clue, stop) is { } record ? await Pieces(record, file, stop) : [];
+        List<Piece> pieces = await Record(clue, ct) is { } record ? await Pieces(record, file, ct) : [];
         foreach (var judged in along.Prepend(clue).Where(each => each.VerdictIds.Count > 0).OrderBy(FirstDay))
             pieces.Add(
                 new(
@@ -193,7 +193,7 @@ internal sealed partial class CaseOrigin(
                     judged.Content
                 )
             );
-        pieces.AddRange(await Clips(along.Prepend(clue), file, stop));
+        pieces.AddRange(await Clips(along.Prepend(clue), file, ct));
         pieces.AddRange(
             clue.FileIds.Select(
                 (id, at) =>
@@ -217,8 +217,8 @@ internal sealed partial class CaseOrigin(
     }
 
     /// <summary>The record of a further visit and its photos, numbered on from the pieces that the file has.</summary>
-    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Inspection record, Case file, int before, ProofPoint? point, CancellationToken stop) =>
-        Rows(await Pieces(record, file, stop), file, before, point);
+    public async Task<IReadOnlyList<CaseEvidence>> Evidence(Inspection record, Case file, int before, ProofPoint? point, CancellationToken ct) =>
+        Rows(await Pieces(record, file, ct), file, before, point);
 
     private sealed record Piece(
         EvidenceKind Kind,
@@ -236,12 +236,12 @@ internal sealed partial class CaseOrigin(
     }
 
     // Nobody may have watched a clip yet, so it is said to show a place at a time and no more.
-    private async Task<IEnumerable<Piece>> Clips(IEnumerable<Clue> clues, Case file, CancellationToken stop)
+    private async Task<IEnumerable<Piece>> Clips(IEnumerable<Clue> clues, Case file, CancellationToken ct)
     {
         List<KeptClip> kept = [];
         foreach (var clue in clues)
             if (clue is { OutletId: { } outlet, FactFrom: { } from, FactTo: { } until })
-                kept.AddRange(await clips.ForCase(outlet, from, until, stop));
+                kept.AddRange(await clips.ForCase(outlet, from, until, ct));
         return kept.DistinctBy(clip => clip.Sha256)
             .Select(clip => new Piece(
                 EvidenceKind.AudioVisual,
@@ -256,10 +256,10 @@ internal sealed partial class CaseOrigin(
             ));
     }
 
-    private async Task<List<Piece>> Pieces(Inspection record, Case file, CancellationToken stop)
+    private async Task<List<Piece>> Pieces(Inspection record, Case file, CancellationToken ct)
     {
-        var photos = await db.Photos(record.Id, stop);
-        var films = (await files.FindNamed([.. photos.Select(p => p.FileId)], stop))
+        var photos = await db.Photos(record.Id, ct);
+        var films = (await files.FindNamed([.. photos.Select(p => p.FileId)], ct))
             .Where(each => each.Type.StartsWith("video/", StringComparison.Ordinal))
             .Select(each => each.Id)
             .ToHashSet();
@@ -342,32 +342,32 @@ internal sealed partial class CaseOrigin(
             ),
         ];
 
-    private async Task<Agency?> Branch(string division, CancellationToken stop) =>
-        powers.BranchMayPunish(db.Today) && await officers.OrganisationFor(division, OrganisationKind.Branch, stop) is { } branch
-            ? branch.AsAgency(await agencies.For(division, stop))
+    private async Task<Agency?> Branch(string division, CancellationToken ct) =>
+        powers.BranchMayPunish(db.Today) && await officers.OrganisationFor(division, OrganisationKind.Branch, ct) is { } branch
+            ? branch.AsAgency(await agencies.For(division, ct))
             : null;
 
     // The record of this clue's own visit; one that was not visited for itself takes what its thread has.
-    private async Task<Inspection?> Record(Clue clue, CancellationToken stop) =>
+    private async Task<Inspection?> Record(Clue clue, CancellationToken ct) =>
         await db
             .Inspections.AsNoTracking()
             .Where(i => i.State == InspectionState.Sealed && (clue.TaskId != null ? i.TaskId == clue.TaskId : i.ThreadId == clue.ThreadId))
             .OrderByDescending(i => i.SealedAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
 
     /// <summary>The party as it was last entered, and where that was.</summary>
-    public async Task<(Party Party, string From)> Entered(Clue clue, Inspection? record, SiteOrder? order, CancellationToken stop)
+    public async Task<(Party Party, string From)> Entered(Clue clue, Inspection? record, SiteOrder? order, CancellationToken ct)
     {
-        var enterprise = clue.EnterpriseId is { } id ? await sources.Enterprise(id, stop) : null;
+        var enterprise = clue.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
         var party = Party(clue, record, enterprise);
         List<string> origins = enterprise is null ? [] : ["污染源档案"];
         if (record is not null && (enterprise is null || record.Content.PartyForm is not null))
             origins.Add($"现场检查笔录（{record.Number}）");
         Take(NotedParty.Of(record?.Content));
-        if (order is not null && Take(await NotedParty.Of(db, order, stop)))
+        if (order is not null && Take(await NotedParty.Of(db, order, ct)))
             origins.Add($"责令改正决定书（{order.Number}）");
         // A sighting can be corrected, so it holds unless the clue or a later visit names somebody else.
-        var seen = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.ClueId == clue.Id, stop);
+        var seen = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.ClueId == clue.Id, ct);
         if (seen is not null && (record?.NotebookId == seen.NotebookId || party.Name == seen.PartyName || party.LegalRepresentative == seen.PartyName))
             if (Take(NotedParty.Of(seen)) && record is null)
                 origins.Add("现场发现");
@@ -380,13 +380,13 @@ internal sealed partial class CaseOrigin(
         }
     }
 
-    private async Task<SiteOrder?> Order(Inspection? record, CancellationToken stop) =>
+    private async Task<SiteOrder?> Order(Inspection? record, CancellationToken ct) =>
         record?.NotebookId is { } visit
             ? await db.Set<SiteOrder>()
                 .AsNoTracking()
                 .Where(each => each.NotebookId == visit && each.State != SiteOrderState.Revoked)
                 .OrderByDescending(each => each.MadeAt)
-                .FirstOrDefaultAsync(stop)
+                .FirstOrDefaultAsync(ct)
             : null;
 
     // It says what is on file. Whether the four conditions are met, the officer ticks.

@@ -88,9 +88,9 @@ internal sealed class ProposeFiling(
         clues.MapPost("/{clue}/case", Handle).Requires(Duty.InvestigateCases).WithSummary("由线索提请立案");
     }
 
-    private static async Task<Results<Ok<CaseDraft>, ProblemHttpResult>> Draft(string clue, MattersDb db, CaseOrigin origin, CancellationToken stop) =>
-        await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, stop) is { } found
-            ? TypedResults.Ok(await origin.Draft(found, await db.ConfirmedWith(found, stop), stop))
+    private static async Task<Results<Ok<CaseDraft>, ProblemHttpResult>> Draft(string clue, MattersDb db, CaseOrigin origin, CancellationToken ct) =>
+        await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, ct) is { } found
+            ? TypedResults.Ok(await origin.Draft(found, await db.ConfirmedWith(found, ct), ct))
             : Problems.NotFound();
 
     private static async Task<Results<Created<CaseDone>, ProblemHttpResult>> Handle(
@@ -98,11 +98,11 @@ internal sealed class ProposeFiling(
         Request request,
         ProposeFiling filing,
         Desk<Clue> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var into = new OpenCase.Into((from, work) => filing.Begin(from, request, work));
-        if (!(await desk.Ask<OpenCase, OpenCase.Into>(clue, into, stop)).Try(out var done, out var problem))
+        if (!(await desk.Ask<OpenCase, OpenCase.Into>(clue, into, ct)).Try(out var done, out var problem))
             return problem;
         var file = done.Work.Born.OfType<Case>().Single(each => each.ClueId == clue);
         return TypedResults.Created($"/api/cases/{file.Id}", CaseDone.Of(file, done.Work));
@@ -111,8 +111,8 @@ internal sealed class ProposeFiling(
     // The case of a clue, which begins with the clue's own act.
     private async Task<Outcome<string>> Begin(Clue thing, Request ask, Work work)
     {
-        var along = await origin.Along(thing, ask.ActFrom, ask.ActTo, work.Stop);
-        var draft = await origin.Draft(thing, along, work.Stop);
+        var along = await origin.Along(thing, ask.ActFrom, ask.ActTo, work.Cancellation);
+        var draft = await origin.Draft(thing, along, work.Cancellation);
         if ((AskedFields.Fault(ask) ?? await work.Check(Rules, new(ask, draft, work.Today))) is { } why)
             return why;
         var party = draft.Party;
@@ -128,13 +128,13 @@ internal sealed class ProposeFiling(
             draft.Officers.Count >= 2 && ask.SecondOfficerId is null
                 ? [.. draft.Officers.Take(2).Select(o => o.PersonId)]
                 : [work.Caller.PersonId, ask.SecondOfficerId];
-        var pair = new NamedOfficers(db, officers, ids, thing.Division, thing.EnterpriseId, work.Stop);
+        var pair = new NamedOfficers(db, officers, ids, thing.Division, thing.EnterpriseId, work.Cancellation);
         if (
             (
                 await work.Check([FilingRules.InTime], (law, one))
-                ?? await work.Check([FilingRules.FinedOnce], (db, thing.ThreadId, one, null, work.Stop))
+                ?? await work.Check([FilingRules.FinedOnce], (db, thing.ThreadId, one, null, work.Cancellation))
                 ?? await work.Check(NamedOfficers.Rules, pair)
-                ?? await work.Check(OneFine.Rules, await once.Explain(file, ask.AnotherAct, work.Stop))
+                ?? await work.Check(OneFine.Rules, await once.Explain(file, ask.AnotherAct, work.Cancellation))
             ) is
             { } barred
         )
@@ -145,14 +145,14 @@ internal sealed class ProposeFiling(
         foreach (var other in along)
             if (await work.Along<Clue, OpenCase, OpenCase.Into>(other, new((_, _) => Task.FromResult<Outcome<string>>(id))) is { } apart)
                 return apart;
-        foreach (var evidence in await origin.Evidence(thing, along, file, work.Stop))
+        foreach (var evidence in await origin.Evidence(thing, along, file, work.Cancellation))
             db.Add(evidence);
         if (await CaseProblems.Take(db, file, [.. along.Prepend(thing).Select(each => each.TaskId)], work) is { } untaken)
             return untaken;
-        await clocks.Start(new("case", id, file.Division), "case_filing", thing.FilingFrom, null, null, work.Stop);
+        await clocks.Start(new("case", id, file.Division), "case_filing", thing.FilingFrom, null, null, work.Cancellation);
         if (thing.FilingExtendedOn is { } extended)
-            await clocks.Extend(id, "case_filing", "机关负责人", thing.FilingExtensionReason ?? "", extended, work.Stop);
-        file.Acted(work.Now, await clocks.Running(id, work.Stop));
+            await clocks.Extend(id, "case_filing", "机关负责人", thing.FilingExtensionReason ?? "", extended, work.Cancellation);
+        file.Acted(work.Now, await clocks.Running(id, work.Cancellation));
         if (await linked.AtFiling(file, ask.Responsible, work.Because(ask.Reason)) is { } unlinked)
             return unlinked;
         var line =

@@ -69,7 +69,7 @@ internal sealed class ResubmitFiling(CaseOffice office, CausePicks picks, CaseLa
             ProposedByName = work.Caller.Name,
             ProposedAt = work.Now,
         };
-        await heads.Ask(file, work.Caller, work.Stop);
+        await heads.Ask(file, work.Caller, work.Cancellation);
         return null;
     }
 }

@@ -14,7 +14,7 @@ internal sealed class RevokeFiling(CaseOffice office, ICrimeHints hints) : ActOn
     {
         var (file, reason) = (work.Case, request.Reason.Trim());
         await work.Issue("DOC14", _ => FilingApproval.Revoked(file, reason, work.Caller.Name, work.Today));
-        await work.Clocks.EndAll(file.Id, work.Today, "撤销立案", work.Stop);
+        await work.Clocks.EndAll(file.Id, work.Today, "撤销立案", work.Cancellation);
         await work.Ends($"案件{file.Number}撤销立案：{reason}");
         return await CaseProblems.Release(work);
     }

@@ -10,10 +10,10 @@ internal static class SettleClue
     public static async Task<Refusal?> Settle<TAct>(this CaseWork work, string opinion, string result)
         where TAct : ActOn<Clue, FilingDecision>
     {
-        foreach (var clue in await work.Db.Clues.Where(c => c.Id == work.Case.ClueId || c.CaseId == work.Case.Id).ToListAsync(work.Stop))
+        foreach (var clue in await work.Db.Clues.Where(c => c.Id == work.Case.ClueId || c.CaseId == work.Case.Id).ToListAsync(work.Cancellation))
             if (await work.Along<Clue, TAct, FilingDecision>(clue, new(opinion)) is { } why)
                 return why;
-        await work.Clocks.End(work.Case.Id, "case_filing", work.Today, result, work.Stop);
+        await work.Clocks.End(work.Case.Id, "case_filing", work.Today, result, work.Cancellation);
         return null;
     }
 }

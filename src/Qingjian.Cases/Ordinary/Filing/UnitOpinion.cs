@@ -39,9 +39,9 @@ internal enum UnitStanding
 internal sealed class UnitHeads(IPostHolders holders)
 {
     /// <summary>With a proposal, and with one that is made again.</summary>
-    public async Task Ask(Case file, Caller proposer, CancellationToken stop)
+    public async Task Ask(Case file, Caller proposer, CancellationToken ct)
     {
-        var heads = await holders.HoldingIn(Duty.DispatchTasks, file.Division, stop);
+        var heads = await holders.HoldingIn(Duty.DispatchTasks, file.Division, ct);
         var unit =
             heads.Count == 0 ? new UnitOpinion(UnitStanding.NoPost)
             : heads.Contains(proposer.PersonId)
@@ -51,7 +51,7 @@ internal sealed class UnitHeads(IPostHolders holders)
                     ByName = proposer.Name,
                     At = file.Filing.ProposedAt,
                 }
-            : new UnitOpinion(UnitStanding.Asked) { Holds = !heads.Overlaps(await holders.HoldingIn(Duty.ApproveFiling, file.Division, stop)) };
+            : new UnitOpinion(UnitStanding.Asked) { Holds = !heads.Overlaps(await holders.HoldingIn(Duty.ApproveFiling, file.Division, ct)) };
         file.Filing = file.Filing with { Unit = unit };
     }
 
@@ -59,7 +59,7 @@ internal sealed class UnitHeads(IPostHolders holders)
     public async Task AskForNew(Work work)
     {
         foreach (var file in work.Born.OfType<Case>().Where(each => each is { State: CaseState.Filing, Filing.Unit: null }).ToList())
-            await Ask(file, work.Caller, work.Stop);
+            await Ask(file, work.Caller, work.Cancellation);
     }
 
     /// <summary>The step as it stands for the caller who decides on the filing now: posts may have changed since the proposal.</summary>
@@ -67,7 +67,7 @@ internal sealed class UnitHeads(IPostHolders holders)
     {
         if (work.Case.Filing.Unit is not { } unit || !unit.Lacking())
             return work.Case.Filing.Unit;
-        var heads = await holders.HoldingIn(Duty.DispatchTasks, work.Case.Division, work.Stop);
+        var heads = await holders.HoldingIn(Duty.DispatchTasks, work.Case.Division, work.Cancellation);
         return heads.Count == 0 ? new(UnitStanding.NoPost)
             : work.Caller.IsAmong(heads)
                 ? new(UnitStanding.Approver)

@@ -37,11 +37,11 @@ internal sealed class BeginInterview(CaseOffice office, QuestionBanks banks) : A
     {
         var (file, key) = (work.Case, Typed.NameKey(name));
         var first = file.FirmCaseId ?? file.Id;
-        var family = await work.Db.Set<Case>().AsNoTracking().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(work.Stop);
+        var family = await work.Db.Set<Case>().AsNoTracking().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(work.Cancellation);
         var parties = family.ConvertAll(each => each.Party);
         var own = parties.Find(each => (each.Kind == PartyKind.Person || each.Unnamed()) && Typed.NameKey(each.Name) == key);
         var led = parties.Find(each => each.Kind == PartyKind.Organisation && Typed.NameKey(each.LegalRepresentative ?? "") == key);
-        var record = await work.Db.Set<Inspection>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.InspectionId, work.Stop);
+        var record = await work.Db.Set<Inspection>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.InspectionId, work.Cancellation);
         var met = record is not null && Typed.NameKey(record.Content.SiteContact) == key ? record.Content : null;
         return new()
         {

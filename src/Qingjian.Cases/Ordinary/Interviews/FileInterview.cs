@@ -23,10 +23,10 @@ internal sealed class FileInterview(CaseOffice office) : ActOnTrack<CaseIntervie
     protected override async Task<Refusal?> Do(CaseInterview track, Request request, CaseWork work)
     {
         var (file, ids) = (work.Case, request.FileIds.Distinct().ToList());
-        var stored = (await work.Files.Find(ids, work.Stop)).ToDictionary(each => each.Id);
+        var stored = (await work.Files.Find(ids, work.Cancellation)).ToDictionary(each => each.Id);
         if (stored.Count != ids.Count)
             return Refusal.OfField("no-file", "fileIds", "有文件没有找到，请重新上传。");
-        var before = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == file.Id, work.Stop);
+        var before = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == file.Id, work.Cancellation);
         var refused = Typed.Optional(request.Refused);
         var name = $"对{track.Text.Person}的《调查询问笔录》{(refused is null ? "" : "（被询问人拒绝签名）")}";
         foreach (var (at, scan) in ids.Select(id => stored[id]).Index())

@@ -16,19 +16,19 @@ internal static class InterviewDraft
 
     internal sealed record Saved(long Version);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<CaseInterview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } interview)
+        if (await db.Set<CaseInterview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } interview)
             return Problems.NotFound();
         if (Foreign(interview, db) is { } why)
             return why.ToProblem();
-        var file = await db.Set<Case>().AsNoTracking().SingleAsync(each => each.Id == interview.CaseId, stop);
+        var file = await db.Set<Case>().AsNoTracking().SingleAsync(each => each.Id == interview.CaseId, ct);
         return TypedResults.Ok(new View(interview.Version, interview.Text, [.. file.Violations().Select(one => one.CauseCode)]));
     }
 
-    public static async Task<Results<Ok<Saved>, ProblemHttpResult>> Save(string id, Request request, MattersDb db, CancellationToken stop)
+    public static async Task<Results<Ok<Saved>, ProblemHttpResult>> Save(string id, Request request, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<CaseInterview>().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } interview)
+        if (await db.Set<CaseInterview>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } interview)
             return Problems.NotFound();
         if ((Foreign(interview, db) ?? Unfit(interview, request.Text)) is { } why)
             return why.ToProblem();
@@ -36,7 +36,7 @@ internal static class InterviewDraft
             return Problems.ChangedByOther();
         db.Expect(interview, request.Version);
         interview.Text = request.Text;
-        await db.Commit(new Act("interview.save", "interview", interview.Id, "保存询问笔录草稿"), stop);
+        await db.Commit(new Act("interview.save", "interview", interview.Id, "保存询问笔录草稿"), ct);
         return TypedResults.Ok(new Saved(interview.Version));
     }
 

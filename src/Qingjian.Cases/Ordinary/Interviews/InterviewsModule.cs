@@ -73,19 +73,19 @@ internal static class InterviewsModule
             .WithSummary("下载定稿的询问笔录（PDF）");
     }
 
-    private static async Task<Results<Ok<Printed>, ProblemHttpResult>> Text(string id, MattersDb db, CancellationToken stop) =>
-        await db.Set<CaseInterview>().AnyAsync(each => each.Id == id, stop)
-            ? TypedResults.Ok(new Printed(await Sheet(id, db, stop) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null))
+    private static async Task<Results<Ok<Printed>, ProblemHttpResult>> Text(string id, MattersDb db, CancellationToken ct) =>
+        await db.Set<CaseInterview>().AnyAsync(each => each.Id == id, ct)
+            ? TypedResults.Ok(new Printed(await Sheet(id, db, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null))
             : Problems.NotFound();
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, MattersDb db, LooseSheet sheets, CancellationToken stop) =>
-        sheets.Docx(await Sheet(id, db, stop));
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
+        sheets.Docx(await Sheet(id, db, ct));
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(string id, MattersDb db, LooseSheet sheets, CancellationToken stop) =>
-        await sheets.Pdf(await Sheet(id, db, stop), stop);
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
+        await sheets.Pdf(await Sheet(id, db, ct), ct);
 
-    private static async Task<PaperContent?> Sheet(string id, MattersDb db, CancellationToken stop) =>
-        await db.Set<CaseInterview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { Sheet: { } json }
+    private static async Task<PaperContent?> Sheet(string id, MattersDb db, CancellationToken ct) =>
+        await db.Set<CaseInterview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { Sheet: { } json }
             ? PaperContent.FromJson(json)
             : null;
 }

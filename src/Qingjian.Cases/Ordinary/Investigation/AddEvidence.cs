@@ -44,10 +44,10 @@ internal sealed class AddEvidence(CaseOffice office) : ActOnCase<AddEvidence.Req
     public static async Task<Outcome<CaseEvidence>> Keep(CaseWork work, Request request)
     {
         var file = work.Case;
-        if (await work.Files.Find([request.FileId], work.Stop) is not [var stored])
+        if (await work.Files.Find([request.FileId], work.Cancellation) is not [var stored])
             return Refusal.OfField("no-file", "fileId", "没有找到证据文件，请重新上传。");
 
-        var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(e => e.CaseId == file.Id, work.Stop) + 1;
+        var ordinal = await work.Db.Set<CaseEvidence>().CountAsync(e => e.CaseId == file.Id, work.Cancellation) + 1;
         var added = work.Db.Add(
             new CaseEvidence
             {

@@ -129,8 +129,8 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
         var weighed = request.TableId is { } id ? await ByTable(work, one, request, id, CaseGround.CutOf(grounds)) : await ByHand(work, one, request);
         if (!weighed.Try(out var assessment, out why))
             return why;
-        var outlier = await weighing.Outlier(file, one, request.Confirmed, work.Stop);
-        var offered = await weighing.Tables(file, one, work.Stop);
+        var outlier = await weighing.Outlier(file, one, request.Confirmed, work.Cancellation);
+        var offered = await weighing.Tables(file, one, work.Cancellation);
         assessment = assessment with
         {
             OfferedTables = [.. offered.Where(each => !each.ExampleOnly).Select(each => each.Rule.Id)],
@@ -154,19 +154,19 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
 
     private async Task<Outcome<FineAssessment>> ByHand(CaseWork work, Violation one, Request request)
     {
-        var binding = (await weighing.Tables(work.Case, one, work.Stop)).FirstOrDefault(table => !table.ExampleOnly);
+        var binding = (await weighing.Tables(work.Case, one, work.Cancellation)).FirstOrDefault(table => !table.ExampleOnly);
         var line = binding is null ? "没有适用的裁量表，由办案人员依据法定幅度和情节确定。" : $"没有按《{binding.Rule.Title}》计算，须经集体讨论。";
         var mitigated = request.Adjustment == AdjustmentKind.Mitigated;
         List<string> working = mitigated && binding is null ? [line, "没有裁量表而减轻处罚，须经集体讨论。"] : [line];
-        var known = await weighing.Known(work.Case, one, false, work.Stop);
+        var known = await weighing.Known(work.Case, one, false, work.Cancellation);
         return Assessed(work, request, null, working, null, known) with { BeyondTable = binding is not null || mitigated };
     }
 
     private async Task<Outcome<FineAssessment>> ByTable(CaseWork work, Violation one, Request request, string id, FineCut? cut)
     {
-        if (!(await weighing.Table(work.Case, one, id, work.Stop)).Try(out var table, out var why))
+        if (!(await weighing.Table(work.Case, one, id, work.Cancellation)).Try(out var table, out var why))
             return why;
-        var known = await weighing.Known(work.Case, one, table.LooksBackFromAct, work.Stop);
+        var known = await weighing.Known(work.Case, one, table.LooksBackFromAct, work.Cancellation);
         if (table is { Model: "expression", Formula: null })
             return Assessed(work, request with { Choices = [] }, table, [$"由办案人员按《{table.Rule.Title}》确定。"], null, known);
         var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };

@@ -37,15 +37,15 @@ internal sealed class CaseGround : IScoped
 
     /// <summary>Those of the case that is acted on, oldest first; changes to them are kept with the act.</summary>
     public static Task<List<CaseGround>> Of(CaseWork work) =>
-        work.Db.Set<CaseGround>().Where(each => each.CaseId == work.Case.Id).OrderBy(each => each.At).ToListAsync(work.Stop);
+        work.Db.Set<CaseGround>().Where(each => each.CaseId == work.Case.Id).OrderBy(each => each.At).ToListAsync(work.Cancellation);
 
     /// <summary>Those of one of its violations.</summary>
     public static async Task<List<CaseGround>> Of(CaseWork work, Violation one) => (await Of(work)).FindAll(each => each.Violation == one.Number);
 
     /// <summary>Numbers of the violations of a case that meet an item of pardon.</summary>
-    public static async Task<List<int>> Pardoned(MattersDb db, string caseId, CancellationToken stop) =>
+    public static async Task<List<int>> Pardoned(MattersDb db, string caseId, CancellationToken ct) =>
         [
-            .. (await db.Set<CaseGround>().AsNoTracking().Where(each => each.CaseId == caseId && each.ItemId != Unlisted).ToListAsync(stop))
+            .. (await db.Set<CaseGround>().AsNoTracking().Where(each => each.CaseId == caseId && each.ItemId != Unlisted).ToListAsync(ct))
                 .Where(each => each.Pardons())
                 .Select(each => each.Violation),
         ];

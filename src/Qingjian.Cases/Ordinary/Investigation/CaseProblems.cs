@@ -8,9 +8,9 @@ internal static class CaseProblems
     /// <param name="FollowsCase">Closing the case closes it.</param>
     internal sealed record OpenProblem(string Id, string Number, ProblemState State, bool FollowsCase);
 
-    public static async Task<List<OpenProblem>> Open(MattersDb db, Case file, CancellationToken stop)
+    public static async Task<List<OpenProblem>> Open(MattersDb db, Case file, CancellationToken ct)
     {
-        var all = await Of(db, file).AsNoTracking().ToListAsync(stop);
+        var all = await Of(db, file).AsNoTracking().ToListAsync(ct);
         var settled = Settles(file) ? Same(file, all) : [];
         return
         [
@@ -21,7 +21,7 @@ internal static class CaseProblems
     /// <summary>With the proposal of a case that rests on these tasks.</summary>
     public static async Task<Refusal?> Take(MattersDb db, Case file, List<string?> taskIds, Work work)
     {
-        foreach (var problem in Same(file, await Listed(db).Where(each => taskIds.Contains(each.TaskId)).ToListAsync(work.Stop)))
+        foreach (var problem in Same(file, await Listed(db).Where(each => taskIds.Contains(each.TaskId)).ToListAsync(work.Cancellation)))
             if (await work.Along<Problem, LeaveToCase, LeaveToCase.Whether>(problem, new(Taken: true)) is { } why)
                 return why;
         return null;
@@ -34,7 +34,7 @@ internal static class CaseProblems
         var mending = file.Rectification is { Finding: { } found, ReinspectedOn: { } day } order
             ? $"经{order.ReinspectedByName}于{BeijingTime.InChinese(day)}复查：{found.InChinese()}。责令改正的事项：{order.Content}"
             : null;
-        foreach (var problem in Settles(file) ? Same(file, await Of(work.Db, file).ToListAsync(work.Stop)) : [])
+        foreach (var problem in Settles(file) ? Same(file, await Of(work.Db, file).ToListAsync(work.Cancellation)) : [])
             if (await work.Along<Problem, CloseWithCase, CloseWithCase.Ended>(problem, new(file.Number, mending)) is { } why)
                 return why;
         return await Release(work);
@@ -43,7 +43,7 @@ internal static class CaseProblems
     /// <summary>The case has ended without settling them, so they are to-dos again.</summary>
     public static async Task<Refusal?> Release(CaseWork work)
     {
-        foreach (var problem in (await Of(work.Db, work.Case).ToListAsync(work.Stop)).FindAll(each => each is { InCase: true, State: not ProblemState.Closed }))
+        foreach (var problem in (await Of(work.Db, work.Case).ToListAsync(work.Cancellation)).FindAll(each => each is { InCase: true, State: not ProblemState.Closed }))
             if (await work.Along<Problem, LeaveToCase, LeaveToCase.Whether>(problem, new(Taken: false)) is { } why)
                 return why;
         return null;

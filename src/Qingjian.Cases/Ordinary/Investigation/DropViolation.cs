@@ -38,7 +38,7 @@ internal sealed class DropViolation(CaseOffice office) : ActOnCase<DropViolation
                 work.Db.Remove(ground);
             else if (ground.Violation > number)
                 ground.Violation--;
-        (await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == file.Id, work.Stop))?.Forget(number);
+        (await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == file.Id, work.Cancellation))?.Forget(number);
         file.Retitle();
         file.EvidenceVersion++;
         return null;

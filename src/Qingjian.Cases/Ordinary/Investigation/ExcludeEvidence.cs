@@ -51,7 +51,7 @@ internal sealed class ExcludeEvidence(CaseOffice office) : ActOnCase<ExcludeEvid
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        var standing = await work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Excluded == null).ToListAsync(work.Stop);
+        var standing = await work.Db.Set<CaseEvidence>().Where(e => e.CaseId == work.Case.Id && e.Excluded == null).ToListAsync(work.Cancellation);
         if (standing.Find(e => e.Id == request.EvidenceId) is not { } piece)
             return Refusal.OfField("no-evidence", "evidenceId", "没有找到这件证据，或者它已经排除，请刷新后再选。");
         piece.Excluded = $"{request.Ground.InChinese()}：{request.Reason.Trim()}";

@@ -19,7 +19,7 @@ internal static class Finding
         var moved = was is null || (was.CauseCode, was.ActFrom, was.ActTo) != (one.CauseCode, one.ActFrom, one.ActTo);
         if (
             (one.Number > 1 || file.Further.Count > 0 || (moved && file.State == CaseState.Filing))
-            && await work.Check([FilingRules.FinedOnce], (work.Db, file.ThreadId, one, file.Id, work.Stop)) is { } twice
+            && await work.Check([FilingRules.FinedOnce], (work.Db, file.ThreadId, one, file.Id, work.Cancellation)) is { } twice
         )
             return twice;
         file.Put(one with { Facts = one.Facts.Trim(), Place = one.Place.Trim() });

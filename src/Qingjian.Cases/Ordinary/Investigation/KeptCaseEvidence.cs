@@ -5,12 +5,12 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>Each piece of evidence that names a digest names one that was entered, and with a file that file's.</summary>
 internal sealed class KeptCaseEvidence(MattersDb db) : IKeptEvidence
 {
-    public Task Check(RowCheck check, CancellationToken stop) =>
+    public Task Check(RowCheck check, CancellationToken ct) =>
         check.Each(
             "matters_case_evidence",
             db.Set<CaseEvidence>().Where(piece => piece.Sha256 != null).OrderBy(piece => piece.Id),
             piece => piece.Id,
-            (piece, place) => check.Entered(place, $"case/{piece.CaseId}", "证据", piece.Sha256, piece.FileId, stop),
-            stop
+            (piece, place) => check.Entered(place, $"case/{piece.CaseId}", "证据", piece.Sha256, piece.FileId, ct),
+            ct
         );
 }

@@ -11,7 +11,7 @@ internal sealed record OtherWeighing(string Key, Money? Fine, IReadOnlyList<Fine
     {
         if (work.Law.Compared(work.Case, one, work.Today, Imposed.Unknown) is not { Other: { } other, Options.Count: > 0 } || other.Terms().Fine is null)
             return null;
-        var tables = await weighing.Tables(work.Case, one with { Law = one.Law! with { Chosen = other } }, work.Stop);
+        var tables = await weighing.Tables(work.Case, one with { Law = one.Law! with { Chosen = other } }, work.Cancellation);
         if (tables.FirstOrDefault(each => each.Rule.Id == own.TableId) is not { } table)
             return own is { TableId.Length: > 0, ExampleOnly: false } && tables.Any(each => !each.ExampleOnly) ? new(other.Key, null, []) : null;
         var adjustment = new Adjustment(ask.Adjustment, ask.AdjustmentPercent, ask.Reason) { Cut = cut };

@@ -70,14 +70,14 @@ internal sealed class RecordReinspection(CaseOffice office, FileStore files) : A
             FindingNote = request.Note.Trim(),
             ReinspectedByName = work.Caller.Name,
         };
-        await work.Clocks.End(file.Id, "daily_reinspection", request.On, ClosingApproval.Words(request.Finding), work.Stop);
+        await work.Clocks.End(file.Id, "daily_reinspection", request.On, ClosingApproval.Words(request.Finding), work.Cancellation);
         work.Say($"复查：{ClosingApproval.Words(request.Finding)}", request.Note);
         return await work.TakeSiteOrders();
     }
 
     private async Task<Refusal?> Attach(CaseWork work, IReadOnlyList<string> ids, Request request)
     {
-        var sheets = await files.Find([.. ids], work.Stop);
+        var sheets = await files.Find([.. ids], work.Cancellation);
         if (sheets.Count != ids.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有复查笔录没有找到，请重新上传。");
         await AsEvidence(work, sheets, request.On, request.Finding);
@@ -89,7 +89,7 @@ internal sealed class RecordReinspection(CaseOffice office, FileStore files) : A
     {
         var file = work.Case;
         var pending = work.Db.ChangeTracker.Entries<CaseEvidence>().Count(each => each.State == EntityState.Added && each.Entity.CaseId == file.Id);
-        var before = pending + await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == file.Id, work.Stop);
+        var before = pending + await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == file.Id, work.Cancellation);
         foreach (var (at, sheet) in sheets.Index())
         {
             work.Db.Add(

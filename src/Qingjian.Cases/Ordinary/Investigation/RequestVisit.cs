@@ -44,12 +44,12 @@ internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCas
         var file = work.Case;
         // A case of daily fines has no clue of its own.
         var first = file.OriginalId ?? file.Id;
-        var clue = await work.Db.Clues.IgnoreQueryFilters().AsNoTracking().FirstAsync(each => each.CaseId == first, work.Stop);
+        var clue = await work.Db.Clues.IgnoreQueryFilters().AsNoTracking().FirstAsync(each => each.CaseId == first, work.Cancellation);
         var matter = request.Matter.Trim();
-        var task = await maker.Again(clue, file.Id, new(request.Purpose.InChinese(), matter), work.Stop);
+        var task = await maker.Again(clue, file.Id, new(request.Purpose.InChinese(), matter), work.Cancellation);
         work.Sends(task, $"发起任务，来自案件 {file.Number}");
         file.Visits = [.. file.Visits, new(task.Id, task.Number, request.Purpose, matter, work.Today)];
-        var hidden = await work.Db.CaseSeals.AnyAsync(seal => seal.ObjectId == file.Id, work.Stop);
+        var hidden = await work.Db.CaseSeals.AnyAsync(seal => seal.ObjectId == file.Id, work.Cancellation);
         work.Say($"申请{request.Purpose.InChinese()}，任务 {task.Number}{(hidden ? "（保密：派发人和检查人员须是专案组成员）" : "")}", matter);
         return null;
     }
@@ -64,7 +64,7 @@ internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCas
             .Db.Tasks.EvenWithheld()
             .Where(task => ids.Contains(task.Id) && task.FeedbackAt == null && (task.State != TaskState.Dismissed || task.MergedInto != null))
             .Select(task => task.Id)
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         return [.. work.Case.Visits.Where(visit => running.Contains(visit.TaskId))];
     }
 }

@@ -15,6 +15,6 @@ internal sealed class ResumeInvestigation(CaseOffice office) : ActOnCase<ResumeI
         if (EventDay.TooEarly(on, suspension.From, "中止调查的日期") is { } why)
             return why;
         work.Case.Suspension = suspension with { Until = on };
-        return await work.Clocks.Resume(work.Case.Id, "decision", on, "suspension", work.Stop);
+        return await work.Clocks.Resume(work.Case.Id, "decision", on, "suspension", work.Cancellation);
     }
 }

@@ -19,12 +19,12 @@ internal sealed class ReviewMonitor(CaseOffice office) : ActOnCase<ReviewMonitor
         [Asks("记录真实、清晰、完整、准确", Hint = "三项都要打开才算通过；有一项关着，自动监测数据就不再作为本案证据。填错了可以重新审核。")] bool Faithful
     ) : IAsk;
 
-    protected override async Task<bool> Useful(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await Data(work).AnyAsync(work.Stop);
+    protected override async Task<bool> Useful(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await Data(work).AnyAsync(work.Cancellation);
 
     protected override Rule<CaseWork>[] Rules =>
         [
             .. CaseRules.Officers,
-            new("no-evidence", "本案以自动监测数据作为证据", "", async it => !await Data(it).AnyAsync(it.Stop), "本案没有以自动监测数据作为证据，无须审核。"),
+            new("no-evidence", "本案以自动监测数据作为证据", "", async it => !await Data(it).AnyAsync(it.Cancellation), "本案没有以自动监测数据作为证据，无须审核。"),
         ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
@@ -37,7 +37,7 @@ internal sealed class ReviewMonitor(CaseOffice office) : ActOnCase<ReviewMonitor
         ];
         var faults = items.Where(item => !item.Holds).Select(item => item.Fault).ToList();
         var excluded = faults.Count == 0 ? null : Why(faults);
-        var changed = await Data(work).Where(piece => piece.Excluded != excluded).ToListAsync(work.Stop);
+        var changed = await Data(work).Where(piece => piece.Excluded != excluded).ToListAsync(work.Cancellation);
         var again = work.Case.MonitorReview is null ? "" : "重新";
         work.Case.MonitorReview = new(request.Document.Trim(), faults, work.Caller.Name, work.Today);
         work.Say($"{again}审核监控设备和记录：{(faults.Count == 0 ? "符合要求" : string.Join("，", faults))}", request.Document);

@@ -174,7 +174,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         var proposed = Proposed(work, request, grounds);
         await Excuses(work, request, proposed, await penalties.Proofs(work));
         if (Typed.Optional(request.AnotherAct) is not null)
-            await once.Explain(file, request.AnotherAct, work.Stop);
+            await once.Explain(file, request.AnotherAct, work.Cancellation);
         if (await work.Check(ProposalRules, new(work, proposed)) is { } why)
             return why;
         proposed = OrderedPenalties.WithReferred(law, file, proposed, work.Today);

@@ -8,6 +8,6 @@ internal sealed class SuspendInvestigation(CaseOffice office) : ActOnCase<Reason
     protected override Task<Refusal?> Do(CaseWork work, Reasoned request)
     {
         work.Case.Suspension = new Suspension(work.Today, request.Reason.Trim(), work.Caller.Name);
-        return work.Clocks.Pause(work.Case.Id, "decision", work.Today, "suspension", "中止", work.Stop);
+        return work.Clocks.Pause(work.Case.Id, "decision", work.Today, "suspension", "中止", work.Cancellation);
     }
 }

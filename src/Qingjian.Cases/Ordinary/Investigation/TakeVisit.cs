@@ -15,8 +15,8 @@ internal sealed class TakeVisit(CaseOffice office, CaseOrigin origin) : ActOnCas
     {
         var (file, record) = (work.Case, request.Record);
         var visit = file.Visits.Single(each => each.TaskId == request.TaskId);
-        var before = await work.Db.Set<CaseEvidence>().IgnoreQueryFilters().CountAsync(e => e.CaseId == file.Id, work.Stop);
-        var rows = await origin.Evidence(record, file, before, visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null, work.Stop);
+        var before = await work.Db.Set<CaseEvidence>().IgnoreQueryFilters().CountAsync(e => e.CaseId == file.Id, work.Cancellation);
+        var rows = await origin.Evidence(record, file, before, visit.Purpose == VisitPurpose.Reinspection ? ProofPoint.Correction : null, work.Cancellation);
         work.Db.AddRange(rows);
         file.Visits = [.. file.Visits.Select(each => each == visit ? visit with { InspectionId = record.Id, Found = record.Content.Found } : each)];
         if (file.Decision is null)
@@ -32,11 +32,11 @@ internal sealed class ReturnToCase(MattersDb db) : IAfterVisit
     public async Task<Refusal?> After(FieldTask task, Visit visit, Work work)
     {
         // Those who went need not be among those who see the case.
-        var file = task.CaseId is { } id ? await db.Set<Case>().IgnoreQueryFilters().SingleAsync(c => c.Id == id, work.Stop) : null;
+        var file = task.CaseId is { } id ? await db.Set<Case>().IgnoreQueryFilters().SingleAsync(c => c.Id == id, work.Cancellation) : null;
         if (file is null || !CaseLife.Underway.Contains(file.State) || !file.Visits.Exists(each => each.TaskId == task.Id))
             return null;
-        var visited = task.MergedInto is { } other ? await db.Tasks.FindAsync([other], work.Stop) : task;
-        var record = await db.Inspections.FindAsync([visited!.InspectionId], work.Stop);
+        var visited = task.MergedInto is { } other ? await db.Tasks.FindAsync([other], work.Cancellation) : task;
+        var record = await db.Inspections.FindAsync([visited!.InspectionId], work.Cancellation);
         return await work.Along<Case, TakeVisit, TakeVisit.Back>(file, new(task.Id, record!));
     }
 }

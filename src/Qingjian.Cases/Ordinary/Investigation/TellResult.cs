@@ -37,7 +37,7 @@ internal sealed class TellResult(CaseOffice office) : ActOnCase<TellResult.Reque
                 "",
                 async it =>
                     it.Part is CaseEvidence { NoticePaperId: { } made }
-                    && await it.Db.Set<Paper>().AnyAsync(p => p.Id == made && p.CancelledReason == null, it.Stop),
+                    && await it.Db.Set<Paper>().AnyAsync(p => p.Id == made && p.CancelledReason == null, it.Cancellation),
                 "监测结果告知书已经制作，请在“文书”中登记送达；有误的请先作废再重新制作。"
             ),
         ];

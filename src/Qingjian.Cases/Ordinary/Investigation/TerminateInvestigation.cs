@@ -9,7 +9,7 @@ internal sealed class TerminateInvestigation(CaseOffice office, ICrimeHints hint
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {
-        await work.Clocks.End(work.Case.Id, "decision", work.Today, "终止调查", work.Stop);
+        await work.Clocks.End(work.Case.Id, "decision", work.Today, "终止调查", work.Cancellation);
         return null;
     }
 }

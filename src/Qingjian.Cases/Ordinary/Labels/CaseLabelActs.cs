@@ -42,14 +42,14 @@ internal static class CaseLabelActs
         ["rule"] = new("条件", row => InWords(row.Rule), 46),
     };
 
-    private static async Task<List<Row>> Rows(MattersDb db, IReadOnlyList<CaseLabel> labels, CancellationToken stop)
+    private static async Task<List<Row>> Rows(MattersDb db, IReadOnlyList<CaseLabel> labels, CancellationToken ct)
     {
         var names = labels.Select(l => l.Name).ToList();
         var borne = await db.Set<CaseLabelled>()
             .Where(l => names.Contains(l.Name) && db.Set<Case>().Any(c => c.Id == l.CaseId))
             .GroupBy(l => l.Name)
             .Select(same => new { same.Key, Count = same.Count() })
-            .ToDictionaryAsync(same => same.Key, same => same.Count, stop);
+            .ToDictionaryAsync(same => same.Key, same => same.Count, ct);
         return [.. labels.Select(l => new Row(l.Id, l.Name, l.Rule, borne.GetValueOrDefault(l.Name), l.MadeBy, l.MadeAt))];
     }
 
@@ -68,17 +68,17 @@ internal static class CaseLabelActs
     }
 
     /// <summary>Every label that a visible case bears, for pickers.</summary>
-    private static async Task<Ok<List<string>>> Names(MattersDb db, CancellationToken stop) =>
+    private static async Task<Ok<List<string>>> Names(MattersDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db.Set<CaseLabelled>()
                 .Where(l => db.Set<Case>().Any(c => c.Id == l.CaseId))
                 .Select(l => l.Name)
                 .Union(db.Set<CaseLabel>().Select(l => l.Name))
                 .OrderBy(name => name)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         );
 
-    private static async Task<Results<Ok<Made>, ProblemHttpResult>> Make(Form form, MattersDb db, PutCaseLabels put, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<Ok<Made>, ProblemHttpResult>> Make(Form form, MattersDb db, PutCaseLabels put, LiveSignals live, CancellationToken ct)
     {
         var name = form.Name?.Trim() ?? "";
         var fault =
@@ -87,8 +87,8 @@ internal static class CaseLabelActs
             : form.Rule == new CaseRule() ? Refusal.OfField("label-empty", "rule", "请至少设置一个条件，否则所有案件都会带上这个标签。")
             : form.Rule.Q?.Length > 200 ? Refusal.OfField("label-words", "rule", "条件中的关键词太长，请只写几个词。")
             : form.Rule.Label?.Split(',').Contains(name) == true ? Refusal.OfField("label-self", "rule", "条件中不能有这个标签自己。")
-            : await db.Set<CaseLabel>().AnyAsync(l => l.Name == name, stop) ? Refusal.OfField("label-double", "name", $"已有标签“{name}”，请换一个名称。")
-            : await db.Set<CaseLabel>().CountAsync(stop) >= Most ? Refusal.Of("label-many", $"标签最多{Most}个，请先删除不用的。")
+            : await db.Set<CaseLabel>().AnyAsync(l => l.Name == name, ct) ? Refusal.OfField("label-double", "name", $"已有标签“{name}”，请换一个名称。")
+            : await db.Set<CaseLabel>().CountAsync(ct) >= Most ? Refusal.Of("label-many", $"标签最多{Most}个，请先删除不用的。")
             : null;
         if (fault is not null)
             return fault.ToProblem();
@@ -101,31 +101,31 @@ internal static class CaseLabelActs
             MadeAt = db.Now,
         };
         db.Add(label);
-        await put.Put(label, new Act("case.label.make", "case-label", label.Id, $"新建案件标签“{name}”"), stop);
+        await put.Put(label, new Act("case.label.make", "case-label", label.Id, $"新建案件标签“{name}”"), ct);
         live.Raise("case-labels");
         return TypedResults.Ok(new Made(label.Id));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, MattersDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, MattersDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Set<CaseLabel>().SingleOrDefaultAsync(l => l.Id == id, stop) is not { } label)
+        if (await db.Set<CaseLabel>().SingleOrDefaultAsync(l => l.Id == id, ct) is not { } label)
             return Problems.NotFound();
-        db.RemoveRange(await db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.LabelId == id).ToListAsync(stop));
+        db.RemoveRange(await db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.LabelId == id).ToListAsync(ct));
         db.Remove(label);
-        await db.Commit(new Act("case.label.remove", "case-label", id, $"删除案件标签“{label.Name}”"), stop);
+        await db.Commit(new Act("case.label.remove", "case-label", id, $"删除案件标签“{label.Name}”"), ct);
         live.Raise("case-labels");
         live.Raise("cases");
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Choose(string id, Chosen chosen, MattersDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Choose(string id, Chosen chosen, MattersDb db, LiveSignals live, CancellationToken ct)
     {
-        if (!await db.Set<Case>().AnyAsync(c => c.Id == id, stop))
+        if (!await db.Set<Case>().AnyAsync(c => c.Id == id, ct))
             return Problems.NotFound();
         var names = chosen.Labels.Select(name => name.Trim()).Where(name => name.Length > 0).ToHashSet();
         if (names.Count > MostOfCase || names.Any(name => name.Length > Longest || name.Contains(',')))
             return Refusal.OfField("label-form", "labels", $"每件案件最多{MostOfCase}个标签，每个不超过{Longest}字，不能有逗号。").ToProblem();
-        var borne = await db.Set<CaseLabelled>().Where(l => l.CaseId == id).ToListAsync(stop);
+        var borne = await db.Set<CaseLabelled>().Where(l => l.CaseId == id).ToListAsync(ct);
         db.RemoveRange(borne.Where(l => l.LabelId is null && !names.Contains(l.Name)));
         names.ExceptWith(borne.Select(l => l.Name));
         foreach (var name in names)
@@ -138,7 +138,7 @@ internal static class CaseLabelActs
                     At = db.Now,
                 }
             );
-        await db.Commit(new Act("case.label", "case", id, chosen.Labels.Count > 0 ? $"标签：{string.Join('、', chosen.Labels)}" : "去掉手工标签"), stop);
+        await db.Commit(new Act("case.label", "case", id, chosen.Labels.Count > 0 ? $"标签：{string.Join('、', chosen.Labels)}" : "去掉手工标签"), ct);
         live.Raise("cases");
         return TypedResults.NoContent();
     }

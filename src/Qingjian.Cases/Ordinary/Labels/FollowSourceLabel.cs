@@ -4,12 +4,12 @@ namespace Qingjian.Cases.Ordinary.Labels;
 [StoredName("CaseLabelsFollowLabel", Title = "案件标签的条件随之改名")]
 internal sealed class FollowSourceLabel(MattersDb db, PutCaseLabels put) : IHear<LabelRenamed>
 {
-    public async Task Hear(LabelRenamed fact, CancellationToken stop)
+    public async Task Hear(LabelRenamed fact, CancellationToken ct)
     {
-        foreach (var label in (await db.Set<CaseLabel>().ToListAsync(stop)).Where(each => each.Rule.Segment == fact.From))
+        foreach (var label in (await db.Set<CaseLabel>().ToListAsync(ct)).Where(each => each.Rule.Segment == fact.From))
         {
             label.Rule = label.Rule with { Segment = fact.To };
-            await put.Put(label, new Act("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”的条件：“{fact.From}”改名为“{fact.To}”"), stop);
+            await put.Put(label, new Act("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”的条件：“{fact.From}”改名为“{fact.To}”"), ct);
         }
     }
 }

@@ -4,24 +4,24 @@ namespace Qingjian.Cases.Ordinary.Labels;
 [Job("更新案件标签")]
 internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         // Older ones first: a label can only ask for those that were there before it.
-        foreach (var label in await db.Set<CaseLabel>().AsNoTracking().OrderBy(l => l.MadeAt).ToListAsync(stop))
-            await Put(label, null, stop);
+        foreach (var label in await db.Set<CaseLabel>().AsNoTracking().OrderBy(l => l.MadeAt).ToListAsync(ct))
+            await Put(label, null, ct);
     }
 
     /// <param name="label">The label.</param>
     /// <param name="act">What somebody did to it, committed with what follows; null commits only when a case gained or lost it.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task Put(CaseLabel label, Act? act, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task Put(CaseLabel label, Act? act, CancellationToken ct)
     {
-        var meeting = await CaseFilter.Meeting(label.Rule, db).IgnoreQueryFilters().Select(c => c.Id).ToHashSetAsync(stop);
+        var meeting = await CaseFilter.Meeting(label.Rule, db).IgnoreQueryFilters().Select(c => c.Id).ToHashSetAsync(ct);
         // Whoever set the same word by hand keeps it.
         var named = db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.Name == label.Name);
-        var bearing = await named.Select(l => new { l.CaseId, ByRule = l.LabelId != null }).ToListAsync(stop);
+        var bearing = await named.Select(l => new { l.CaseId, ByRule = l.LabelId != null }).ToListAsync(ct);
         var lost = bearing.Where(each => each.ByRule && !meeting.Contains(each.CaseId)).Select(each => each.CaseId).ToList();
-        var off = lost.Count == 0 ? [] : await named.Where(l => l.LabelId != null && EF.Parameter(lost).Contains(l.CaseId)).ToListAsync(stop);
+        var off = lost.Count == 0 ? [] : await named.Where(l => l.LabelId != null && EF.Parameter(lost).Contains(l.CaseId)).ToListAsync(ct);
         db.RemoveRange(off);
         meeting.ExceptWith(bearing.Select(each => each.CaseId));
         foreach (var file in meeting)
@@ -37,7 +37,7 @@ internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
             );
         if (act is null && off.Count + meeting.Count == 0)
             return;
-        await db.Commit(act ?? new Act("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”：新增{meeting.Count}件，移除{off.Count}件"), stop);
+        await db.Commit(act ?? new Act("case.label.put", "case-label", label.Id, $"案件标签“{label.Name}”：新增{meeting.Count}件，移除{off.Count}件"), ct);
         live.Raise("cases");
     }
 }

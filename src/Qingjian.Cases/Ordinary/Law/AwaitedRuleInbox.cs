@@ -9,7 +9,7 @@ internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirma
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules))
             return InboxSlice.Empty;
@@ -24,14 +24,14 @@ internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirma
                 file.ActedAt,
                 file.WorkDueOn,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (cases.Count == 0)
             return InboxSlice.Empty;
         var waiting = cases
             .SelectMany(file => NameList.In(file.AwaitedRules!), (file, digest) => (file, digest))
             .ToLookup(each => each.digest, each => each.file);
         var lines = (
-            from rule in await confirmations.Missing([.. waiting.Select(same => same.Key)], stop)
+            from rule in await confirmations.Missing([.. waiting.Select(same => same.Key)], ct)
             let files = waiting[rule.Digest].ToList()
             let due = files.Min(file => file.WorkDueOn)
             orderby due

@@ -46,7 +46,7 @@ internal static class ChangedLaw
         };
 
     /// <summary>A table that holds now and that a fine was weighed without, or null. One left aside on purpose does not count.</summary>
-    public static async Task<DiscretionTable?> UnusedTable(this IWeighing weighing, Case file, CancellationToken stop)
+    public static async Task<DiscretionTable?> UnusedTable(this IWeighing weighing, Case file, CancellationToken ct)
     {
         if (!MayPunish(file))
             return null;
@@ -54,7 +54,7 @@ internal static class ChangedLaw
         {
             if (one.Assessment is not { } weighed || weighed is { OfferedTables: null, TableId: "", BeyondTable: true })
                 continue;
-            var binding = (await weighing.Tables(file, one, stop)).Where(table => !table.ExampleOnly).ToList();
+            var binding = (await weighing.Tables(file, one, ct)).Where(table => !table.ExampleOnly).ToList();
             // The version of the act's day stays on offer beside a revision. Where the offer was not kept, their first days tell them apart.
             if (weighed.OfferedTables is { } offered)
                 binding.RemoveAll(table => offered.Contains(table.Rule.Id));

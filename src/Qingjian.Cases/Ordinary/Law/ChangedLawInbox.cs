@@ -10,7 +10,7 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var (investigates, returnable) = (db.Caller.May(Duty.InvestigateCases), CaseLife.Undecided.Where(MayReturn).ToList());
         if (box != InboxBox.Todo || (!investigates && returnable.Count == 0))
@@ -20,11 +20,11 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
             .AsNoTracking()
             .Where(file => CaseLife.Undecided.Contains(file.State) && file.State != CaseState.Filed)
             .Where(file => returnable.Contains(file.State) || (investigates && EF.Functions.Like((string)(object)file.Roles, named)))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var lines = new List<InboxItem>();
         foreach (var each in files.Where(file => Handles(file.Roles) || Returns(file)))
         {
-            var (step, since) = await StepOf(each, stop);
+            var (step, since) = await StepOf(each, ct);
             var arrived = since is { } day && day > BeijingTime.DayOf(each.ActedAt) ? BeijingTime.StartOf(day) : each.ActedAt;
             if (step is not null)
                 lines.Add(new(Kind, each.Id, $"{each.Number} {each.Title}".Trim(), step, "法规与裁量", arrived, null, "待处理", $"/cases/{each.Id}"));
@@ -32,11 +32,11 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
         return new([.. lines.OrderBy(line => line.ArrivedAt).Take(most)], lines.Count);
     }
 
-    private async Task<(string? Step, DateOnly? Since)> StepOf(Case file, CancellationToken stop)
+    private async Task<(string? Step, DateOnly? Since)> StepOf(Case file, CancellationToken ct)
     {
         var handles = Handles(file.Roles);
         if (law.Outdated(file, db.Today) is null)
-            return handles && await weighing.UnusedTable(file, stop) is { } table ? ("按新的裁量表核对罚款数额", table.Rule.InForceFrom) : (null, null);
+            return handles && await weighing.UnusedTable(file, ct) is { } table ? ("按新的裁量表核对罚款数额", table.Rule.InForceFrom) : (null, null);
         var since = law.OutdatedOn(file, db.Today);
         if (file.ChoosesBasis())
             return (handles ? "法律已有变化，请重新选定依据" : null, since);

@@ -45,7 +45,7 @@ internal sealed record DailyFine(
     public async Task<bool> IsFounded(CaseWork work)
     {
         var id = work.Case.OriginalId;
-        var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(one => one.Id == id, work.Stop);
+        var original = await work.Db.Set<Case>().AsNoTracking().SingleAsync(one => one.Id == id, work.Cancellation);
         var first = original.State == CaseState.Revoked ? null : original.Decision;
         return first?.Number == OriginalNumber && first.Penalty.FineFor(Violation) == PerDay;
     }

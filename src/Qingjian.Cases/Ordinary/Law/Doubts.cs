@@ -17,7 +17,7 @@ internal static partial class Doubts
         "doubt-unreviewed",
         "有易被撤销的疑点（新旧法难分轻重、疑似重复处罚、顶格或者过罚失当、当事人存疑、超期）的，已经法制审核",
         "行政处罚法第五十八条",
-        async it => await Unreviewed(it.Db, it.Case, it.Stop) is { } doubt ? $"本案有须经法制审核的疑点：{doubt}请先提请法制审核。" : null
+        async it => await Unreviewed(it.Db, it.Case, it.Cancellation) is { } doubt ? $"本案有须经法制审核的疑点：{doubt}请先提请法制审核。" : null
     )
     {
         Todo = "提请法制审核",
@@ -54,15 +54,15 @@ internal static partial class Doubts
             : report;
 
     /// <summary>Those of the report, and that the time for the decision has run out.</summary>
-    public static async Task<IReadOnlyList<string>> Open(MattersDb db, Case file, CancellationToken stop) =>
+    public static async Task<IReadOnlyList<string>> Open(MattersDb db, Case file, CancellationToken ct) =>
         !Pending(file) ? []
-        : await Expired(db, file, stop) is { } day ? [.. file.Report!.Doubts, Late(day)]
+        : await Expired(db, file, ct) is { } day ? [.. file.Report!.Doubts, Late(day)]
         : file.Report!.Doubts;
 
     /// <summary>The first that no legal review has seen, or null. A review from before the time ran out has not seen that.</summary>
-    public static async Task<string?> Unreviewed(MattersDb db, Case file, CancellationToken stop) =>
-        !file.LegalReviewStands() ? (await Open(db, file, stop) is [var first, ..] ? first : null)
-        : Pending(file) && await Expired(db, file, stop) is { } day && BeijingTime.DayOf(file.LegalReview!.At) <= day ? Late(day)
+    public static async Task<string?> Unreviewed(MattersDb db, Case file, CancellationToken ct) =>
+        !file.LegalReviewStands() ? (await Open(db, file, ct) is [var first, ..] ? first : null)
+        : Pending(file) && await Expired(db, file, ct) is { } day && BeijingTime.DayOf(file.LegalReview!.At) <= day ? Late(day)
         : null;
 
     /// <summary>What a proposed penalty shows.</summary>
@@ -84,7 +84,7 @@ internal static partial class Doubts
         if (evidence.All(piece => piece.Kind == EvidenceKind.PartyStatement || piece.Point is ProofPoint.Party or ProofPoint.Defence))
             doubts.Add("违法行为只有当事人的陈述证明。请核对有没有其他证据印证。");
         doubts.AddRange(
-            from sampling in await Sampling.Of(work.Db, file.Id, work.Stop)
+            from sampling in await Sampling.Of(work.Db, file.Id, work.Cancellation)
             where sampling is { Method: SamplingMethod.Other, Demanded: 1 } && evidence.Any(piece => piece.Id == sampling.ReportId)
             select $"承办人自填了采样标准“{sampling.Standard}”，只要求1个样品。请对照该标准核对样品数。"
         );
@@ -93,7 +93,7 @@ internal static partial class Doubts
             && (party.CreditCode?.StartsWith("11", StringComparison.Ordinal) == true || PublicBody.IsMatch(party.Name))
         )
             doubts.Add("当事人是机关或者基层组织。请核对它是实施违法行为的单位，而不是主管、监管单位。");
-        if (await Clocks(work.Db, file).Where(clock => clock.Key == "case_filing").FirstOrDefaultAsync(work.Stop) is { LateDays: > 30 and var late })
+        if (await Clocks(work.Db, file).Where(clock => clock.Key == "case_filing").FirstOrDefaultAsync(work.Cancellation) is { LateDays: > 30 and var late })
             doubts.Add($"立案比期限晚了{late}日。请核对迟延的原因，以及证据是否仍然可靠。");
         return [.. doubts.Distinct()];
     }
@@ -140,13 +140,13 @@ internal static partial class Doubts
 
     private static string Late(DateOnly due) => $"作出决定的期限已于{BeijingTime.InChinese(due)}届满，逾期作出的决定可能被确认违法。";
 
-    private static Task<DateOnly?> Expired(MattersDb db, Case file, CancellationToken stop)
+    private static Task<DateOnly?> Expired(MattersDb db, Case file, CancellationToken ct)
     {
         var today = db.Today;
         return Clocks(db, file)
             .Where(clock => clock.Key == "decision" && clock.DoneOn == null && clock.DueOn < today)
             .Select(clock => clock.DueOn)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
     }
 
     private static IQueryable<DeadlineInstance> Clocks(MattersDb db, Case file) =>

@@ -46,9 +46,9 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
 
     /// <summary>Why an act cannot be taken up on a thread, or null. Clues of one thread speak of the same place, so no reason helps there.</summary>
     /// <param name="caseId">The case in which it is being worded; null before there is one.</param>
-    public static async Task<Refusal?> Twice(MattersDb db, string threadId, Violation one, string? caseId, CancellationToken stop)
+    public static async Task<Refusal?> Twice(MattersDb db, string threadId, Violation one, string? caseId, CancellationToken ct)
     {
-        var cases = await db.Set<Case>().AsNoTracking().Where(c => c.ThreadId == threadId && !Dropped.Contains(c.State)).ToListAsync(stop);
+        var cases = await db.Set<Case>().AsNoTracking().Where(c => c.ThreadId == threadId && !Dropped.Contains(c.State)).ToListAsync(ct);
         // A firm and each of its responsible persons answer for the act once each.
         var own = cases.Find(file => file.Id == caseId)?.Party;
         cases.RemoveAll(file => own?.Post is null ? file.Party.Post is not null : !file.Party.IsPerson(own));
@@ -62,7 +62,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     }
 
     /// <summary>The likely doubles of a case that neither side has explained. After its report only those count that have been fined.</summary>
-    public async Task<IReadOnlyList<SameAct>> Open(Case file, CancellationToken stop)
+    public async Task<IReadOnlyList<SameAct>> Open(Case file, CancellationToken ct)
     {
         if (file.Daily is not null)
             return [];
@@ -75,7 +75,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
             let id = $"{one.CauseCode} {other.CauseCode}"
             where file.Filing.OtherActs.All(each => each.Id != id)
             select new SameAct($"本案{one.Ordinal()}和{other.Ordinal()}", null, Alike(one, file, other)!.Value) { Id = id };
-        return [.. early ? within : [], .. await Of(file.Party, file.EnterpriseId, acts, Counts, stop)];
+        return [.. early ? within : [], .. await Of(file.Party, file.EnterpriseId, acts, Counts, ct)];
 
         bool Counts(Case other) =>
             other.Id != file.Id
@@ -85,9 +85,9 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     }
 
     /// <summary>Keeps a reason for all that are open now, and answers those that stay open.</summary>
-    public async Task<IReadOnlyList<SameAct>> Explain(Case file, string? reason, CancellationToken stop)
+    public async Task<IReadOnlyList<SameAct>> Explain(Case file, string? reason, CancellationToken ct)
     {
-        var open = await Open(file, stop);
+        var open = await Open(file, ct);
         if (Typed.Optional(reason) is not { } said)
             return open;
         file.Filing = file.Filing with
@@ -103,7 +103,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
         string? enterpriseId,
         IReadOnlyList<Violation> acts,
         Func<Case, bool> counts,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (acts.Count == 0)
@@ -125,12 +125,12 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
                 Sealed = db.CaseSeals.Any(seal => seal.ObjectId == c.Id),
                 Decided = c.Decision != null,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // Nobody learns of a sealed case before it is decided.
         var ids = parties.Where(c => (c.Decided || !c.Sealed) && Meant(c.Party, c.EnterpriseId)).Select(c => c.Id).ToList();
-        List<Case> others = ids.Count == 0 ? [] : await all.Where(c => ids.Contains(c.Id)).OrderBy(c => c.CreatedAt).ToListAsync(stop);
-        var readable = ids.Count == 0 ? [] : await db.Set<Case>().Where(c => ids.Contains(c.Id)).Select(c => c.Id).ToListAsync(stop);
-        others.AddRange(await standIns.Fined(from, to.AddDays(SpotDays), Meant, stop));
+        List<Case> others = ids.Count == 0 ? [] : await all.Where(c => ids.Contains(c.Id)).OrderBy(c => c.CreatedAt).ToListAsync(ct);
+        var readable = ids.Count == 0 ? [] : await db.Set<Case>().Where(c => ids.Contains(c.Id)).Select(c => c.Id).ToListAsync(ct);
+        others.AddRange(await standIns.Fined(from, to.AddDays(SpotDays), Meant, ct));
         return
         [
             .. from other in others.Where(counts)

@@ -66,7 +66,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
 
     /// <summary>A second fine for one act. The report can explain a likely double, and the decision meets those that were fined since.</summary>
     public IEnumerable<Rule<Proposal>> FinedOnce =>
-        OneFine.Rules.Select(rule => rule.For<Proposal>(it => it.Work.Once(() => once.Open(it.Case, it.Work.Stop))).When(it => it.Penalty.Fine is not null));
+        OneFine.Rules.Select(rule => rule.For<Proposal>(it => it.Work.Once(() => once.Open(it.Case, it.Work.Cancellation))).When(it => it.Penalty.Fine is not null));
 
     public Rule<Proposal> SamplingEntered => MeasurementRules.Entered.For<Proposal>(Measured);
 
@@ -155,7 +155,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
         };
 
     public async Task<IReadOnlyList<ElementProof>> Proofs(CaseWork work) =>
-        await work.Once(async () => await elements.Proven(work.Case, await work.Evidence(), work.Db, work.Stop));
+        await work.Once(async () => await elements.Proven(work.Case, await work.Evidence(), work.Db, work.Cancellation));
 
     // A daily fine rests on re-inspections, which have their own rules.
     private async Task<Measurements> Measured(Proposal it)
@@ -164,7 +164,7 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
         var proofs = (await Proofs(it.Work))
             .Where(each => each.Element.Measured && punished.Any(one => one.Number == ViolationElement.Parse(each.Element.Id).Violation))
             .ToList();
-        var samplings = proofs.Count == 0 ? [] : await Sampling.Of(it.Work.Db, it.Case.Id, it.Work.Stop);
+        var samplings = proofs.Count == 0 ? [] : await Sampling.Of(it.Work.Db, it.Case.Id, it.Work.Cancellation);
         return elements.Measured(it.Case, proofs, await it.Work.Evidence(), samplings);
     }
 

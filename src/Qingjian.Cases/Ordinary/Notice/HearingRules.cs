@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed record PartyWait(Case Case, DeadlineInstance? Window, DateOnly On)
 {
     public static async Task<PartyWait> Of(CaseWork work) =>
-        new(work.Case, await work.Once(() => work.Clocks.Latest(work.Case.Id, "statement", work.Stop)), work.Today);
+        new(work.Case, await work.Once(() => work.Clocks.Latest(work.Case.Id, "statement", work.Cancellation)), work.Today);
 }
 
 /// <summary>The party is heard, and the case reviewed and discussed, before it is decided. These read no database, so the inbox reads them too.</summary>

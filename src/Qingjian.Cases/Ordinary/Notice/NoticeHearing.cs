@@ -120,13 +120,13 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
             return unvoided;
         file.Hearing = hearing with { NoticePaperId = (await work.Issue("DOC20", head => HearingPapers.Notice(file, hearing, head))).Id };
         work.Say($"通知听证：{PaperWords.Of(request.At)}，主持人 {chair.Name}{(request.Secret is null ? "" : "，不公开举行")}");
-        return await work.Clocks.Pause(file.Id, "decision", work.Today, "hearing", "听证", work.Stop);
+        return await work.Clocks.Pause(file.Id, "decision", work.Today, "hearing", "听证", work.Cancellation);
     }
 
     private async Task<Outcome<Assessor>> Seat(CaseWork work, string? id, CaseRoleKind role, string field)
     {
         var word = CaseSeparation.WordOf(role);
-        if (id is null || await people.Person(id, work.Stop) is not { } person)
+        if (id is null || await people.Person(id, work.Cancellation) is not { } person)
             return Refusal.OfField("no-chair", field, $"没有找到{word}，请重新选择。");
         if (work.Enter(id, person.Name, role, person.JobTitle) is { } same)
             return same;

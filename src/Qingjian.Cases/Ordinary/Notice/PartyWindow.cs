@@ -17,8 +17,8 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
     public static async Task<PartyWindow> Of(CaseWork work) =>
         new(
             work.Case,
-            await work.Clocks.Latest(work.Case.Id, "statement", work.Stop),
-            await work.Clocks.Latest(work.Case.Id, "hearing_request", work.Stop),
+            await work.Clocks.Latest(work.Case.Id, "statement", work.Cancellation),
+            await work.Clocks.Latest(work.Case.Id, "hearing_request", work.Cancellation),
             work.Today
         );
 

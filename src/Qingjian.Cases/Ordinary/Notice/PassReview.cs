@@ -27,7 +27,7 @@ internal sealed class PassReview(CaseOffice office, PaperTrust trust) : ActOnCas
         var (file, items) = (work.Case, work.Approval!.Items);
         var paper = await work.Issue("DOC17", _ => ReviewOpinion.Blocks(file, items, request.Opinion, work.Caller.Name, work.Today));
         file.Review = Review.Of(work, request.Opinion, paper.Id);
-        var awaited = file.Report!.Proposed.IsNone() ? [] : await trust.Missing(file, work.Stop);
+        var awaited = file.Report!.Proposed.IsNone() ? [] : await trust.Missing(file, work.Cancellation);
         file.AwaitedRules = awaited.Count == 0 ? null : NameList.Of(awaited.Select(rule => rule.Digest));
         work.Say("审查通过", request.Opinion);
         return null;

@@ -24,7 +24,7 @@ internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActO
     {
         var file = work.Case;
         var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
-        var sheets = await files.Find([.. request.FileIds], work.Stop);
+        var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
         foreach (var sheet in sheets)

@@ -29,12 +29,12 @@ internal sealed class RequestHearing(CaseOffice office, FileStore files) : ActOn
         var day = (await PartyWindow.ToEnter(work)).MadeOn(request.On);
         if (request.FileId is { } id)
         {
-            if ((await files.Find([id], work.Stop)).SingleOrDefault() is not { } sheet)
+            if ((await files.Find([id], work.Cancellation)).SingleOrDefault() is not { } sheet)
                 return Refusal.OfField("no-file", "fileId", "没有找到听证申请书，请重新上传。");
             work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
         }
         file.Defence = (file.Defence ?? new Defence()) with { HearingAskedAt = day == work.Today ? work.Now : BeijingTime.StartOf(day) };
-        await work.Clocks.End(file.Id, "hearing_request", day, "已申请听证", work.Stop);
+        await work.Clocks.End(file.Id, "hearing_request", day, "已申请听证", work.Cancellation);
         file.HearParty();
         work.Say("申请听证", request.Reason);
         return null;

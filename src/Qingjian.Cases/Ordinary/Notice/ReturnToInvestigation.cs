@@ -25,6 +25,6 @@ internal sealed class ReturnToInvestigation(CaseOffice office) : ActOnCase<Reaso
         file.SentBack = true;
         await work.EndWindow("退回补充调查");
         return await work.VoidUnserved("案件退回补充调查", "DOC18", "DOC18H", "DOC20")
-            ?? await work.Clocks.Resume(file.Id, "decision", resumes, "hearing", work.Stop);
+            ?? await work.Clocks.Resume(file.Id, "decision", resumes, "hearing", work.Cancellation);
     }
 }

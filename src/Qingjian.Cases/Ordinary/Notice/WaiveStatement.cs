@@ -34,7 +34,7 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
                 "no-waiver-paper",
                 "代为登记的，有当事人签名的书面声明",
                 "生态环境行政处罚办法第四十四条",
-                async it => it.Caller.EnterpriseId is null && (it.Ask.FileId is null || (await files.Find([it.Ask.FileId], it.Work.Stop)).Count == 0),
+                async it => it.Caller.EnterpriseId is null && (it.Ask.FileId is null || (await files.Find([it.Ask.FileId], it.Work.Cancellation)).Count == 0),
                 "代为登记放弃陈述申辩的，须上传当事人签名的书面声明。"
             )
             {
@@ -47,7 +47,7 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
         var file = work.Case;
         var before = file.Defence ?? new Defence();
         var stated = before.Statement is not null;
-        var sheet = request.FileId is null ? null : (await files.Find([request.FileId], work.Stop)).SingleOrDefault();
+        var sheet = request.FileId is null ? null : (await files.Find([request.FileId], work.Cancellation)).SingleOrDefault();
         if (sheet is not null)
             work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
         var hearing = request.Hearing && file.Notice!.HearingOffered;
@@ -82,9 +82,9 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
         );
         // A statement may be added to until its time is over.
         if (!stated)
-            await work.Clocks.End(file.Id, "statement", work.Today, "当事人放弃", work.Stop);
+            await work.Clocks.End(file.Id, "statement", work.Today, "当事人放弃", work.Cancellation);
         if (hearing)
-            await work.Clocks.End(file.Id, "hearing_request", work.Today, "当事人放弃", work.Stop);
+            await work.Clocks.End(file.Id, "hearing_request", work.Today, "当事人放弃", work.Cancellation);
         work.Say($"签署放弃{(afterwards ? "听证" : rights)}声明");
         return null;
     }

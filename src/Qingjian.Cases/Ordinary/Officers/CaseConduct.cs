@@ -9,7 +9,7 @@ internal sealed class CaseConduct(MattersDb db) : IConduct
     private static readonly string[] False = ["V011", "V012", "V401"],
         Evading = ["V005", "V006"];
 
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         if (kind is not ("penalty" or "open-case" or "false-data" or "evasion"))
             return [];
@@ -40,7 +40,7 @@ internal sealed class CaseConduct(MattersDb db) : IConduct
             .Where(deed => deed.On >= from && deed.On <= to)
             .OrderByDescending(deed => deed.On)
             .ThenBy(deed => deed.What, StringComparer.Ordinal)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
     }
 
     private static IAsyncEnumerable<Deed> PenalisedFor(IQueryable<Case> cases, string[] causes) =>

@@ -6,26 +6,26 @@ namespace Qingjian.Cases.Ordinary;
 [StoredName("FollowPersonName", Title = "在办任务和案件的人员姓名随之更正")]
 internal sealed class FollowPersonName(MattersDb db, Desk<FieldTask> tasks, Desk<Case> cases) : IHear<PersonRenamed>
 {
-    public async Task Hear(PersonRenamed fact, CancellationToken stop)
+    public async Task Hear(PersonRenamed fact, CancellationToken ct)
     {
         var (person, line) = (fact.PersonId, $"人员姓名随档案由{fact.From}改为{fact.To}");
         var sent = db.Tasks.Where(each => !TaskLife.Ended.Contains(each.State) && (each.LeadPersonId == person || each.SecondPersonId == person));
-        foreach (var task in await sent.ToListAsync(stop))
+        foreach (var task in await sent.ToListAsync(ct))
         {
             task.Crew = task.Crew.ConvertAll(member => member.PersonId == person ? member with { Name = fact.To } : member);
-            await tasks.Commit(task, tasks.BeginChange(task, "rename-person", line, stop));
+            await tasks.Commit(task, tasks.BeginChange(task, "rename-person", line, ct));
         }
         // The roles are one JSON text, which a query of rows cannot look into.
         var open = await db.Set<Case>()
             .AsNoTracking()
             .Where(each => each.State == CaseState.Filing || CaseLife.Underway.Contains(each.State))
             .Select(each => new { each.Id, each.Roles })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var id in open.Where(each => each.Roles.Exists(role => role.PersonId == person)).Select(each => each.Id))
         {
-            var file = await db.Set<Case>().SingleAsync(each => each.Id == id, stop);
+            var file = await db.Set<Case>().SingleAsync(each => each.Id == id, ct);
             file.Roles = file.Roles.ConvertAll(role => role.PersonId == person ? role with { Name = fact.To } : role);
-            await cases.Commit(file, cases.BeginChange(file, "rename-person", line, stop));
+            await cases.Commit(file, cases.BeginChange(file, "rename-person", line, ct));
         }
     }
 }

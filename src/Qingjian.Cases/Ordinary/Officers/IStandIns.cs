@@ -7,12 +7,12 @@ namespace Qingjian.Cases.Ordinary;
 internal interface IStandIns
 {
     /// <summary>The stand-in as the pending change leaves the penalty; null where the caller sees no penalty of this id.</summary>
-    Task<Case?> Find(string id, CancellationToken stop);
+    Task<Case?> Find(string id, CancellationToken ct);
 
     /// <summary>The stand-ins of the fines that stand against a party and were imposed between two Beijing days, whoever may see them.</summary>
     /// <param name="meant">Whether a party, with the id of its source, is the one.</param>
-    Task<IReadOnlyList<Case>> Fined(DateOnly from, DateOnly to, Func<Party, string?, bool> meant, CancellationToken stop);
+    Task<IReadOnlyList<Case>> Fined(DateOnly from, DateOnly to, Func<Party, string?, bool> meant, CancellationToken ct);
 
     /// <summary>Brings what an act did to a stand-in to its penalty, with the next commit.</summary>
-    Task Keep(Case standIn, CancellationToken stop);
+    Task Keep(Case standIn, CancellationToken ct);
 }

@@ -25,7 +25,7 @@ internal sealed class Successor(IOfficers officers)
             },
             new("certificate", "接替的人员在岗，执法证件当日有效", "行政处罚法第四十二条", async it => (await Officer(it)).Fault()) { Field = "successorId" },
             new("withdrawal", "接替的人员没有申报对当事人回避", "行政处罚法第四十三条", async it =>
-                (await it.Work.Db.Recused(it.Work.Case.EnterpriseId, it.Work.Stop)).ContainsKey(it.Id!) && (await Officer(it)).Result() is var comes
+                (await it.Work.Db.Recused(it.Work.Case.EnterpriseId, it.Work.Cancellation)).ContainsKey(it.Id!) && (await Officer(it)).Result() is var comes
                     ? $"{comes.Name}已申报对当事人回避，不能承办本案，请另选一人。"
                     : null
             )
@@ -41,7 +41,7 @@ internal sealed class Successor(IOfficers officers)
                 Field = "successorId",
             },
             new("not-member", "保密的专案，接替的人员是专案组成员", "", async it =>
-                await it.Work.Db.IsSealedFrom(it.Work.Case.Id, it.Id!, it.Work.Stop) && (await Officer(it)).Result() is var comes
+                await it.Work.Db.IsSealedFrom(it.Work.Case.Id, it.Id!, it.Work.Cancellation) && (await Officer(it)).Result() is var comes
                     ? $"本案是保密的专案，请先把{comes.Name}加入专案组。"
                     : null
             )
@@ -70,5 +70,5 @@ internal sealed class Successor(IOfficers officers)
     }
 
     private Task<Outcome<Officer>> Officer((CaseWork Work, string? Id) it) =>
-        it.Work.Once(() => officers.MayEnforceAt(it.Id!, it.Work.Now, it.Work.Case.Division, it.Work.Stop));
+        it.Work.Once(() => officers.MayEnforceAt(it.Id!, it.Work.Now, it.Work.Case.Division, it.Work.Cancellation));
 }

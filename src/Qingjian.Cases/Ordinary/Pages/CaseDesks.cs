@@ -32,10 +32,10 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
         public string Of(string desk) => Names[desk] is { Count: 1 or 2 } few ? string.Join('或', few) : desk;
     }
 
-    public async Task<Staff> Of(Case file, CancellationToken stop)
+    public async Task<Staff> Of(Case file, CancellationToken ct)
     {
-        var posts = (await officials.Posts(stop)).Where(post => file.Division.StartsWith(post.Division, StringComparison.Ordinal)).ToList();
-        var voters = await meeting.Eligible(file, posts, db.Today, stop);
+        var posts = (await officials.Posts(ct)).Where(post => file.Division.StartsWith(post.Division, StringComparison.Ordinal)).ToList();
+        var voters = await meeting.Eligible(file, posts, db.Today, ct);
         return new(
             All.ToDictionary(each => each.Desk, each => Holding(each.Duty, each.Role)),
             [.. voters.Select(each => new Head(each.PersonId, each.Name, each.JobTitle, each.Organisation.Id == file.Agency.Id))],

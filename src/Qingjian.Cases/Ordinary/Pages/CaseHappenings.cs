@@ -12,7 +12,7 @@ internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks
     public IReadOnlyDictionary<string, Duty> Stepwise { get; } =
         tracks.Select(kind => kind.Type).Append("site-order").ToDictionary(type => type, _ => Duty.ReadCases);
 
-    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop)
+    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
     {
         if (!db.Caller.May(Duty.ReadCases))
             return [];
@@ -32,7 +32,7 @@ internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks
                 c.Decision,
                 c.Closing,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. cases.Select(c => new SourceHappening(
@@ -48,17 +48,17 @@ internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks
                 $"/cases/{c.Id}",
                 "near"
             )),
-            .. await OfOtherAreas(enterpriseId, until, stop),
+            .. await OfOtherAreas(enterpriseId, until, ct),
         ];
     }
 
     // A case stays with its county when the enterprise is moved or merged. The new county learns that there is a penalty, and whom to ask.
-    private async Task<List<SourceHappening>> OfOtherAreas(string enterpriseId, DateTimeOffset? until, CancellationToken stop)
+    private async Task<List<SourceHappening>> OfOtherAreas(string enterpriseId, DateTimeOffset? until, CancellationToken ct)
     {
         var area = db.Caller.Division;
         var cases = await db.OnRecord<Case>()
             .Where(c => c.EnterpriseId == enterpriseId && c.Decision != null && !c.Division.StartsWith(area))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. from file in cases

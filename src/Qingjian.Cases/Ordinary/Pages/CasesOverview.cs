@@ -7,7 +7,7 @@ internal sealed class CasesOverview(MattersDb db) : IOverviewSource
 {
     public int Order => 31;
 
-    public async Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken stop)
+    public async Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken ct)
     {
         var cases = db.Set<Case>().AsNoTracking().Where(c => c.Division.StartsWith(area));
         return
@@ -16,7 +16,7 @@ internal sealed class CasesOverview(MattersDb db) : IOverviewSource
                     "cases-filing",
                     "立案待审批",
                     "已提请、还没有批准立案的案件",
-                    await cases.CountAsync(c => c.State == CaseState.Filing, stop),
+                    await cases.CountAsync(c => c.State == CaseState.Filing, ct),
                     "/cases?state=filing"
                 )
                 .NearAboveZero(),
@@ -24,17 +24,17 @@ internal sealed class CasesOverview(MattersDb db) : IOverviewSource
                 "cases-investigating",
                 "调查取证",
                 "已立案、正在调查的案件",
-                await cases.CountAsync(c => c.State == CaseState.Investigating, stop),
+                await cases.CountAsync(c => c.State == CaseState.Investigating, ct),
                 "/cases?state=investigating"
             ),
             Case(
                 "cases-review",
                 "案件审查",
                 "调查终结、正在审查的案件",
-                await cases.CountAsync(c => c.State == CaseState.UnderReview, stop),
+                await cases.CountAsync(c => c.State == CaseState.UnderReview, ct),
                 "/cases?state=underReview"
             ),
-            Case("cases-closed", "已结案", "历年已结案的案件", await cases.CountAsync(c => c.State == CaseState.Closed, stop), "/cases?state=closed"),
+            Case("cases-closed", "已结案", "历年已结案的案件", await cases.CountAsync(c => c.State == CaseState.Closed, ct), "/cases?state=closed"),
         ];
 
         static OverviewCard Case(string key, string title, string definition, int value, string path) =>

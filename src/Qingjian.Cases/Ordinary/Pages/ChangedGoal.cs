@@ -4,20 +4,20 @@ namespace Qingjian.Cases.Ordinary.Pages;
 internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing, CaseOffice office)
 {
     /// <summary>The goal as it stands today.</summary>
-    public async Task<CaseGoal?> Of(Case file, CaseGoal? goal, CancellationToken stop)
+    public async Task<CaseGoal?> Of(Case file, CaseGoal? goal, CancellationToken ct)
     {
         if (goal is null)
             return goal;
         if (!file.ChoosesBasis() && law.Outdated(file, db.Today) is { } outdated)
             goal = new("returnToInvestigation", "退回补充调查", ChangedLaw.Returner(file.State).Name, []) { Why = outdated.Message };
         var warning = goal.Warning;
-        if (await weighing.UnusedTable(file, stop) is { Rule: var rule })
+        if (await weighing.UnusedTable(file, ct) is { Rule: var rule })
             warning +=
                 $"{BeijingTime.InChinese(rule.InForceFrom)}起施行的《{rule.Title}》现在适用于本案，罚款还没有按它计算。"
                 + "请对照核对；按它计算较轻的，请在调查阶段重新裁量。";
         if (file is { CourtBy: { } last, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded } && last < db.Today)
             warning = $"申请强制执行的期限已于{BeijingTime.InChinese(last)}届满（行政强制法第五十三条）。请报告局领导和法制机构，并继续催缴。{warning}";
-        if (goal.Act == "decide" && file.LegalReviewStands() && await Doubts.Unreviewed(db, file, stop) is { } late)
+        if (goal.Act == "decide" && file.LegalReviewStands() && await Doubts.Unreviewed(db, file, ct) is { } late)
         {
             var again =
                 file.State == CaseState.LegalReview
@@ -25,7 +25,7 @@ internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing,
                     : new("再次提请法制审核", "submitToLegalReview", "承办人");
             goal = goal with { Lacks = [.. goal.Lacks, again with { Why = late }] };
         }
-        var leavers = await Leavers(file, stop);
+        var leavers = await Leavers(file, ct);
         return goal with { Warning = warning, Lacks = [.. leavers, .. Choices(file), .. goal.Lacks] };
     }
 
@@ -61,11 +61,11 @@ internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing,
         }
     }
 
-    private async Task<List<Lack>> Leavers(Case file, CancellationToken stop)
+    private async Task<List<Lack>> Leavers(Case file, CancellationToken ct)
     {
         var lacks = new List<Lack>();
         foreach (var officer in file.Investigators)
-            if (CaseLife.Underway.Contains(file.State) && await office.Leaves(officer.PersonId, file.Division, stop))
+            if (CaseLife.Underway.Contains(file.State) && await office.Leaves(officer.PersonId, file.Division, ct))
                 lacks.Add(new($"更换承办人{officer.Name}", "replaceOfficer", "局领导") { Why = "已经或者即将离岗。", PersonId = officer.PersonId });
         return lacks;
     }

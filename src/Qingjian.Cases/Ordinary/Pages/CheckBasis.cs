@@ -22,10 +22,10 @@ internal static class CheckBasis
         string? found,
         MattersDb db,
         CaseLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
             return Problems.NotFound();
         if (!file.Violation(violation).Try(out var one, out var why))
             return why.ToProblem();

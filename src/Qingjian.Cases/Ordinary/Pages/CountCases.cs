@@ -10,7 +10,7 @@ internal static class CountCases
 
     public static void Map(RouteGroupBuilder screen) => screen.MapGet("/cases", Handle).Requires(Duty.ReadCases).WithSummary("驾驶舱：案件");
 
-    private static async Task<Ok<Answer>> Handle(MattersDb db, CancellationToken stop)
+    private static async Task<Ok<Answer>> Handle(MattersDb db, CancellationToken ct)
     {
         var month = StageSpan.MonthTo(db.Today);
         return TypedResults.Ok(
@@ -35,6 +35,6 @@ internal static class CountCases
         );
 
         Task<IReadOnlyDictionary<string, int>> Count(CaseFilter filter, ListQuery query) =>
-            Tally.Count(filter.Of(query, db).Under(CaseFilter.Tabs, query.State), stop);
+            Tally.Count(filter.Of(query, db).Under(CaseFilter.Tabs, query.State), ct);
     }
 }

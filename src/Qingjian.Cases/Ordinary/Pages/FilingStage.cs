@@ -5,15 +5,15 @@ namespace Qingjian.Cases.Ordinary.Pages;
 /// <summary>The last step on the way from an order to a case: the filing.</summary>
 internal sealed class FilingStage(MattersDb db) : IStageSource
 {
-    public async Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken stop)
+    public async Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken ct)
     {
         var cases = await db.Set<Case>()
             .AsNoTracking()
             .In(division)
             .Where(c => c.FoundOn >= span.Before)
             .Select(c => new { c.FoundOn, c.FiledOn })
-            .ToListAsync(stop);
-        var open = await db.Set<Case>().AsNoTracking().In(division).CountAsync(c => c.State == CaseState.Investigating, stop);
+            .ToListAsync(ct);
+        var open = await db.Set<Case>().AsNoTracking().In(division).CountAsync(c => c.State == CaseState.Investigating, ct);
         return
         [
             new(

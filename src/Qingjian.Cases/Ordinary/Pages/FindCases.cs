@@ -8,11 +8,11 @@ internal sealed class FindCases(MattersDb db, IIndexedIds index) : ISourceSearch
     public int Order => 50;
     public bool FindsMatters => true;
 
-    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken stop)
+    public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
     {
         if (!db.Caller.May(Duty.ReadCases))
             return [];
-        var ids = await index.Of<Case>(text, stop);
+        var ids = await index.Of<Case>(text, ct);
         var found = await db.Set<Case>()
             .Where(c => ids.Contains(c.Id))
             .Saying(new ListQuery(text), c => c.Title, c => c.Number)
@@ -25,7 +25,7 @@ internal sealed class FindCases(MattersDb db, IIndexedIds index) : ISourceSearch
                 c.Number,
                 c.State,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. found.Select(c => new SearchHit("案件", c.Id, c.Title, $"{c.Number} {c.State.InChinese()}".Trim(), $"/cases/{c.Id}"))];
     }
 }

@@ -35,11 +35,11 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
     }
 
     /// <summary>Those that lack something come first.</summary>
-    public async Task<IReadOnlyList<LaterStep>> Of(Case file, CaseDesks.Staff staff, bool legalReview, CancellationToken stop)
+    public async Task<IReadOnlyList<LaterStep>> Of(Case file, CaseDesks.Staff staff, bool legalReview, CancellationToken ct)
     {
         if (!(file.State is CaseState.Filing or CaseState.Suspended || CaseLife.Undecided.Contains(file.State)) || file.LatestPenalty()?.IsNone() == true)
             return [];
-        var unfit = await office.Unfit(file.Agency, stop);
+        var unfit = await office.Unfit(file.Agency, ct);
         LaterStep?[] all =
         [
             file.Review is null && staff.Names[CaseDesks.Reviewer] is []

@@ -97,14 +97,14 @@ internal static class ListCases
     // A stage takes the place of the tab and leaves the counts as they are.
     private static Tabbed<Case> Found(MattersDb db, ListQuery query, CaseFilter filter) => new(filter.Of(query, db), CaseFilter.Tabs, filter.Stage);
 
-    private static async Task<List<Row>> Rows(MattersDb db, InquiryLaw law, IReadOnlyList<Case> files, CancellationToken stop)
+    private static async Task<List<Row>> Rows(MattersDb db, InquiryLaw law, IReadOnlyList<Case> files, CancellationToken ct)
     {
         var origins = law.Sources(db.Today).Sources.ToDictionary(each => each.Code, each => each.Name);
         var ids = files.Select(c => c.Id).ToList();
         // The party's times for a remedy stay open in most closed cases, and the list never shows them.
         var open = db.Set<DeadlineInstance>().AsNoTracking().Where(d => d.DoneOn == null && !DeadlineInstance.Remedies.Contains(d.Key));
-        var clocks = (await open.Where(d => ids.Contains(d.OwnerId)).ToListAsync(stop)).ToLookup(d => d.OwnerId);
-        var labels = (await db.Set<CaseLabelled>().AsNoTracking().Where(l => ids.Contains(l.CaseId)).ToListAsync(stop)).ToLookup(l => l.CaseId, l => l.Name);
+        var clocks = (await open.Where(d => ids.Contains(d.OwnerId)).ToListAsync(ct)).ToLookup(d => d.OwnerId);
+        var labels = (await db.Set<CaseLabelled>().AsNoTracking().Where(l => ids.Contains(l.CaseId)).ToListAsync(ct)).ToLookup(l => l.CaseId, l => l.Name);
         return
         [
             .. files.Select(c =>

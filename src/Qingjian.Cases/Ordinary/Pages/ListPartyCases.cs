@@ -50,7 +50,7 @@ internal static class ListPartyCases
 
     private static IQueryable<Case> Found(MattersDb db) => db.Set<Case>().AsNoTracking().Where(c => c.ToldParty);
 
-    private static async Task<IReadOnlyList<Row>> Rows(MattersDb db, IReadOnlyList<Case> files, CancellationToken stop)
+    private static async Task<IReadOnlyList<Row>> Rows(MattersDb db, IReadOnlyList<Case> files, CancellationToken ct)
     {
         var ids = files.Select(c => c.Id).ToList();
         var found = db.Set<DeadlineInstance>()
@@ -58,7 +58,7 @@ internal static class ListPartyCases
             .Where(d => ids.Contains(d.OwnerId) && Asked.Contains(d.Key))
             .OrderByDescending(d => d.Position)
             .ThenByDescending(d => d.OpenedAt);
-        var clocks = (await found.ToListAsync(stop)).ToLookup(d => d.OwnerId);
+        var clocks = (await found.ToListAsync(ct)).ToLookup(d => d.OwnerId);
         return
         [
             .. files.Select(c =>

@@ -95,27 +95,27 @@ internal static class PartyCases
         Debts debts,
         CaseLaw law,
         Desk<Case> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, ct) is not { } file)
             return Problems.NotFound();
         var today = db.Today;
         var owners = file.Owners();
-        var papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.ForParty).OldestFirst().ToListAsync(stop);
+        var papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.ForParty).OldestFirst().ToListAsync(ct);
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
             .Where(d => d.OwnerId == id && Own.Contains(d.Key))
             .OrderBy(d => d.Position)
             .ThenBy(d => d.OpenedAt)
-            .ToListAsync(stop);
-        var stamped = await db.Stamped([.. papers.Where(p => p.Service is not null).Select(p => p.Id)], stop);
-        var address = await ServiceAddress.Holding(db, id, stop);
+            .ToListAsync(ct);
+        var stamped = await db.Stamped([.. papers.Where(p => p.Service is not null).Select(p => p.Id)], ct);
+        var address = await ServiceAddress.Holding(db, id, ct);
         var onlyAsked =
             file.ImportedOn is null
             && papers.TrueForAll(p => p.Service is null)
-            && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.invite-to-confirm", stop);
-        var next = (await desk.Next(file, stop)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
+            && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.invite-to-confirm", ct);
+        var next = (await desk.Next(file, ct)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
         return TypedResults.Ok(
             new PartyCase(
                 file.Id,
@@ -143,7 +143,7 @@ internal static class PartyCases
                         Parts = [.. PartsOf(file, decision.Penalty)],
                     }
                     : null,
-                await debts.Of(file, today, stop),
+                await debts.Of(file, today, ct),
                 file.Rectification is { ServedOn: { } served } order
                     ? new(order.Content, order.Due, served, order.ReinspectedOn, order.Finding is { } finding ? ClosingApproval.Words(finding) : null)
                     : null,

@@ -16,29 +16,29 @@ internal static class PartyPapers
         string paper,
         MattersDb db,
         PublicSite site,
-        CancellationToken stop
-    ) => await Served(db, id, paper, stop) is { } served ? TypedResults.Ok(await ReadPaper.View(db, site, served, true, stop)) : Problems.NotFound();
+        CancellationToken ct
+    ) => await Served(db, id, paper, ct) is { } served ? TypedResults.Ok(await ReadPaper.View(db, site, served, true, ct)) : Problems.NotFound();
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, string paper, MattersDb db, CancellationToken stop) =>
-        await Served(db, id, paper, stop) is { } served ? await ReadPaper.Bytes(db, served, stop) : Problems.NotFound();
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, string paper, MattersDb db, CancellationToken ct) =>
+        await Served(db, id, paper, ct) is { } served ? await ReadPaper.Bytes(db, served, ct) : Problems.NotFound();
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(
         string id,
         string paper,
         MattersDb db,
         PdfConverter converter,
-        CancellationToken stop
-    ) => await Served(db, id, paper, stop) is { } served ? await ReadPaper.Converted(db, served, converter, stop) : Problems.NotFound();
+        CancellationToken ct
+    ) => await Served(db, id, paper, ct) is { } served ? await ReadPaper.Converted(db, served, converter, ct) : Problems.NotFound();
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Ofd(string id, string paper, MattersDb db, CancellationToken stop) =>
-        await Served(db, id, paper, stop) is { } served ? await ReadPaper.StampedOfd(db, served, stop) : Problems.NotFound();
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Ofd(string id, string paper, MattersDb db, CancellationToken ct) =>
+        await Served(db, id, paper, ct) is { } served ? await ReadPaper.StampedOfd(db, served, ct) : Problems.NotFound();
 
     // The case carries the enterprise, so the filter of cases decides whose papers these are.
-    public static async Task<Paper?> Served(MattersDb db, string id, string paper, CancellationToken stop)
+    public static async Task<Paper?> Served(MattersDb db, string id, string paper, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, ct) is not { } file)
             return null;
-        var found = await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(p => p.Id == paper, stop);
+        var found = await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(p => p.Id == paper, ct);
         return found is { Service: not null, ForParty: true } && file.Owners().Contains(found.OwnerId) ? found : null;
     }
 }

@@ -43,15 +43,15 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
         string clue,
         ProposeFiling.Request request,
         PreviewFiling preview,
-        CancellationToken stop
-    ) => preview.Read(clue, request, stop);
+        CancellationToken ct
+    ) => preview.Read(clue, request, ct);
 
-    private async Task<Results<Ok<Outlook>, ProblemHttpResult>> Read(string id, ProposeFiling.Request ask, CancellationToken stop)
+    private async Task<Results<Ok<Outlook>, ProblemHttpResult>> Read(string id, ProposeFiling.Request ask, CancellationToken ct)
     {
-        if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } clue)
+        if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } clue)
             return Problems.NotFound();
-        var along = await origin.Along(clue, ask.ActFrom, ask.ActTo, stop);
-        var draft = await origin.Draft(clue, along, stop);
+        var along = await origin.Along(clue, ask.ActFrom, ask.ActTo, ct);
+        var draft = await origin.Draft(clue, along, ct);
         if ((ask.OwnName ? draft.Branch : draft.Agency) is not { } agency)
             return ProposeFiling.NoAgency.ToProblem();
         if (FilingRules.ActDays.WhyNow((ask.ActFrom ?? draft.ActFrom, ask.ActTo ?? draft.ActTo, db.Today)) is { } days)
@@ -59,13 +59,13 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
         var officers = draft.Officers.Take(2).Select(one => new CaseRole(one.PersonId, one.Name, CaseRoleKind.Investigator, one.Certificate, "", db.Today));
         var file = making.Of(clue, draft, ask, SoFar(ask.Party, draft.Party), agency, officers);
         var rests = making.Rest(file, ask).Try(out var left, out _) || making.Rest(file, ask with { BasisKey = null }).Try(out left, out _);
-        await heads.Ask(file, db.Caller, stop);
-        var (one, evidence) = (file.Violations()[0], await origin.Evidence(clue, along, file, stop));
+        await heads.Ask(file, db.Caller, ct);
+        var (one, evidence) = (file.Violations()[0], await origin.Evidence(clue, along, file, ct));
         var candidates = law.Candidates(file, one, db.Today);
-        var unproven = (await elements.Proven(file, evidence, db, stop)).Where(each => each.EvidenceIds.Count == 0);
-        var doubles = rests ? await once.Open(file, stop) : [];
+        var unproven = (await elements.Proven(file, evidence, db, ct)).Where(each => each.EvidenceIds.Count == 0);
+        var doubles = rests ? await once.Open(file, ct) : [];
         if (doubles.Count > 0)
-            await once.Explain(file, ask.AnotherAct, stop);
+            await once.Explain(file, ask.AnotherAct, ct);
         var chosen = one.Law?.Chosen ?? candidates.FirstOrDefault(each => each.Key == ask.BasisKey);
         return TypedResults.Ok(
             new Outlook(

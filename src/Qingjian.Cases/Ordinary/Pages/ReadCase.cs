@@ -244,56 +244,56 @@ internal static class ReadCase
         CaseDesks desks,
         LaterSteps later,
         ICrimeHints hints,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
             return Problems.NotFound();
         var today = db.Today;
-        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(stop);
+        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(ct);
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
             .Where(d => d.OwnerId == id)
             .OrderBy(d => d.Position)
             .ThenBy(d => d.OpenedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         timing.BringUpToToday(clocks);
         var shown = new List<EvidenceView>();
         foreach (var one in evidence)
-            shown.Add(new(one, one.Kind.InChinese(), await desk.Next(file, one, stop)));
+            shown.Add(new(one, one.Kind.InChinese(), await desk.Next(file, one, ct)));
         evidence.RemoveAll(one => one.Excluded is not null);
         var papers = new List<PaperView>();
         var owners = file.Owners();
-        var issued = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(stop);
-        var online = await PortalService.Consent(db, file, stop) is not null;
+        var issued = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId)).OldestFirst().ToListAsync(ct);
+        var online = await PortalService.Consent(db, file, ct) is not null;
         foreach (var paper in issued)
             papers.Add(
                 View(paper) with
                 {
-                    Next = await desk.Next(file, paper, stop),
+                    Next = await desk.Next(file, paper, ct),
                     Undone = file.UndoingOf(paper.Id)?.Mark(),
                     ByPortal = online && paper.GoesToParty(),
-                    PortalWarning = online ? await PortalService.Warning(db, paper, stop) : null,
+                    PortalWarning = online ? await PortalService.Warning(db, paper, ct) : null,
                 }
             );
-        string[] origins = [.. owners, file.ClueId, file.InspectionId ?? "", .. (await advice.On([id], stop)).Select(each => each.Id)];
-        var tracks = await sideTracks.Of(file, stop);
-        var line = await db.KnownSteps().Of(origins).ToListAsync(stop);
+        string[] origins = [.. owners, file.ClueId, file.InspectionId ?? "", .. (await advice.On([id], ct)).Select(each => each.Id)];
+        var tracks = await sideTracks.Of(file, ct);
+        var line = await db.KnownSteps().Of(origins).ToListAsync(ct);
         var clock = ListCases.Nearest(clocks.Where(c => c.DoneOn is null), today);
         var threshold = law.Threshold(file.Division, today);
-        var debt = await debts.Of(file, today, stop);
+        var debt = await debts.Of(file, today, ct);
         var discussion = (file.Notice?.Penalty ?? file.Report?.Proposed) is { } penalty ? discussions.Of(file, penalty, today).Why : null;
-        var doubts = await Ordinary.Doubts.Open(db, file, stop);
+        var doubts = await Ordinary.Doubts.Open(db, file, ct);
         var needs = new CaseNeeds(CaseGuards.LegalReviewNeeded(file) is not null || doubts.Count > 0, discussion is not null);
         var expected = file.Decision is null && LaterSteps.Expected(file) is { } likely && discussions.Of(file, likely, today).Why is not null;
-        var staff = await desks.Of(file, stop);
-        var elements = await elementLaw.Proven(file, evidence, db, stop);
-        List<int> pardoned = [.. file.State == CaseState.Investigating ? await CaseGround.Pardoned(db, id, stop) : []];
+        var staff = await desks.Of(file, ct);
+        var elements = await elementLaw.Proven(file, evidence, db, ct);
+        List<int> pardoned = [.. file.State == CaseState.Investigating ? await CaseGround.Pardoned(db, id, ct) : []];
         var gaps = ElementProof.Gaps(elements, file.Punished(file.Report?.Proposed).Where(one => !pardoned.Contains(one.Number)));
-        var samplings = evidence.Exists(each => each.MonitoringReport) ? await Sampling.Of(db, id, stop) : [];
-        var doubles = file.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating ? await once.Open(file, stop) : [];
-        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == file.ClueId, stop);
-        var withheld = file.Visits.Count == 0 ? [] : await db.WithheldVisits().Select(visit => visit.ObjectId).ToListAsync(stop);
+        var samplings = evidence.Exists(each => each.MonitoringReport) ? await Sampling.Of(db, id, ct) : [];
+        var doubles = file.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating ? await once.Open(file, ct) : [];
+        var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == file.ClueId, ct);
+        var withheld = file.Visits.Count == 0 ? [] : await db.WithheldVisits().Select(visit => visit.ObjectId).ToListAsync(ct);
         var goal = CaseGoal
             .Of(
                 file,
@@ -304,18 +304,18 @@ internal static class ReadCase
                 debt?.Total ?? Money.Zero,
                 tracks,
                 mandates.Open(file, tracks, today),
-                file.Review is not null && file.Decision is null ? await db.Check(trust.Rules(stop), file) : null,
+                file.Review is not null && file.Decision is null ? await db.Check(trust.Rules(ct), file) : null,
                 HearingService.Of(file, issued, book),
                 db.Caller.PersonId,
                 today
             )
-            ?.After(await office.Incomplete(file, stop))
+            ?.After(await office.Incomplete(file, ct))
             .Unsampled(elementLaw.Measured(file, elements, evidence, samplings))
             .Unproven(gaps)
-            .Hinted(CaseLife.Undecided.Contains(file.State) ? await hints.Open(file, stop) : null, file, db.Caller.PersonId)
+            .Hinted(CaseLife.Undecided.Contains(file.State) ? await hints.Open(file, ct) : null, file, db.Caller.PersonId)
             .Awaiting(tracks)
             .Chaired(file.Hearing, staff, db.Caller.PersonId)
-            .Cautioned(file, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, stop));
+            .Cautioned(file, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, ct));
         return TypedResults.Ok(
             new CaseFile(
                 file,
@@ -324,7 +324,7 @@ internal static class ReadCase
                 clock?.Name,
                 clock?.DueOn ?? clock?.NotBefore,
                 clock is { DueOn: null } or { Provisional: true },
-                await desk.Next(file, stop),
+                await desk.Next(file, ct),
                 shown,
                 papers,
                 clocks,
@@ -338,17 +338,17 @@ internal static class ReadCase
             )
             {
                 Procedure = Procedure
-                    .Of(file, clocks, needs with { Discussion = needs.Discussion || expected }, debt is { Total.Yuan: 0 }, await UsualDays.Of(db, stop), today)
+                    .Of(file, clocks, needs with { Discussion = needs.Discussion || expected }, debt is { Total.Yuan: 0 }, await UsualDays.Of(db, ct), today)
                     .Staffed(file, staff),
                 Staff = staff,
-                Later = await later.Of(file, staff, needs.LegalReview, stop),
+                Later = await later.Of(file, staff, needs.LegalReview, ct),
                 Draft = file.State is CaseState.Filed or CaseState.Investigating ? ReportDraft.Of(file, evidence, issued, gaps is null) : null,
-                Goal = await changed.Of(file, goal, stop),
-                RegisteredParty = file.EnterpriseId is { } firm && await sources.Enterprise(firm, stop) is { } source ? Party.Of(source) : null,
+                Goal = await changed.Of(file, goal, ct),
+                RegisteredParty = file.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source ? Party.Of(source) : null,
                 Tracks = [.. tracks.Select(track => TrackLine.For(track, db.Caller, db.Now))],
-                Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == id, stop),
-                ClosingGrounds = CaseLife.Closable.Contains(file.State) ? ClosingGrounds.Fitting(file, (await debts.Book(file, stop)).On(today), tracks) : [],
-                OpenProblems = CaseLife.Closable.Contains(file.State) || file.State == CaseState.Closed ? await CaseProblems.Open(db, file, stop) : [],
+                Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == id, ct),
+                ClosingGrounds = CaseLife.Closable.Contains(file.State) ? ClosingGrounds.Fitting(file, (await debts.Book(file, ct)).On(today), tracks) : [],
+                OpenProblems = CaseLife.Closable.Contains(file.State) || file.State == CaseState.Closed ? await CaseProblems.Open(db, file, ct) : [],
                 Elements = elements,
                 Samplings = samplings,
                 Doubles = doubles,
@@ -374,7 +374,7 @@ internal static class ReadCase
                     .Where(l => l.CaseId == id)
                     .OrderBy(l => l.Name)
                     .Select(l => new LabelView(l.Name, l.LabelId == null))
-                    .ToListAsync(stop),
+                    .ToListAsync(ct),
                 OrderNumber = clue?.OrderNumber,
                 Orders = file.Orders(),
                 OriginalId = file.OriginalId,

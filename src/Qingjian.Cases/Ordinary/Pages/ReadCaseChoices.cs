@@ -57,10 +57,10 @@ internal static class ReadCaseChoices
         ApprovalLaw approvals,
         IWeighing weighing,
         ElementLaw elements,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } file)
             return Problems.NotFound();
         if (!file.Violation(violation).Try(out var one, out var why))
             return why.ToProblem();
@@ -76,7 +76,7 @@ internal static class ReadCaseChoices
                         .Select(c => new CauseChoice(c.Code, c.Name, c.Element, c.PenaltyArticle, c.FineMin, c.FineMax, c.FineBasis, c.Trust.Word())),
                 ],
                 [
-                    .. (await weighing.Tables(file, one, stop)).Select(t => new TableView(
+                    .. (await weighing.Tables(file, one, ct)).Select(t => new TableView(
                         t.Rule.Id,
                         t.WrittenFor is null ? t.Rule.Title : $"{t.Rule.Clause}（{t.Rule.Document}）",
                         t.ExampleOnly,

@@ -21,9 +21,9 @@ internal static class UsualDays
     ];
 
     /// <summary>Days by the name of the stage; a stage that too few cases went through is left out.</summary>
-    public static Task<IReadOnlyDictionary<string, int>> Of(MattersDb db, CancellationToken stop) => db.Shared("usual days", () => Read(db, stop), stop);
+    public static Task<IReadOnlyDictionary<string, int>> Of(MattersDb db, CancellationToken ct) => db.Shared("usual days", () => Read(db, ct), ct);
 
-    private static async Task<IReadOnlyDictionary<string, int>> Read(MattersDb db, CancellationToken stop)
+    private static async Task<IReadOnlyDictionary<string, int>> Read(MattersDb db, CancellationToken ct)
     {
         var since = db.Now.AddYears(-1);
         var files = await db.Set<Case>()
@@ -31,12 +31,12 @@ internal static class UsualDays
             .Where(file => Decided.Contains(file.State) && file.CreatedAt > since && file.ImportedOn == null)
             .OrderByDescending(file => file.CreatedAt)
             .Take(Most)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (files.Count < Least)
             return new Dictionary<string, int>();
         var ids = files.Select(file => file.Id).ToList();
         var heard = (
-            await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.Key == "statement" && ids.Contains(clock.OwnerId)).ToListAsync(stop)
+            await db.Set<DeadlineInstance>().AsNoTracking().Where(clock => clock.Key == "statement" && ids.Contains(clock.OwnerId)).ToListAsync(ct)
         ).ToLookup(clock => clock.OwnerId, clock => clock.DueOn);
         return files
             .Where(file => file is { Decision: not null, Undone: [] })

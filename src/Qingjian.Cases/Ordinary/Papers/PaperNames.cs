@@ -17,7 +17,7 @@ internal sealed class PaperNames(Dictionary<string, string> names)
                 paper.Title,
                 paper.Number,
             });
-        var names = await papers.ToDictionaryAsync(paper => paper.Id, paper => $"《{paper.Title}》（{paper.Number}）", work.Stop);
+        var names = await papers.ToDictionaryAsync(paper => paper.Id, paper => $"《{paper.Title}》（{paper.Number}）", work.Cancellation);
         if (work.Case.FirstDecision() is { PaperId: Elsewhere.Id } imported)
             names[Elsewhere.Id] = $"《行政处罚决定书》（{imported.Number}）";
         return new(names);

@@ -15,7 +15,7 @@ internal static class PartyHeard
             .Db.Set<Paper>()
             .Where(paper => paper.OwnerId == file.Id && (paper.Id == noticeId || (paper.Code == "DOC21" && paper.Id != recordId)))
             .OldestFirst()
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         var earlier = papers.FindAll(paper => paper.Id != noticeId);
         var orders = file.Orders().FindAll(order => order.ServedOn is not null);
         var names = orders.Count > 0 ? await PaperNames.Of(work) : null;

@@ -72,7 +72,7 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
             new("party-other", "当事人仍是档案中的那家单位", "", async it =>
                 (it.Party.Kind != it.Case.Party.Kind || it.Party.CreditCode != it.Case.Party.CreditCode)
                 && it.Case.EnterpriseId is { } id
-                && await sources.Enterprise(id, it.Work.Stop) is { CreditCode: { } registered } source
+                && await sources.Enterprise(id, it.Work.Cancellation) is { CreditCode: { } registered } source
                 && (it.Party.Kind == PartyKind.Person || it.Party.CreditCode != registered)
                     ? $"本案记在{source.Name}（{registered}）的档案中。档案里的代码有误的，请先更正企业档案；当事人是另一家单位或者个人的，请撤销立案后另行立案。"
                     : null

@@ -51,7 +51,7 @@ internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<
     {
         var (defence, name, leaves) = (work.Case.Defence!, Typed.Line(request.Name), Typed.Line(request.Replaces));
         var staying = Staying(defence, request);
-        var sheets = await files.Find([.. request.FileIds], work.Stop);
+        var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "没有找到授权委托书，请重新上传。");
         foreach (var sheet in sheets)

@@ -18,9 +18,9 @@ internal sealed record NotedParty(PartyForm Form, string Name, string CreditCode
             : null;
 
     /// <summary>As it stands at the head of an order that was served, whichever version of the app made that.</summary>
-    public static async Task<NotedParty?> Of(MattersDb db, SiteOrder order, CancellationToken stop)
+    public static async Task<NotedParty?> Of(MattersDb db, SiteOrder order, CancellationToken ct)
     {
-        if (await db.Set<Paper>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == order.PaperId, stop) is not { } paper)
+        if (await db.Set<Paper>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == order.PaperId, ct) is not { } paper)
             return null;
         var head = PaperContent.FromJson(paper.Content).Blocks.OfType<Paragraph>().TakeWhile(line => line.Kind == ParagraphKind.Flush);
         var said = head.Select(line => line.Text.Split('：', 2)).Where(parts => parts.Length == 2).ToLookup(parts => parts[0], parts => parts[1].Trim());

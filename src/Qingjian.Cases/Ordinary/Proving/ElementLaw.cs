@@ -116,15 +116,15 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
     /// <param name="file">The case.</param>
     /// <param name="standing">Its evidence without what was excluded.</param>
     /// <param name="db">Holds the ticks of the officers.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<IReadOnlyList<ElementProof>> Proven(Case file, IReadOnlyList<CaseEvidence> standing, MattersDb db, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<IReadOnlyList<ElementProof>> Proven(Case file, IReadOnlyList<CaseEvidence> standing, MattersDb db, CancellationToken ct)
     {
         var elements = For(file);
         List<string> records = elements.Any(each => each.ShownBy.Contains(EvidenceSort.Interview))
             ? [.. standing.Where(piece => piece.Origin == "inspection").Select(piece => piece.OriginId)]
             : [];
-        var read = records.Count == 0 ? [] : await db.Inspections.AsNoTracking().Where(each => records.Contains(each.Id)).ToListAsync(stop);
-        var ticks = await db.Set<EvidenceLinks>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.Id, stop);
+        var read = records.Count == 0 ? [] : await db.Inspections.AsNoTracking().Where(each => records.Contains(each.Id)).ToListAsync(ct);
+        var ticks = await db.Set<EvidenceLinks>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.Id, ct);
         return ElementProof.Of(file, elements, standing, [.. read.Where(each => each.Content.Interviews.Count > 0).Select(each => each.Id)], ticks);
     }
 

@@ -16,7 +16,7 @@ internal sealed class EvidenceLinks : IScoped
 
     /// <summary>The row of a case for a change; a new one before the first.</summary>
     public static async Task<EvidenceLinks> Of(CaseWork work) =>
-        await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == work.Case.Id, work.Stop)
+        await work.Db.Set<EvidenceLinks>().SingleOrDefaultAsync(each => each.Id == work.Case.Id, work.Cancellation)
         ?? work.Db.Add(new EvidenceLinks { Id = work.Case.Id, Division = work.Case.Division }).Entity;
 
     /// <summary>A violation has left the case: its ticks go, and those of the later ones move up with them.</summary>

@@ -12,14 +12,14 @@ internal sealed class ImportedDataRule(MattersDb db, IExceedances exceedances)
         var firsts = (await it.Work.Evidence()).Where(piece => piece is { Origin: "verdict", Excluded: null }).Select(piece => piece.OriginId).ToList();
         if (it.Penalty.IsNone() || firsts.Count == 0)
             return null;
-        var outlets = (await exceedances.Of(firsts, it.Work.Stop)).Select(card => card.OutletId).ToList();
+        var outlets = (await exceedances.Of(firsts, it.Work.Cancellation)).Select(card => card.OutletId).ToList();
         var clues = await db
             .Clues.AsNoTracking()
             .Where(clue => outlets.Contains(clue.OutletId!) && clue.State != ClueState.Dismissed)
-            .ToListAsync(it.Work.Stop);
+            .ToListAsync(it.Work.Cancellation);
         foreach (var clue in clues.Where(clue => clue.VerdictIds.Intersect(firsts).Any()))
         {
-            var cards = await exceedances.Of(clue.VerdictIds, it.Work.Stop);
+            var cards = await exceedances.Of(clue.VerdictIds, it.Work.Cancellation);
             if (cards.FirstOrDefault(card => card is { Exceeded: true, FileIds.Count: > 0 } && card.ValueNow != card.Value) is not { } changed)
                 continue;
             if (cards.All(card => card.ValueNow is null))

@@ -50,8 +50,8 @@ internal sealed record Sampling(
     }
 
     /// <summary>Those of a case.</summary>
-    public static async Task<IReadOnlyList<Sampling>> Of(MattersDb db, string caseId, CancellationToken stop) =>
-        await db.Set<EvidenceLinks>().AsNoTracking().Where(each => each.Id == caseId).Select(each => each.Samplings).SingleOrDefaultAsync(stop) ?? [];
+    public static async Task<IReadOnlyList<Sampling>> Of(MattersDb db, string caseId, CancellationToken ct) =>
+        await db.Set<EvidenceLinks>().AsNoTracking().Where(each => each.Id == caseId).Select(each => each.Samplings).SingleOrDefaultAsync(ct) ?? [];
 }
 
 /// <summary>Who saw the sampling for the party.</summary>

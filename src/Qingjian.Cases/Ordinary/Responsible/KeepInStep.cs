@@ -25,12 +25,12 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAct<Case>
     {
         if (thing is { FirmCaseId: null, Linked.Count: 0 } || work.Act.Kind == "case.follow-linked" || work.Caller.EnterpriseId is not null)
             return;
-        var (first, stop) = (thing.FirmCaseId ?? thing.Id, work.Stop);
-        var family = await db.Set<Case>().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(stop);
+        var (first, ct) = (thing.FirmCaseId ?? thing.Id, work.Cancellation);
+        var family = await db.Set<Case>().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(ct);
         var ids = family.ConvertAll(each => each.Id);
-        await db.Set<CaseEvidence>().Where(each => ids.Contains(each.CaseId)).LoadAsync(stop);
+        await db.Set<CaseEvidence>().Where(each => ids.Contains(each.CaseId)).LoadAsync(ct);
         var pieces = db.Set<CaseEvidence>().Local.Where(each => ids.Contains(each.CaseId)).OrderBy(each => each.Ordinal).ToLookup(each => each.CaseId);
-        var secret = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToListAsync(stop);
+        var secret = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToListAsync(ct);
         var (firms, entry) = (thing.Id == first, db.Entry(thing));
         var judged = pieces[thing.Id].Where(piece => db.Entry(piece).Property(each => each.Excluded).IsModified).ToList();
         // That a piece says nothing of one person does not take it from the firm.

@@ -31,7 +31,7 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
             (file.Party, file.EnterpriseId) = (persons[0], null);
             Take(file, Liable(file));
         }
-        foreach (var other in await Open(file, persons.Skip(choice.Alone ? 1 : 0), file.Filing.Reason, work.Stop))
+        foreach (var other in await Open(file, persons.Skip(choice.Alone ? 1 : 0), file.Filing.Reason, work.Cancellation))
             work.Begins(other, "propose-filing", "提请对责任人员立案", new { from = file.Id }).At($"/cases/{other.Id}");
         return null;
     }
@@ -46,10 +46,10 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
         var running = await db.Set<Case>()
             .AsNoTracking()
             .Where(each => each.FirmCaseId == work.Case.Id && each.State != CaseState.NotFiled && each.State != CaseState.FilingRevoked)
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         if (persons.Find(one => running.Append(work.Case).Any(each => each.Party.IsPerson(one))) is { } twice)
             return Refusal.OfField("act-twice", "persons", $"{twice.Name}已因这一违法行为另案处理，不得给予两次以上罚款（行政处罚法第二十九条）。");
-        foreach (var other in await Open(work.Case, persons, reason, work.Stop))
+        foreach (var other in await Open(work.Case, persons, reason, work.Cancellation))
             work.Opens(other, "提请对责任人员立案");
         return null;
     }
@@ -93,9 +93,9 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
         return persons;
     }
 
-    private async Task<List<Case>> Open(Case file, IEnumerable<Party> persons, string reason, CancellationToken stop)
+    private async Task<List<Case>> Open(Case file, IEnumerable<Party> persons, string reason, CancellationToken ct)
     {
-        var stored = await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == file.Id && each.Excluded == null).ToListAsync(stop);
+        var stored = await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == file.Id && each.Excluded == null).ToListAsync(ct);
         var evidence = stored.Concat(db.Set<CaseEvidence>().Local.Where(each => each.CaseId == file.Id && each.Excluded is null)).DistinctBy(each => each.Id);
         var pieces = evidence.Where(each => KeepInStep.Common(file, each)).OrderBy(each => each.Ordinal).ToList();
         var (liable, opened) = (Liable(file), new List<Case>());
@@ -130,8 +130,8 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
             Take(other, liable);
             db.Add(other);
             db.AddRange(pieces.Select((piece, at) => piece.SharedWith(file.Party, id, at + 1, db.Now, db.Caller.Name)));
-            await clocks.Start(new("case", id, other.Division), "case_filing", db.Today, null, null, stop);
-            other.Acted(db.Now, await clocks.Running(id, stop));
+            await clocks.Start(new("case", id, other.Division), "case_filing", db.Today, null, null, ct);
+            other.Acted(db.Now, await clocks.Running(id, ct));
             file.Linked = [.. file.Linked, new(id, person.Name, person.Post!.Position)];
             opened.Add(other);
         }

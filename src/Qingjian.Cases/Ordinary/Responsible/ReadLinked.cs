@@ -18,16 +18,16 @@ internal static class ReadLinked
 
     public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/linked", Handle).Requires(Duty.ReadCases).WithSummary("双罚的关联案件");
 
-    private static async Task<Results<Ok<Family>, ProblemHttpResult>> Handle(string id, MattersDb db, LinkedCases linked, CancellationToken stop)
+    private static async Task<Results<Ok<Family>, ProblemHttpResult>> Handle(string id, MattersDb db, LinkedCases linked, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } file)
             return Problems.NotFound();
         var first = file.FirmCaseId ?? id;
         var others = await db.Set<Case>()
             .AsNoTracking()
             .Where(each => each.Id != id && (each.Id == first || each.FirmCaseId == first))
             .OrderBy(each => each.CreatedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var provided = linked.Possible(file) ? file.Violations().SelectMany(linked.Provisions) : [];
         return TypedResults.Ok(
             new Family(

@@ -8,7 +8,7 @@ internal static class WithLinked
         where TAct : ActOn<Case, TAsk>
     {
         var id = work.Case.Id;
-        var filings = await work.Db.Set<Case>().Where(each => each.FirmCaseId == id && each.State == CaseState.Filing).ToListAsync(work.Stop);
+        var filings = await work.Db.Set<Case>().Where(each => each.FirmCaseId == id && each.State == CaseState.Filing).ToListAsync(work.Cancellation);
         foreach (var other in filings.Where(waits).OrderBy(each => work.Case.Linked.FindIndex(linked => linked.Id == each.Id)))
             if (await work.Along<Case, TAct, TAsk>(other, ask(other)) is { } why)
                 return why with { Message = $"对{other.Party.Name}的立案：{why.Message}不想一并办理的，请取消勾选。" };

@@ -51,10 +51,10 @@ internal sealed class AnnouncePaper(CaseOffice office) : ActOnPaper<AnnouncePape
                 PublishedOn = on,
             }
         );
-        await work.Clocks.Start(new(work.Act.ObjectType, file.Id, file.Division), Announcement.Clock, on, paper.Id, work.Today, work.Stop);
+        await work.Clocks.Start(new(work.Act.ObjectType, file.Id, file.Division), Announcement.Clock, on, paper.Id, work.Today, work.Cancellation);
         if (file.Decision?.PaperId == paper.Id)
             await work.End("service", "已发出公告", on);
         work.Say($"公告送达《{paper.Title}》{paper.Number}，{BeijingTime.InChinese(on)}刊登于{medium}");
-        return await work.Clocks.Pause(file.Id, "decision", on, Announcement.Pause, "公告", work.Stop);
+        return await work.Clocks.Pause(file.Id, "decision", on, Announcement.Pause, "公告", work.Cancellation);
     }
 }

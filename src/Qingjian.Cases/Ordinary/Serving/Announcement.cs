@@ -20,19 +20,19 @@ internal sealed class Announcement : IScoped
     public DateOnly PublishedOn { get; init; }
 
     public static Task<Announcement?> Of(CaseWork work, Paper paper) =>
-        work.Db.Set<Announcement>().SingleOrDefaultAsync(each => each.Id == paper.Id, work.Stop);
+        work.Db.Set<Announcement>().SingleOrDefaultAsync(each => each.Id == paper.Id, work.Cancellation);
 
     /// <summary>The paper was served in whatever way, or cancelled: where it was announced, that time is over.</summary>
     public static async Task<Refusal?> End(CaseWork work, Paper paper, DateOnly on, string result)
     {
-        var running = (await work.Clocks.Running(work.Case.Id, work.Stop)).Where(clock => clock.Key == Clock).ToList();
+        var running = (await work.Clocks.Running(work.Case.Id, work.Cancellation)).Where(clock => clock.Key == Clock).ToList();
         if (running.Find(clock => clock.PaperId == paper.Id) is not { } own)
             return null;
         own.End(own.DueOn is { } last && last < on ? last : on, result, work.Now);
         // The time to decide stands still as long as any notice runs.
-        var decision = running.Count == 1 ? await work.Clocks.Running(work.Case.Id, "decision", work.Stop) : null;
+        var decision = running.Count == 1 ? await work.Clocks.Running(work.Case.Id, "decision", work.Cancellation) : null;
         return decision?.Pauses.Find(pause => pause is { Until: null, ReasonCode: Pause }) is PausedDays open
-            ? await work.Clocks.Resume(work.Case.Id, "decision", on > open.From ? on : open.From, Pause, work.Stop)
+            ? await work.Clocks.Resume(work.Case.Id, "decision", on > open.From ? on : open.From, Pause, work.Cancellation)
             : null;
     }
 }

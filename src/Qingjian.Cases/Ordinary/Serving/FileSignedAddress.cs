@@ -27,7 +27,7 @@ internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : Ac
         [
             new("signed-day", "签名日期不早于确认书制作之日", "", async it =>
                 (await ServiceAddress.Of(it.Work))[0].PaperId is var id
-                && (await it.Work.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == id, it.Work.Stop)).PrintedOn is var made
+                && (await it.Work.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == id, it.Work.Cancellation)).PrintedOn is var made
                 && it.Ask.SignedOn < made
                     ? $"签名日期应在确认书制作之日（{BeijingTime.InChinese(made)}）和今天之间。"
                     : null
@@ -40,7 +40,7 @@ internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : Ac
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var address = (await ServiceAddress.Of(work))[0];
-        var sheets = await files.Find([.. request.FileIds], work.Stop);
+        var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "有附件没有找到，请重新上传。");
         foreach (var sheet in sheets)

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 internal sealed class InviteToConfirm(CaseOffice office) : ActOnCase<Plain>(office)
 {
     protected override async Task<bool> Useful(CaseWork work) =>
-        await PortalService.Offered(work) && await PortalService.Consent(work.Db, work.Case, work.Stop) is null;
+        await PortalService.Offered(work) && await PortalService.Consent(work.Db, work.Case, work.Cancellation) is null;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -13,7 +13,7 @@ internal sealed class InviteToConfirm(CaseOffice office) : ActOnCase<Plain>(offi
                 "already-invited",
                 "没有等待答复的邀请",
                 "",
-                it => PortalInbox.Unanswered(it.Db).AnyAsync(step => step.ObjectId == it.Case.Id, it.Stop),
+                it => PortalInbox.Unanswered(it.Db).AnyAsync(step => step.ObjectId == it.Case.Id, it.Cancellation),
                 "已经请当事人确认，正在等它答复。请电话提醒，或者改用其他方式送达。"
             ),
         ];

@@ -8,11 +8,11 @@ internal sealed class LooseSheet(MattersDb db, PdfConverter converter)
     public Results<FileContentHttpResult, ProblemHttpResult> Docx(PaperContent? sheet) =>
         sheet is null ? Problems.NotFound() : TypedResults.File(Write(sheet), ReadPaper.DocxType, $"{sheet.Title}.docx");
 
-    public async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(PaperContent? sheet, CancellationToken stop)
+    public async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(PaperContent? sheet, CancellationToken ct)
     {
         if (sheet is null)
             return Problems.NotFound();
-        return (await converter.Convert(Write(sheet), Digest(sheet), stop)).Try(out var pdf, out var why)
+        return (await converter.Convert(Write(sheet), Digest(sheet), ct)).Try(out var pdf, out var why)
             ? TypedResults.File(pdf, PdfType, $"{sheet.Title}.pdf")
             : why.ToProblem(StatusCodes.Status503ServiceUnavailable);
     }

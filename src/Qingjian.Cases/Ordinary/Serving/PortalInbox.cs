@@ -21,7 +21,7 @@ internal sealed class PortalInbox(MattersDb db) : IInboxSource
                     )
             );
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || db.Caller.EnterpriseId is null)
             return InboxSlice.Empty;
@@ -30,10 +30,10 @@ internal sealed class PortalInbox(MattersDb db) : IInboxSource
             .AsNoTracking()
             .Where(each => each.ToldParty && each.State != CaseState.Closed)
             .OrderBy(each => each.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var file in told.Where(each => CaseLife.Underway.Contains(each.State)))
         {
-            if (await Unanswered(db).Where(step => step.ObjectId == file.Id).OrderBy(step => step.Position).FirstOrDefaultAsync(stop) is { } asked)
+            if (await Unanswered(db).Where(step => step.ObjectId == file.Id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct) is { } asked)
                 items.Add(Item(file, asked.Id, file.Title, "确认送达方式", asked.At));
             var owners = file.Owners();
             var papers = db.Set<Paper>()
@@ -45,7 +45,7 @@ internal sealed class PortalInbox(MattersDb db) : IInboxSource
                     paper.Number,
                     paper.Service,
                 });
-            foreach (var paper in (await papers.ToListAsync(stop)).Where(each => each.Service?.Portal is { AcknowledgedAt: null }))
+            foreach (var paper in (await papers.ToListAsync(ct)).Where(each => each.Service?.Portal is { AcknowledgedAt: null }))
                 items.Add(Item(file, paper.Id, $"{paper.Title}{paper.Number}", "查收文书", paper.Service!.RecordedAt));
         }
         return new([.. items.Take(most)], items.Count);

@@ -30,7 +30,7 @@ internal sealed class ProveService(CaseOffice office) : ActOnPaper<ProveService.
     {
         var service = paper.Service!;
         var replaces = service.ProofFileId is not null;
-        if (await work.Files.Find([request.FileId], work.Stop) is not [var stored])
+        if (await work.Files.Find([request.FileId], work.Cancellation) is not [var stored])
             return Refusal.OfField("no-file", "fileId", "没有找到上传的送达凭证，请重新上传。");
         work.Act.TakeIn(stored.Id, stored.Sha256, stored.Size);
         paper.Service = service with { ProofFileId = stored.Id };

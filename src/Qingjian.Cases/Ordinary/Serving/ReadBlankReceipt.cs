@@ -12,37 +12,37 @@ internal sealed class ReadBlankReceipt(MattersDb db, SideTracks tracks, IStandIn
     public static void Map(RouteGroupBuilder papers)
     {
         papers
-            .MapGet("/{id}/receipt", (string id, ReadBlankReceipt read, CancellationToken stop) => read.Text(id, stop))
+            .MapGet("/{id}/receipt", (string id, ReadBlankReceipt read, CancellationToken ct) => read.Text(id, ct))
             .Requires(Duty.ReadCases)
             .WithSummary("文书的空白送达回证");
         papers
-            .MapGet("/{id}/receipt/docx", (string id, ReadBlankReceipt read, CancellationToken stop) => read.Docx(id, stop))
+            .MapGet("/{id}/receipt/docx", (string id, ReadBlankReceipt read, CancellationToken ct) => read.Docx(id, ct))
             .Requires(Duty.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载空白送达回证（Word）");
         papers
-            .MapGet("/{id}/receipt/pdf", (string id, ReadBlankReceipt read, CancellationToken stop) => read.Pdf(id, stop))
+            .MapGet("/{id}/receipt/pdf", (string id, ReadBlankReceipt read, CancellationToken ct) => read.Pdf(id, ct))
             .Requires(Duty.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, LooseSheet.PdfType)
             .WithSummary("下载空白送达回证（PDF）");
     }
 
-    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Text(string id, CancellationToken stop) =>
-        await db.Set<Paper>().AnyAsync(paper => paper.Id == id, stop)
-            ? TypedResults.Ok(new Answer(await Of(id, stop) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null))
+    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Text(string id, CancellationToken ct) =>
+        await db.Set<Paper>().AnyAsync(paper => paper.Id == id, ct)
+            ? TypedResults.Ok(new Answer(await Of(id, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null))
             : Problems.NotFound();
 
-    private async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, CancellationToken stop) => sheets.Docx(await Of(id, stop));
+    private async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, CancellationToken ct) => sheets.Docx(await Of(id, ct));
 
-    private async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(string id, CancellationToken stop) => await sheets.Pdf(await Of(id, stop), stop);
+    private async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(string id, CancellationToken ct) => await sheets.Pdf(await Of(id, ct), ct);
 
-    private async Task<PaperContent?> Of(string id, CancellationToken stop)
+    private async Task<PaperContent?> Of(string id, CancellationToken ct)
     {
-        var paper = await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop);
+        var paper = await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
         if (paper is not { ForParty: true, CancelledReason: null } || (paper.Service is not null && !paper.Unproved()))
             return null;
-        var caseId = (await tracks.Find(new(paper.OwnerType, paper.OwnerId), stop))?.CaseId ?? paper.OwnerId;
-        var file = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, stop) ?? await standIns.Find(caseId, stop);
+        var caseId = (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId ?? paper.OwnerId;
+        var file = await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) ?? await standIns.Find(caseId, ct);
         return file is null ? null : ServiceProof.Blank(file, paper);
     }
 }

@@ -13,36 +13,36 @@ internal sealed class ReadPlainPage(MattersDb db, SideTracks tracks, IEnumerable
     public static void Map(RouteGroupBuilder papers, RouteGroupBuilder mine)
     {
         papers
-            .MapGet("/{id}/plain", async (string id, ReadPlainPage read, CancellationToken stop) => await read.Text(await read.Find(id, stop), stop))
+            .MapGet("/{id}/plain", async (string id, ReadPlainPage read, CancellationToken ct) => await read.Text(await read.Find(id, ct), ct))
             .Requires(Duty.ReadCases)
             .WithSummary("文书的通俗说明");
         papers
-            .MapGet("/{id}/plain/docx", async (string id, ReadPlainPage read, CancellationToken stop) => await read.Docx(await read.Find(id, stop), stop))
+            .MapGet("/{id}/plain/docx", async (string id, ReadPlainPage read, CancellationToken ct) => await read.Docx(await read.Find(id, ct), ct))
             .Requires(Duty.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载文书的通俗说明（Word）");
-        mine.MapGet("/{id}/papers/{paper}/plain", async (string id, string paper, MattersDb db, ReadPlainPage read, CancellationToken stop) =>
-                await read.Text(await PartyPapers.Served(db, id, paper, stop), stop)
+        mine.MapGet("/{id}/papers/{paper}/plain", async (string id, string paper, MattersDb db, ReadPlainPage read, CancellationToken ct) =>
+                await read.Text(await PartyPapers.Served(db, id, paper, ct), ct)
             )
             .Requires(Duty.StateDefence)
             .WithSummary("送达本企业的文书的通俗说明");
     }
 
-    private Task<Paper?> Find(string id, CancellationToken stop) => db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, stop);
+    private Task<Paper?> Find(string id, CancellationToken ct) => db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, ct);
 
-    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Text(Paper? paper, CancellationToken stop) =>
-        paper is null ? Problems.NotFound() : TypedResults.Ok(new Answer(await Of(paper, stop) is { } page ? ReadPaper.PaperSheet.Of(page) : null));
+    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Text(Paper? paper, CancellationToken ct) =>
+        paper is null ? Problems.NotFound() : TypedResults.Ok(new Answer(await Of(paper, ct) is { } page ? ReadPaper.PaperSheet.Of(page) : null));
 
-    private async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(Paper? paper, CancellationToken stop) =>
-        paper is not null && await Of(paper, stop) is { } page
+    private async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(Paper? paper, CancellationToken ct) =>
+        paper is not null && await Of(paper, ct) is { } page
             ? TypedResults.File(PaperWriter.Write(page, PaperLook.Official, db.Now), ReadPaper.DocxType, $"{page.Title} {paper.Number}.docx")
             : Problems.NotFound();
 
-    private async Task<PaperContent?> Of(Paper paper, CancellationToken stop)
+    private async Task<PaperContent?> Of(Paper paper, CancellationToken ct)
     {
-        if (await db.Set<PlainPage>().AsNoTracking().SingleOrDefaultAsync(page => page.Id == paper.Id, stop) is { } kept)
+        if (await db.Set<PlainPage>().AsNoTracking().SingleOrDefaultAsync(page => page.Id == paper.Id, ct) is { } kept)
             return PaperContent.FromJson(kept.Content);
-        var caseId = kinds.Any(kind => kind.Type == paper.OwnerType) ? (await tracks.Find(new(paper.OwnerType, paper.OwnerId), stop))?.CaseId : paper.OwnerId;
-        return await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, stop) is { } file ? PlainWords.Of(file, paper, []) : null;
+        var caseId = kinds.Any(kind => kind.Type == paper.OwnerType) ? (await tracks.Find(new(paper.OwnerType, paper.OwnerId), ct))?.CaseId : paper.OwnerId;
+        return await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseId, ct) is { } file ? PlainWords.Of(file, paper, []) : null;
     }
 }

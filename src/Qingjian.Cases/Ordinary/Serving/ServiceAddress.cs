@@ -20,14 +20,14 @@ internal sealed class ServiceAddress : IScoped
     public DateOnly? SignedOn { get; set; }
 
     /// <summary>The last one of a case that was signed.</summary>
-    public static Task<ServiceAddress?> Holding(MattersDb db, string caseId, CancellationToken stop) =>
+    public static Task<ServiceAddress?> Holding(MattersDb db, string caseId, CancellationToken ct) =>
         db.Set<ServiceAddress>()
             .AsNoTracking()
             .Where(each => each.CaseId == caseId && each.SignedOn != null)
             .OrderByDescending(each => each.Ordinal)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
 
     /// <summary>Those of a case, the latest first.</summary>
     public static Task<List<ServiceAddress>> Of(CaseWork work) =>
-        work.Db.Set<ServiceAddress>().Where(each => each.CaseId == work.Case.Id).OrderByDescending(each => each.Ordinal).ToListAsync(work.Stop);
+        work.Db.Set<ServiceAddress>().Where(each => each.CaseId == work.Case.Id).OrderByDescending(each => each.Ordinal).ToListAsync(work.Cancellation);
 }

@@ -30,14 +30,14 @@ internal sealed record SignedReceipt(
     public static bool Filled(int most, params IEnumerable<string?> texts) => texts.All(text => !string.IsNullOrWhiteSpace(text) && text.Length <= most);
 
     /// <summary>Stores the sheet, or says what the receipt lacks.</summary>
-    public async Task<Outcome<StoredFile>> Store(FileStore files, string? number, string division, CancellationToken stop)
+    public async Task<Outcome<StoredFile>> Store(FileStore files, string? number, string division, CancellationToken ct)
     {
         if (At.Year is < 2000 or > 2200 || Officers.Count != 2 || !Filled(100, [Receiver, .. Officers]) || !Filled(500, Place, Relation))
             return Refusal.Of("receipt-incomplete", "送达回证须有时间、地点、收件人及其身份和两名送达人。请打印回证，在电脑上登记。");
         if (RefusalReason is not null && (!Filled(500, RefusalReason) || (Witness is null ? Photos < 1 : !Filled(500, Witness))))
             return Refusal.Of("left-unproved", "留置送达须写明拒收理由，并有见证人签名或者送达过程的照片。请重新送达。");
         using var content = new MemoryStream(Sheet);
-        return await files.Save(content, $"送达回证 {number}.{(Sheet is [0xFF, ..] ? "jpg" : "png")}", division, null, Largest, NoPicture, stop);
+        return await files.Save(content, $"送达回证 {number}.{(Sheet is [0xFF, ..] ? "jpg" : "png")}", division, null, Largest, NoPicture, ct);
 
         static Refusal? NoPicture(string type) =>
             type is "image/png" or "image/jpeg" ? null : Refusal.Of("receipt-sheet", "回证的图片打不开。请改用纸质回证，在电脑上登记。");

@@ -5,7 +5,7 @@ internal static class Voiding
 {
     public static async Task<Refusal?> Void(this CaseWork work, Paper paper, string reason)
     {
-        await work.Db.Cancel(paper, reason, work.Stop);
+        await work.Db.Cancel(paper, reason, work.Cancellation);
         await work.TellStamping(paper);
         return await Announcement.End(work, paper, work.Today, "文书作废");
     }
@@ -13,7 +13,7 @@ internal static class Voiding
     /// <summary>Voids the papers of these kinds that still wait for their service; those of the present act are not among them.</summary>
     public static async Task<Refusal?> VoidUnserved(this CaseWork work, string reason, params string[] codes)
     {
-        var papers = await work.Db.Set<Paper>().Where(paper => paper.OwnerId == work.Case.Id && codes.Contains(paper.Code)).ToListAsync(work.Stop);
+        var papers = await work.Db.Set<Paper>().Where(paper => paper.OwnerId == work.Case.Id && codes.Contains(paper.Code)).ToListAsync(work.Cancellation);
         foreach (var paper in papers.Where(each => each is { Service: null, CancelledReason: null }))
             if (await work.Void(paper, reason) is { } why)
                 return why;

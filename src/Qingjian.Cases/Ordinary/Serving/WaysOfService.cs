@@ -10,7 +10,7 @@ internal static class WaysOfService
     public static readonly Rule<(CaseWork Work, Paper Paper, ServePaper.Request Ask)>[] Rules =
     [
         new("unstamped", "电子送达的文书已经盖章", "", async it =>
-            it.Ask.Method == ServiceMethod.Electronic ? await it.Work.Db.LacksStamp(it.Paper, it.Ask.ReceivedOn, it.Work.Stop) : null
+            it.Ask.Method == ServiceMethod.Electronic ? await it.Work.Db.LacksStamp(it.Paper, it.Ask.ReceivedOn, it.Work.Cancellation) : null
         )
         {
             Field = "method",

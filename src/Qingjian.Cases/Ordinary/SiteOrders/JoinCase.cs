@@ -9,11 +9,11 @@ internal sealed class JoinCase(MattersDb db) : ActOn<SiteOrder, JoinCase.Request
         [Asks("立案文号", Optional = true, Hint = "这个当事人有几个在办案件时才填")] string? CaseNumber = null
     ) : IAsk, IReasoned;
 
-    public override async Task<bool> Useful(SiteOrder thing, Work work) => await Cases(thing, work.Stop) is [_, ..];
+    public override async Task<bool> Useful(SiteOrder thing, Work work) => await Cases(thing, work.Cancellation) is [_, ..];
 
     public override async Task<Refusal?> Do(SiteOrder thing, Request ask, Work work)
     {
-        var (all, number) = (await Cases(thing, work.Stop), Typed.Text(ask.CaseNumber));
+        var (all, number) = (await Cases(thing, work.Cancellation), Typed.Text(ask.CaseNumber));
         if (all.Count == 0)
             return Refusal.Of("no-case", "这个当事人没有在办的案件。这次检查批准立案时会自动并入。");
         if (all.FindAll(each => number.Length == 0 || each.Number == number) is not [var file])
@@ -28,10 +28,10 @@ internal sealed class JoinCase(MattersDb db) : ActOn<SiteOrder, JoinCase.Request
     }
 
     // That of its own visit, or else those against its party. The party is stored encrypted, but a title begins with its name.
-    private async Task<List<Case>> Cases(SiteOrder order, CancellationToken stop) =>
-        await db.CaseOf(order, stop) is { } own
+    private async Task<List<Case>> Cases(SiteOrder order, CancellationToken ct) =>
+        await db.CaseOf(order, ct) is { } own
             ? [own]
-            : (await db.Running().Where(file => file.Division == order.Division && file.Title.StartsWith(order.PartyName)).ToListAsync(stop)).FindAll(file =>
+            : (await db.Running().Where(file => file.Division == order.Division && file.Title.StartsWith(order.PartyName)).ToListAsync(ct)).FindAll(file =>
                 file.Party.Name == order.PartyName
             );
 }

@@ -14,30 +14,30 @@ internal sealed class NumberSiteOrder(MattersDb db, IAgencies agencies, NumberBo
 
     internal sealed record Given(string Number);
 
-    public async Task<Results<Ok<Given>, ProblemHttpResult>> Handle(Request request, CancellationToken stop)
+    public async Task<Results<Ok<Given>, ProblemHttpResult>> Handle(Request request, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
-        if (await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.NotebookId && each.PersonId == me, stop) is not { } visit)
+        if (await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.NotebookId && each.PersonId == me, ct) is not { } visit)
             return Problems.NotFound();
         if (request.Served is < 0 or >= MostOfVisit)
             return Refusal.Of("order-numbers", $"一次检查最多取{MostOfVisit}个文号。").ToProblem();
         var paperId = PaperId(visit, request.Served);
-        if (await db.Set<PaperNumber>().AsNoTracking().FirstOrDefaultAsync(each => each.PaperId == paperId, stop) is { } taken)
+        if (await db.Set<PaperNumber>().AsNoTracking().FirstOrDefaultAsync(each => each.PaperId == paperId, ct) is { } taken)
             return TypedResults.Ok(new Given(taken.Number));
-        if (await agencies.For(visit.Division, stop) is not { } agency)
+        if (await agencies.For(visit.Division, ct) is not { } agency)
             return ProposeFiling.NoAgency.ToProblem();
-        var number = await numbers.Reserve(db, agency, "DOC15", paperId, stop);
-        await db.Commit(new Act("site-order.number", "notebook", visit.Id, $"为现场责令改正取文号 {number}"), stop);
+        var number = await numbers.Reserve(db, agency, "DOC15", paperId, ct);
+        await db.Commit(new Act("site-order.number", "notebook", visit.Id, $"为现场责令改正取文号 {number}"), ct);
         return TypedResults.Ok(new Given(number));
     }
 
     /// <summary>The row of a number that was given for a visit and has no paper yet; null for any other number.</summary>
-    public static async Task<PaperNumber?> Reserved(MattersDb db, Notebook visit, string number, CancellationToken stop)
+    public static async Task<PaperNumber?> Reserved(MattersDb db, Notebook visit, string number, CancellationToken ct)
     {
         var ids = Enumerable.Range(0, MostOfVisit).Select(served => PaperId(visit, served)).ToList();
         return
-            await db.Set<PaperNumber>().FirstOrDefaultAsync(each => each.Number == number && ids.Contains(each.PaperId), stop) is { } row
-            && !await db.Set<Paper>().IgnoreQueryFilters().AnyAsync(paper => paper.Id == row.PaperId, stop)
+            await db.Set<PaperNumber>().FirstOrDefaultAsync(each => each.Number == number && ids.Contains(each.PaperId), ct) is { } row
+            && !await db.Set<Paper>().IgnoreQueryFilters().AnyAsync(paper => paper.Id == row.PaperId, ct)
             ? row
             : null;
     }

@@ -38,22 +38,22 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
         string Defied
     );
 
-    public async Task<Ok<Edition>> Read(string? have, CancellationToken stop)
+    public async Task<Ok<Edition>> Read(string? have, CancellationToken ct)
     {
         var limits = book.DeadlinesOn(db.Today)!;
-        var bureaus = (await officers.Agencies(stop)).Where(each => each.Kind == OrganisationKind.Bureau).Select(each => each.AsAgency(null));
+        var bureaus = (await officers.Agencies(ct)).Where(each => each.Kind == OrganisationKind.Bureau).Select(each => each.AsAgency(null));
         var power = quotation.Into([Passages.Body(CaseText.Article(RectificationOrder.Power))], RectificationOrder.Power, RectificationOrder.Power, db.Today);
         var issuers = new List<Issuer>();
         foreach (var bureau in bureaus)
             issuers.Add(
                 new(bureau.Name, bureau.DocumentPrefix, bureau.Address, bureau.Phone, CaseText.Remedies(bureau, limits))
                 {
-                    Leads = (await numbers.Of(db, bureau, stop)).ConvertAll(series => series.Lead),
+                    Leads = (await numbers.Of(db, bureau, ct)).ConvertAll(series => series.Lead),
                 }
             );
         var content = new Content(
             issuers,
-            await Grounds(db.Caller.DivisionCode, db.Today, null, stop),
+            await Grounds(db.Caller.DivisionCode, db.Today, null, ct),
             ((Paragraph)power[0]).Text,
             limits[SiteOrder.Clock].Limit,
             limits[SiteOrder.Clock].LimitOnPaper
@@ -64,11 +64,11 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
 
     /// <summary>Those that hold on a day. Left out is what another body orders, what names no duty, and what the legal desk has still to confirm.</summary>
     /// <param name="keys">Null for all.</param>
-    public async Task<List<Ground>> Grounds(string division, DateOnly day, IReadOnlyList<string>? keys, CancellationToken stop)
+    public async Task<List<Ground>> Grounds(string division, DateOnly day, IReadOnlyList<string>? keys, CancellationToken ct)
     {
         var rows = book.Causes(day).In(division).For(day).Where(row => !row.Basis.HigherLevel && row.Basis.Orders?.StartsWith('由') != true).ToList();
         foreach (var digest in rows.Where(FromMemory).Select(row => row.Rule.Digest).Distinct().ToList())
-            if (await confirmations.Missing([digest], stop) is [_, ..])
+            if (await confirmations.Missing([digest], ct) is [_, ..])
                 rows.RemoveAll(row => FromMemory(row) && row.Rule.Digest == digest);
         return
         [

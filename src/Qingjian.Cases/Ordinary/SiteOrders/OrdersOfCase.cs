@@ -11,11 +11,11 @@ internal static class OrdersOfCase
         db.Set<Case>().Where(file => file.FirmCaseId == null && file.OriginalId == null && CaseLife.Underway.Contains(file.State));
 
     /// <summary>The running case that rests on the visit of an order.</summary>
-    public static Task<Case?> CaseOf(this MattersDb db, SiteOrder order, CancellationToken stop)
+    public static Task<Case?> CaseOf(this MattersDb db, SiteOrder order, CancellationToken ct)
     {
         var records = db.Inspections.Where(record => record.NotebookId == order.NotebookId).Select(record => record.Id);
         var citing = db.Set<CaseEvidence>().Where(piece => piece.Origin == "inspection" && records.Contains(piece.OriginId)).Select(piece => piece.CaseId);
-        return db.Running().Where(file => citing.Contains(file.Id)).OrderBy(file => file.CreatedAt).ThenBy(file => file.Id).FirstOrDefaultAsync(stop);
+        return db.Running().Where(file => citing.Contains(file.Id)).OrderBy(file => file.CreatedAt).ThenBy(file => file.Id).FirstOrDefaultAsync(ct);
     }
 
     /// <summary>Whether it joins without anybody being asked.</summary>
@@ -41,7 +41,7 @@ internal static class OrdersOfCase
                 order.CaseId == null && order.State != SiteOrderState.Revoked && (books.Contains(order.NotebookId) || order.NotebookId == notebookId)
             )
             .OrderByDescending(order => order.MadeAt)
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         foreach (var order in waiting.Where(file.Takes))
         {
             await Add(work, order);
@@ -64,14 +64,14 @@ internal static class OrdersOfCase
             ReinspectedByName = order.ReinspectedBy,
         };
         if (order is { ReinspectedOn: { } on, Finding: { } found, FileIds.Count: > 0 })
-            await RecordReinspection.AsEvidence(work, await work.Files.FindNamed(order.FileIds, work.Stop), on, found);
+            await RecordReinspection.AsEvidence(work, await work.Files.FindNamed(order.FileIds, work.Cancellation), on, found);
         if (file.Orders() is [var first, ..] && order.MadeAt < first.IssuedAt)
         {
             file.EarlierOrders = [round, .. file.EarlierOrders];
             return;
         }
         (file.EarlierOrders, file.Rectification) = (file.Orders(), round);
-        await work.Start(SiteOrder.Clock, order.ServedOn, await work.Db.Set<Paper>().FindAsync([order.PaperId], work.Stop));
+        await work.Start(SiteOrder.Clock, order.ServedOn, await work.Db.Set<Paper>().FindAsync([order.PaperId], work.Cancellation));
         if (order.Finding is { } finding)
             await work.End(SiteOrder.Clock, ClosingApproval.Words(finding), order.ReinspectedOn);
     }

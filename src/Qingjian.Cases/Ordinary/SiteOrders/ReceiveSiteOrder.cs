@@ -40,29 +40,29 @@ internal sealed class ReceiveSiteOrder(
     internal sealed record Line(string Kind, string Text);
 
     /// <param name="officerId">On whose phone it was made.</param>
-    public async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, string officerId, CancellationToken stop)
+    public async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, string officerId, CancellationToken ct)
     {
-        var visit = await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.NotebookId && each.PersonId == officerId, stop);
+        var visit = await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.NotebookId && each.PersonId == officerId, ct);
         if (visit is null)
             return Refusal.Of("visit-unknown", "这次检查的现场记录还没有传到，传到以后会自动再试。").ToProblem();
         var id = SignedReceipt.RowId(officerId, request.Id);
-        if (await db.Set<SiteOrder>().IgnoreQueryFilters().AnyAsync(each => each.Id == id, stop))
+        if (await db.Set<SiteOrder>().IgnoreQueryFilters().AnyAsync(each => each.Id == id, ct))
             return TypedResults.NoContent();
         if (!IsWhole(request))
             return Refusal.Of("order-incomplete", "决定书的文字与所记的当事人、改正内容或者期限不一致。请保留手机里的数据，并联系系统管理员。").ToProblem();
-        if (await agencies.For(visit.Division, stop) is not { } agency)
+        if (await agencies.For(visit.Division, ct) is not { } agency)
             return Refusal.Of("no-agency", "这个区县还没有登记生态环境局，请安全管理员登记，之后会自动再试。").ToProblem();
         var (signed, day) = (request.Receipt, BeijingTime.DayOf(request.MadeAt));
-        if (!(await signed.Store(files, request.Number, visit.Division, stop)).Try(out var sheet, out var why))
+        if (!(await signed.Store(files, request.Number, visit.Division, ct)).Try(out var sheet, out var why))
             return why.ToProblem();
 
-        var reserved = await NumberSiteOrder.Reserved(db, visit, request.Number, stop);
+        var reserved = await NumberSiteOrder.Reserved(db, visit, request.Number, ct);
         var order = new SiteOrder
         {
             Id = id,
             Division = visit.Division,
             NotebookId = visit.Id,
-            EnterpriseId = await SourceOf(visit, stop),
+            EnterpriseId = await SourceOf(visit, ct),
             Number = request.Number,
             PartyName = request.PartyName,
             Cause = request.Cause,
@@ -75,11 +75,11 @@ internal sealed class ReceiveSiteOrder(
             Receiver = signed.Receiver,
             Relation = signed.Relation,
             ReceiptId = sheet.Id,
-            Doubts = await Doubts(request, visit, agency, reserved, stop),
+            Doubts = await Doubts(request, visit, agency, reserved, ct),
         };
         order.SetDue(book);
         var method = signed.RefusalReason is null ? ServiceMethod.Direct : ServiceMethod.Left;
-        var work = desk.Begin(order, "receive", $"现场责令改正，{BeijingTime.InChinese(order.ServedOn)}{ServiceProof.WordOf(method)}", stop);
+        var work = desk.Begin(order, "receive", $"现场责令改正，{BeijingTime.InChinese(order.ServedOn)}{ServiceProof.WordOf(method)}", ct);
         work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
         var text = request.Lines.Select((line, at) => Set(line) with { Ends = at == request.Lines.Count - 1 });
         Block[] words = [.. text, new SignOff(agency.Name, day)];
@@ -104,17 +104,17 @@ internal sealed class ReceiveSiteOrder(
         };
         var proof = await work.Issue("DOC36", _ => ServiceProof.Blocks(order.Cause, order.PartyName, paper, service), agency);
         (paper.Service, order.PaperId) = (service with { ProofPaperId = proof.Id }, paper.Id);
-        if (await db.CaseOf(order, stop) is { } file && file.Takes(order) && await work.Along<Case, TakeSiteOrder, SiteOrder>(file, order) is null)
+        if (await db.CaseOf(order, ct) is { } file && file.Takes(order) && await work.Along<Case, TakeSiteOrder, SiteOrder>(file, order) is null)
             (order.State, order.CaseId) = (SiteOrderState.InCase, file.Id);
         await desk.Commit(order, work);
         return TypedResults.NoContent();
     }
 
-    private async Task<string?> SourceOf(Notebook visit, CancellationToken stop) =>
+    private async Task<string?> SourceOf(Notebook visit, CancellationToken ct) =>
         visit.IsSighting()
-            ? await db.Set<Sighting>().Where(each => each.NotebookId == visit.Id).Select(each => each.EnterpriseId).FirstOrDefaultAsync(stop)
-            : await db.Inspections.Where(each => each.NotebookId == visit.Id).Select(each => each.EnterpriseId).FirstOrDefaultAsync(stop)
-                ?? await db.Tasks.EvenWithheld().Where(each => each.Id == visit.TaskId).Select(each => each.EnterpriseId).FirstOrDefaultAsync(stop);
+            ? await db.Set<Sighting>().Where(each => each.NotebookId == visit.Id).Select(each => each.EnterpriseId).FirstOrDefaultAsync(ct)
+            : await db.Inspections.Where(each => each.NotebookId == visit.Id).Select(each => each.EnterpriseId).FirstOrDefaultAsync(ct)
+                ?? await db.Tasks.EvenWithheld().Where(each => each.Id == visit.TaskId).Select(each => each.EnterpriseId).FirstOrDefaultAsync(ct);
 
     private static Paragraph Set(Line line) =>
         line.Kind switch
@@ -136,10 +136,10 @@ internal sealed class ReceiveSiteOrder(
         && Says(request, request.Demand)
         && Says(request, request.MendBy == BeijingTime.DayOf(request.MadeAt) ? "立即" : $"{PaperWords.Of(request.MendBy)}前");
 
-    private async Task<string?> Doubts(Request request, Notebook visit, Agency agency, PaperNumber? reserved, CancellationToken stop)
+    private async Task<string?> Doubts(Request request, Notebook visit, Agency agency, PaperNumber? reserved, CancellationToken ct)
     {
         var (day, doubts) = (BeijingTime.DayOf(request.MadeAt), new List<string>());
-        var grounds = await wording.Grounds(visit.Division, day, request.Keys, stop);
+        var grounds = await wording.Grounds(visit.Division, day, request.Keys, ct);
         if (grounds.Count < request.Keys.Distinct().Count() || !grounds.TrueForAll(Cited))
             doubts.Add("所引条文与案由库中当天有效的不一致，手机上的法规可能没有更新。");
         if (book.DeadlinesOn(day) is not { } limits || !Says(request, CaseText.Remedies(agency, limits)))
@@ -149,13 +149,13 @@ internal sealed class ReceiveSiteOrder(
         if (visit.Sent.Crew.Count < 2)
             doubts.Add("现场记录里没有两名持有效执法证的人员。");
         foreach (var member in visit.Sent.Crew)
-            if (!(await officers.MayEnforceAt(member.PersonId, request.MadeAt, visit.Division, stop)).Try(out _, out var why))
+            if (!(await officers.MayEnforceAt(member.PersonId, request.MadeAt, visit.Division, ct)).Try(out _, out var why))
                 doubts.Add($"{member.Name}：{why.Message}");
         if (BeijingTime.DayOf(request.Receipt.At) > db.Today)
             doubts.Add("送达日期晚于服务器收到的日期，手机的时钟可能不准。");
-        if (await db.RegisteredNumber(request.Number, reserved?.PaperId, stop) is var registered && registered != request.Number)
+        if (await db.RegisteredNumber(request.Number, reserved?.PaperId, ct) is var registered && registered != request.Number)
             doubts.Add($"文号与另一份文书相同，本件登记为{registered}。如需更换文号，请撤销决定后重新作出。");
-        if (await db.Set<SiteOrder>().AnyAsync(each => each.NotebookId == visit.Id && each.State != SiteOrderState.Revoked, stop))
+        if (await db.Set<SiteOrder>().AnyAsync(each => each.NotebookId == visit.Id && each.State != SiteOrderState.Revoked, ct))
             doubts.Add("同一次检查已有一份责令改正决定；属于重作的，请撤销前一份。");
         return doubts.Count == 0 ? null : string.Concat(doubts);
 

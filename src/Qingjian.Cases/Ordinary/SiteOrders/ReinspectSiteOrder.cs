@@ -15,12 +15,12 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
     {
         if (ask.On < thing.ServedOn)
             return Refusal.OfField("reinspection-day", "on", $"复查日期不能早于送达的{BeijingTime.InChinese(thing.ServedOn)}。");
-        if (await files.Lacking(ask.FileIds, work.Stop) is { } lost)
+        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lost)
             return lost;
         thing.FileIds = [.. ask.FileIds ?? []];
-        foreach (var sheet in await files.Find(thing.FileIds, work.Stop))
+        foreach (var sheet in await files.Find(thing.FileIds, work.Cancellation))
             work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
-        if (ask.Finding == ReinspectionFinding.Continuing && ask.On <= thing.MendBy && !await AtOnce(thing, work.Stop))
+        if (ask.Finding == ReinspectionFinding.Continuing && ask.On <= thing.MendBy && !await AtOnce(thing, work.Cancellation))
         {
             thing.FindingNote = ask.Note.Trim();
             thing.SetDue(book);
@@ -34,10 +34,10 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
     }
 
     // Within its term an order is defied only where it had something done at once.
-    private async Task<bool> AtOnce(SiteOrder order, CancellationToken stop) =>
+    private async Task<bool> AtOnce(SiteOrder order, CancellationToken ct) =>
         order.Demand.Contains("立即", StringComparison.Ordinal)
         || PaperContent
-            .FromJson((await db.Set<Paper>().FindAsync([order.PaperId], stop))!.Content)
+            .FromJson((await db.Set<Paper>().FindAsync([order.PaperId], ct))!.Content)
             .Blocks.OfType<Paragraph>()
             .Any(line => line.Text.Split("现责令") is [_, .., var ordered] && ordered.Contains("立即", StringComparison.Ordinal));
 }

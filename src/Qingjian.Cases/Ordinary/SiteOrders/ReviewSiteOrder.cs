@@ -9,7 +9,7 @@ internal sealed class ReviewSiteOrder(MattersDb db) : ActOn<SiteOrder, Plain>
         work.Caller.IsAmong(NameList.In(thing.OfficerIds))
             ? Refusal.OfCaller("same-person", "这份决定是您作出的，请由没有参与的局领导、执法负责人或者监管科室人员审核。")
         : thing.ReviewedBy is { } name ? Refusal.Of("reviewed", $"{name}已经审核过了。")
-        : await db.Inspections.AnyAsync(record => record.NotebookId == thing.NotebookId && record.SealedAt != null, work.Stop) ? null
+        : await db.Inspections.AnyAsync(record => record.NotebookId == thing.NotebookId && record.SealedAt != null, work.Cancellation) ? null
         : Refusal.Of("record-unfiled", "决定所依据的笔录还没有入卷。请先处理这次检查的现场记录；不能入卷的，请局领导撤销决定。");
 
     public override Task<Refusal?> Do(SiteOrder thing, Plain ask, Work work)

@@ -7,7 +7,7 @@ internal sealed class RevokeSiteOrder(MattersDb db) : ActOn<SiteOrder, Reasoned>
     public override async Task<Refusal?> Do(SiteOrder thing, Reasoned ask, Work work)
     {
         if (
-            await db.Set<Case>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == thing.CaseId, work.Stop) is { } file
+            await db.Set<Case>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == thing.CaseId, work.Cancellation) is { } file
             && await work.Along<Case, DropSiteOrder, SiteOrder>(file, thing) is { } why
         )
             return why;
@@ -34,7 +34,7 @@ internal sealed class DropSiteOrder(CaseOffice office) : ActOnCase<SiteOrder>(of
     protected override async Task<Refusal?> Do(CaseWork work, SiteOrder request)
     {
         var file = work.Case;
-        var daily = await work.Db.Set<Case>().AsNoTracking().Where(each => each.OriginalId == file.Id).ToListAsync(work.Stop);
+        var daily = await work.Db.Set<Case>().AsNoTracking().Where(each => each.OriginalId == file.Id).ToListAsync(work.Cancellation);
         if (daily.Exists(each => Stands(each) && each.Daily!.Stretches.Any(days => days.PaperId == request.PaperId)))
             return Refusal.Of("order-fined", "已经依据这份决定提请按日连续处罚。请先撤销该案的立案或者决定。");
         if (file.Rectification?.SiteOrderId == request.Id)

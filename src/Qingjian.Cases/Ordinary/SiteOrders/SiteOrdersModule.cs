@@ -82,20 +82,20 @@ internal static class SiteOrdersModule
 
     public static void MapSiteOrders(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/field/order-wording", (string? have, OrderWording wording, CancellationToken stop) => wording.Read(have, stop))
+        app.MapGet("/api/field/order-wording", (string? have, OrderWording wording, CancellationToken ct) => wording.Read(have, ct))
             .WithTags("field")
             .Requires(Duty.Inspect)
             .WithSummary("手机离线制作责令改正决定书所需的条文和救济途径");
-        app.MapPost("/api/field/order-number", (NumberSiteOrder.Request request, NumberSiteOrder number, CancellationToken stop) =>
-                number.Handle(request, stop)
+        app.MapPost("/api/field/order-number", (NumberSiteOrder.Request request, NumberSiteOrder number, CancellationToken ct) =>
+                number.Handle(request, ct)
             )
             .WithTags("field")
             .Requires(Duty.Inspect)
             .WithSummary("联网时为现场责令改正决定书取本局的文号");
         var orders = app.MapGroup("/api/site-orders").WithTags("cases");
         orders
-            .MapPost("/", (ReceiveSiteOrder.Request request, ReceiveSiteOrder receive, MattersDb db, CancellationToken stop) =>
-                receive.Handle(request, db.Caller.PersonId, stop)
+            .MapPost("/", (ReceiveSiteOrder.Request request, ReceiveSiteOrder receive, MattersDb db, CancellationToken ct) =>
+                receive.Handle(request, db.Caller.PersonId, ct)
             )
             .Requires(Duty.Inspect)
             .WithSummary("收下在手机上制作并送达的责令改正决定书");

@@ -3,13 +3,13 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 /// <summary>The numbers of orders from phones that the server did not give, so that no series gives one of them again.</summary>
 internal sealed class TypedOrderNumbers(MattersDb db) : IEarlierNumbers
 {
-    public async Task<IReadOnlyList<string>> Of(int year, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> Of(int year, CancellationToken ct)
     {
         var digits = year.ToString(CultureInfo.InvariantCulture);
         return await db.Set<SiteOrder>()
             .IgnoreQueryFilters()
             .Where(order => order.Number.Contains(digits) && !db.Set<PaperNumber>().Any(given => given.Number == order.Number))
             .Select(order => order.Number)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
     }
 }

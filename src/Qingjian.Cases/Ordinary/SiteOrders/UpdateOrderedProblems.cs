@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 [Job("问题随现场责令改正更新")]
 internal sealed class UpdateOrderedProblems(MattersDb db, Desk<Problem> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var problems = db.Set<Problem>().Where(each => each.State != ProblemState.Withdrawn);
         var valid = db.Set<SiteOrder>().Where(each => each.State != SiteOrderState.Revoked);
@@ -29,19 +29,19 @@ internal sealed class UpdateOrderedProblems(MattersDb db, Desk<Problem> desk) : 
                 Replaces = (problem.Demand != order.Demand || problem.MendBy != order.MendBy)
                     && revoked.Any(old => old.NotebookId == order.NotebookId && old.Demand == problem.Demand && old.MendBy == problem.MendBy),
             };
-        foreach (var pair in await pairs.AsNoTracking().ToListAsync(stop))
+        foreach (var pair in await pairs.AsNoTracking().ToListAsync(ct))
         {
-            var ordered = await Read(pair.Order, stop) with { Replaces = pair.Replaces };
+            var ordered = await Read(pair.Order, ct) with { Replaces = pair.Replaces };
             if (FollowOrder.Next(pair.Problem, ordered) is not null)
-                await desk.Each<FollowOrder, FollowOrder.Ordered>([pair.Problem.Id], row => FollowOrder.Next(row, ordered) is null ? null : ordered, stop);
+                await desk.Each<FollowOrder, FollowOrder.Ordered>([pair.Problem.Id], row => FollowOrder.Next(row, ordered) is null ? null : ordered, ct);
         }
     }
 
     // Once the order has joined a case, its re-inspection is recorded there, or with the case's own order that follows it.
-    private async Task<FollowOrder.Ordered> Read(SiteOrder order, CancellationToken stop)
+    private async Task<FollowOrder.Ordered> Read(SiteOrder order, CancellationToken ct)
     {
         var ofCase = db.Set<Case>().Where(each => each.Id == order.CaseId).Select(each => new { each.EarlierOrders, each.Rectification });
-        var file = order.CaseId is null ? null : await ofCase.SingleOrDefaultAsync(stop);
+        var file = order.CaseId is null ? null : await ofCase.SingleOrDefaultAsync(ct);
         List<Rectification> all = file?.Rectification is { } last ? [.. file.EarlierOrders, last] : [];
         var rounds = all.SkipWhile(each => each.SiteOrderId != order.Id).TakeWhile(each => each.SiteOrderId is null || each.SiteOrderId == order.Id);
         var (finding, day, officer) = rounds.MaxBy(each => each.Finding == ReinspectionFinding.Corrected) is { } round

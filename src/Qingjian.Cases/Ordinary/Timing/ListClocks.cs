@@ -76,7 +76,7 @@ internal static class ListClocks
         MattersDb db,
         Clocks clocks,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = db.Today;
@@ -84,7 +84,7 @@ internal static class ListClocks
             .Narrowed(Found(query with { From = today, To = today.AddDays(DaysAhead - 1) }, filter, db, clocks), query)
             .GroupBy(each => each.Clock.DueOn)
             .Select(day => new { day.Key, Count = day.Count() })
-            .ToDictionaryAsync(day => day.Key!.Value, day => day.Count, stop);
+            .ToDictionaryAsync(day => day.Key!.Value, day => day.Count, ct);
         return TypedResults.Ok(
             Enumerable
                 .Range(0, DaysAhead)

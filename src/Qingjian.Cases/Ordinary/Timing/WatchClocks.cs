@@ -13,7 +13,7 @@ internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurring
     // No run of holidays moves a last day further.
     private const int LongestShift = 14;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
         var (soon, shifted) = (today.AddDays(DeadlineInstance.WarnDays), today.AddDays(DeadlineInstance.WarnDays + LongestShift));
@@ -32,7 +32,7 @@ internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurring
                 && own.Contains(clock.Key)
                 && (clock.WarnedOn == null || clock.WarnedOn <= clock.DueOn)
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var due = candidates
             .Where(clock => clock.DueOn < today || clock.WarnedOn is not { } warned || warned < clock.UnshiftedOn!.Value.AddDays(-DeadlineInstance.WarnDays))
             .ToList();
@@ -55,6 +55,6 @@ internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurring
                     Path = $"/clocks?state={(group.Key.Late ? "overdue" : "near")}",
                 }
             );
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
     }
 }

@@ -11,54 +11,54 @@ namespace Qingjian.Cases.Quality.Checks;
 internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, ElementLaw elements, VisitReader visits, IOfficers officers, CaseSteps steps)
 {
     /// <summary>Null for a case that the caller may not see.</summary>
-    public async Task<WholeFile?> Read(string caseId, CancellationToken stop) =>
-        await Own(caseId, stop) is { } file ? file with { Earlier = await EarlierId(caseId, stop) is { } id ? await Own(id, stop) : null } : null;
+    public async Task<WholeFile?> Read(string caseId, CancellationToken ct) =>
+        await Own(caseId, ct) is { } file ? file with { Earlier = await EarlierId(caseId, ct) is { } id ? await Own(id, ct) : null } : null;
 
     /// <summary>Id of the case whose penalty decision is among the evidence of this one; null for most.</summary>
-    public Task<string?> EarlierId(string caseId, CancellationToken stop) =>
+    public Task<string?> EarlierId(string caseId, CancellationToken ct) =>
         (
             from piece in db.Set<CaseEvidence>()
             join paper in db.Set<Paper>() on piece.OriginId equals paper.Id
             where piece.CaseId == caseId && paper.Code == "DOC25" && paper.OwnerId != caseId
             orderby piece.Ordinal
             select paper.OwnerId
-        ).FirstOrDefaultAsync(stop)!;
+        ).FirstOrDefaultAsync(ct)!;
 
-    private async Task<WholeFile?> Own(string caseId, CancellationToken stop)
+    private async Task<WholeFile?> Own(string caseId, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, stop) is not { } file)
+        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseId, ct) is not { } file)
             return null;
         var (today, owners) = (db.Today, file.Owners());
         var evidence = await db.Set<CaseEvidence>()
             .AsNoTracking()
             .Where(e => e.CaseId == caseId && e.Excluded == null)
             .OrderBy(e => e.Ordinal)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var recordIds = evidence.Where(e => e.Origin == "inspection").Select(e => e.OriginId).ToList();
-        var records = await db.Inspections.AsNoTracking().Where(r => recordIds.Contains(r.Id)).OrderBy(r => r.StartedAt).ToListAsync(stop);
-        var history = await db.Steps.AsNoTracking().Where(s => owners.Contains(s.ObjectId)).ToListAsync(stop);
+        var records = await db.Inspections.AsNoTracking().Where(r => recordIds.Contains(r.Id)).OrderBy(r => r.StartedAt).ToListAsync(ct);
+        var history = await db.Steps.AsNoTracking().Where(s => owners.Contains(s.ObjectId)).ToListAsync(ct);
         var whole = new WholeFile(file, today)
         {
             Evidence = evidence,
-            Papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.CancelledReason == null).OldestFirst().ToListAsync(stop),
+            Papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.CancelledReason == null).OldestFirst().ToListAsync(ct),
             Clocks = await db.Set<DeadlineInstance>()
                 .AsNoTracking()
                 .Where(d => owners.Contains(d.OwnerId))
                 .OrderBy(d => d.Position)
                 .ThenBy(d => d.OpenedAt)
-                .ToListAsync(stop),
+                .ToListAsync(ct),
             Steps = history,
-            Visits = await visits.Of(records, stop),
-            Drafts = await db.Inspections.AsNoTracking().Where(r => r.ThreadId == file.ThreadId && r.State == InspectionState.Draft).ToListAsync(stop),
-            Samples = await db.Set<FieldSample>().AsNoTracking().Where(s => recordIds.Contains(s.InspectionId)).ToListAsync(stop),
-            Uncertified = await Uncertified(file, records, stop),
+            Visits = await visits.Of(records, ct),
+            Drafts = await db.Inspections.AsNoTracking().Where(r => r.ThreadId == file.ThreadId && r.State == InspectionState.Draft).ToListAsync(ct),
+            Samples = await db.Set<FieldSample>().AsNoTracking().Where(s => recordIds.Contains(s.InspectionId)).ToListAsync(ct),
+            Uncertified = await Uncertified(file, records, ct),
             PublishBy =
                 file.Decision is { } decision && book.Deadlines.Compute(new DeadlineRequest("disclosure", decision.On)) is DeadlineAnswer.Known(var limit)
                     ? limit.End
                     : null,
-            RequiredFactors = await Required(file, stop),
-            Broken = await steps.Broken(file, history, stop),
-            Elements = await elements.Proven(file, evidence, db, stop),
+            RequiredFactors = await Required(file, ct),
+            Broken = await steps.Broken(file, history, ct),
+            Elements = await elements.Proven(file, evidence, db, ct),
         };
         return whole.Issued("DOC36").Any(proof => proof.CorrectsId is not null)
             ? whole with
@@ -68,17 +68,17 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
             : whole;
     }
 
-    private async Task<List<(Violation, DiscretionFactor)>> Required(Case file, CancellationToken stop)
+    private async Task<List<(Violation, DiscretionFactor)>> Required(Case file, CancellationToken ct)
     {
         var required = new List<(Violation, DiscretionFactor)>();
         foreach (var one in file.Violations())
-            if (one.Assessment is { TableId.Length: > 0 } assessed && (await scales.Table(file, one, assessed.TableId, stop)).Try(out var table, out _))
+            if (one.Assessment is { TableId.Length: > 0 } assessed && (await scales.Table(file, one, assessed.TableId, ct)).Try(out var table, out _))
                 required.AddRange(table.Factors.Where(factor => factor.Required).Select(factor => (one, factor)));
         return required;
     }
 
     // Asked of the register as it stands now: a certificate may turn out afterwards not to have held.
-    private async Task<List<FileFinding>> Uncertified(Case file, List<Inspection> records, CancellationToken stop)
+    private async Task<List<FileFinding>> Uncertified(Case file, List<Inspection> records, CancellationToken ct)
     {
         var asked = records
             .SelectMany(record =>
@@ -95,7 +95,7 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
         var found = new List<FileFinding>();
         foreach (var (person, when, what, path) in asked)
             // Of somebody whom the caller may not see nothing is known.
-            if (!(await officers.MayEnforceAt(person, when, file.Division, stop)).Try(out _, out var why) && why.Code != "officer-unknown")
+            if (!(await officers.MayEnforceAt(person, when, file.Division, ct)).Try(out _, out var why) && why.Code != "officer-unknown")
                 found.Add(new($"{BeijingTime.InChinese(BeijingTime.DayOf(when))}{what}：{why.Message.Split('，')[0].TrimEnd('。')}", path));
         return found;
     }

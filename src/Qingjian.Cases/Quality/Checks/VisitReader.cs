@@ -9,20 +9,20 @@ namespace Qingjian.Cases.Quality.Checks;
 /// <summary>Holds sealed records against their films and the tracks of their officers. Of a track nothing comes out but that it disagrees.</summary>
 internal sealed class VisitReader(MattersDb db, RecordingLaw recordings, TrackLaw tracks, Fences fences, SecretBox box)
 {
-    public async Task<List<VisitOnFile>> Of(IReadOnlyList<Inspection> records, CancellationToken stop)
+    public async Task<List<VisitOnFile>> Of(IReadOnlyList<Inspection> records, CancellationToken ct)
     {
         var visits = new List<VisitOnFile>();
         foreach (var record in records)
         {
-            var files = await db.Set<Recording>().AsNoTracking().Where(file => file.InspectionId == record.Id).ToListAsync(stop);
-            var notes = await db.Set<RecordingNote>().AsNoTracking().Where(note => note.InspectionId == record.Id).ToListAsync(stop);
+            var files = await db.Set<Recording>().AsNoTracking().Where(file => file.InspectionId == record.Id).ToListAsync(ct);
+            var notes = await db.Set<RecordingNote>().AsNoTracking().Where(note => note.InspectionId == record.Id).ToListAsync(ct);
             var state = RecordsWithFiles.StateOf(record, files, notes);
             visits.Add(
                 new(
                     record,
                     state == FilmingState.Missing && record.StartedAt < recordings.Since ? null : state,
                     notes.Count > 0 ? [] : Coverage.Of(record, files, recordings.For(record).Body).Mismatches,
-                    await Absent(record, stop)
+                    await Absent(record, ct)
                 )
             );
         }
@@ -33,14 +33,14 @@ internal sealed class VisitReader(MattersDb db, RecordingLaw recordings, TrackLa
     public static bool Absent(Inspection record, IEnumerable<TrackPoint> points, Fence fence, TrackRules rules) =>
         Presence.Of(record, points, fence, rules) == false;
 
-    private async Task<bool> Absent(Inspection record, CancellationToken stop)
+    private async Task<bool> Absent(Inspection record, CancellationToken ct)
     {
         var (rules, crew) = (tracks.Rules, record.Crew.ConvertAll(member => member.PersonId));
-        var stretches = await ReadTrack.Seen(db, record.TaskId, watches: true, rules).Where(each => crew.Contains(each.PersonId)).ToListAsync(stop);
+        var stretches = await ReadTrack.Seen(db, record.TaskId, watches: true, rules).Where(each => crew.Contains(each.PersonId)).ToListAsync(ct);
         if (stretches.Count == 0)
             return false;
-        var tasks = await db.Set<FieldTask>().AsNoTracking().Where(task => task.Id == record.TaskId).ToListAsync(stop);
-        return (await fences.Of(tasks, stop)).GetValueOrDefault(record.TaskId) is { } fence
+        var tasks = await db.Set<FieldTask>().AsNoTracking().Where(task => task.Id == record.TaskId).ToListAsync(ct);
+        return (await fences.Of(tasks, ct)).GetValueOrDefault(record.TaskId) is { } fence
             && stretches.GroupBy(each => each.PersonId).Any(his => Absent(record, his.SelectMany(each => each.Open(box)), fence, rules));
     }
 }

@@ -22,13 +22,13 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
     public override async Task<Refusal?> Do(ReviewRound thing, Request ask, Work work)
     {
         thing.Value = EnterValue.Plain(ask.Value);
-        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Stop);
+        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Cancellation);
         foreach (var (place, pick) in pool.Draw(thing.Value, secrets).Index())
         {
             // The list is sealed: what stands on it is drawn, whoever types the value.
-            var file = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == pick.Id, work.Stop);
-            List<string> owners = [.. file.Owners(), await reader.EarlierId(file.Id, work.Stop) ?? file.Id];
-            var acted = await db.Steps.Where(step => owners.Contains(step.ObjectId)).Select(step => step.PersonId).Distinct().ToListAsync(work.Stop);
+            var file = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == pick.Id, work.Cancellation);
+            List<string> owners = [.. file.Owners(), await reader.EarlierId(file.Id, work.Cancellation) ?? file.Id];
+            var acted = await db.Steps.Where(step => owners.Contains(step.ObjectId)).Select(step => step.PersonId).Distinct().ToListAsync(work.Cancellation);
             var review = new FileReview
             {
                 Id = NewId.Make(),

@@ -41,12 +41,12 @@ internal static class ListRounds
         rounds.MapGet("/{id}/file", Download).Requires(Duty.ReadCases).WithSummary("下载评查批次抽取的核验文件");
 
     // The picks are those that lie before the reviewers, not what the method would give: that is what a reader compares them with.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
-        if (await db.Set<ReviewRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { Value: { } value } round)
+        if (await db.Set<ReviewRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { Value: { } value } round)
             return Problems.NotFound();
-        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == id, stop);
-        var drawn = await db.Set<FileReview>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(stop);
+        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
+        var drawn = await db.Set<FileReview>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(ct);
         var picks = drawn.ConvertAll(each => new DrawPick(each.Division[..6], each.CaseId, []));
         var file = new DrawFile(pool.Text, round.PoolDigest, round.SecretDigest, secrets.Open(pool.SealedSecret), value, picks);
         return TypedResults.File(Encoding.UTF8.GetBytes(file.Write()), "text/plain; charset=utf-8", $"{round.Number}.txt");

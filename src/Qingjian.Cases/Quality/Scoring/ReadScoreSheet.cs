@@ -20,11 +20,11 @@ internal static class ReadScoreSheet
 
     public static void Map(RouteGroupBuilder reviews) => reviews.MapGet("/{id}/sheet", Handle).Requires(Duty.ReadCases).WithSummary("案卷评查的评分表");
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, FileReader reader, ScoringLaw law, CancellationToken stop)
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, FileReader reader, ScoringLaw law, CancellationToken ct)
     {
         if (
-            await db.Set<FileReview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } review
-            || await reader.Read(review.CaseId, stop) is not { } file
+            await db.Set<FileReview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } review
+            || await reader.Read(review.CaseId, ct) is not { } file
         )
             return Problems.NotFound();
         var rules = law.On(BeijingTime.DayOf(review.DrawnAt));

@@ -24,7 +24,7 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : ActOn<FileR
 
     public override async Task<Refusal?> Do(FileReview thing, Request ask, Work work)
     {
-        if (await reader.Read(thing.CaseId, work.Stop) is not { } file)
+        if (await reader.Read(thing.CaseId, work.Cancellation) is not { } file)
             return Refusal.Of("review-no-file", "您不能查看这个案件，请由其他人员评查。");
         var rules = law.On(BeijingTime.DayOf(thing.DrawnAt)).Body;
         var items = ItemOnFile.Of(rules.SheetOf(thing.Kind), file).Where(each => each.Present || each.Item.Absent != WhenAbsent.Skip).ToList();

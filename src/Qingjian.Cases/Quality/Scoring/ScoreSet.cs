@@ -25,9 +25,9 @@ internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IStoredDa
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var places = await workplaces.OfPeople(stop);
+        var places = await workplaces.OfPeople(ct);
         return await (
             from review in ListFileReviews.Found(db, slice, null)
             join one in db.Set<Case>() on review.CaseId equals one.Id
@@ -58,7 +58,7 @@ internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IStoredDa
                 Officers = HandledRow.Investigators(one.Roles),
                 Workplaces = HandledRow.WorkplacesOf(one.Roles, places),
             },
-            stop
+            ct
         );
     }
 }

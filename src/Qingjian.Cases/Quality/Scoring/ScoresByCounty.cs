@@ -17,13 +17,13 @@ internal static class ScoresByCounty
 
     public static void Map(RouteGroupBuilder reviews) => reviews.MapGet("/results", Handle).Requires(Duty.ReadCases).WithSummary("各地区的案卷评查得分");
 
-    private static async Task<Ok<List<Row>>> Handle([AsParameters] AreaAndDays asked, string? round, MattersDb db, IDivisions divisions, CancellationToken stop)
+    private static async Task<Ok<List<Row>>> Handle([AsParameters] AreaAndDays asked, string? round, MattersDb db, IDivisions divisions, CancellationToken ct)
     {
         var counts = await ListFileReviews
             .Found(db, asked.Query(), round)
             .GroupBy(each => new { each.Division, each.Hundredths })
             .Select(same => new Count(same.Key.Division, same.Key.Hundredths, same.Count()))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(asked.ByCounty(counts, count => count.Division, divisions, (name, area, own) => RowOf(name, area, own, round)));
     }
 

@@ -28,7 +28,7 @@ internal static class SealRound
         Desk<ReviewRound> desk,
         ScoringLaw law,
         SecretBox secrets,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = db.Today;
@@ -45,7 +45,7 @@ internal static class SealRound
                 each.Number,
             })
             .Take(MostListed + 1)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var objects = cases.ConvertAll(each => new DrawObject(each.Division[..6], each.Id, each.Division, each.Number));
         var classes = objects
             .CountBy(each => each.Class)
@@ -64,7 +64,7 @@ internal static class SealRound
         {
             Id = id,
             Division = db.Caller.DivisionCode,
-            Number = $"案卷评查〔{today.Year}〕{await db.NextNumber("review-round", db.Caller.DivisionCode, today.Year, stop)}号",
+            Number = $"案卷评查〔{today.Year}〕{await db.NextNumber("review-round", db.Caller.DivisionCode, today.Year, ct)}号",
             Kind = request.Kind,
             ClosedFrom = request.ClosedFrom,
             ClosedTo = request.ClosedTo,
@@ -79,7 +79,7 @@ internal static class SealRound
         db.Add(ReviewPool.Of(id, pool, secret, secrets));
         await desk.Commit(
             round,
-            desk.Begin(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", stop).Fixed(round.PoolDigest).Keep(new { round.SecretDigest })
+            desk.Begin(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", ct).Fixed(round.PoolDigest).Keep(new { round.SecretDigest })
         );
         return TypedResults.Ok(new Sealed(id));
     }

@@ -4,13 +4,13 @@ namespace Qingjian.Cases.Quality.Scoring;
 [Job("案卷评查异议期满")]
 internal sealed class SettleScores(MattersDb db, Desk<FileReview> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
         var over = await db.Set<FileReview>()
             .Where(each => each.State == FileReviewState.Scored && each.ObjectBy < now)
             .Select(each => each.Id)
-            .ToListAsync(stop);
-        await desk.Each<LetScoreStand, Plain>(over, review => new(review.Version), stop);
+            .ToListAsync(ct);
+        await desk.Each<LetScoreStand, Plain>(over, review => new(review.Version), ct);
     }
 }

@@ -24,5 +24,5 @@ internal sealed class CaseSet(CountedCases cases) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) => cases.Of(slice, decided: false, fields, stop);
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) => cases.Of(slice, decided: false, fields, ct);
 }

@@ -5,12 +5,12 @@ namespace Qingjian.Cases.Quality.Tallies;
 /// <summary>Earlier releases counted nought days until the filing where an import had no day of discovery.</summary>
 internal sealed class ClearFilingDays(MattersDb db) : IDataMigration
 {
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
         await db.Set<CaseTally>()
             .IgnoreQueryFilters()
             .Where(tally => tally.FilingDays == 0 && db.Set<Case>().Any(file => file.Id == tally.Id && file.ImportedOn != null))
-            .ExecuteUpdateAsync(set => set.SetProperty(tally => tally.FilingDays, (int?)null), stop);
+            .ExecuteUpdateAsync(set => set.SetProperty(tally => tally.FilingDays, (int?)null), ct);
         return true;
     }
 }

@@ -43,9 +43,9 @@ internal sealed class CountedCases(MattersDb db, InquiryLaw law, Rulebook book, 
     private const string Clock = "decision";
 
     /// <summary>The cases of an area and some days, each on its day of filing or of decision.</summary>
-    public async Task<IReadOnlyList<CountedRow>> Of(ListQuery slice, bool decided, RowFields fields, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Of(ListQuery slice, bool decided, RowFields fields, CancellationToken ct)
     {
-        var (words, places) = (law.Sources(db.Today), await workplaces.OfPeople(stop));
+        var (words, places) = (law.Sources(db.Today), await workplaces.OfPeople(ct));
         var files = decided
             ? new TallyFilter()
                 .Of(slice, db)
@@ -130,7 +130,7 @@ internal sealed class CountedCases(MattersDb db, InquiryLaw law, Rulebook book, 
                     Lengthy = IsLengthy(file.WholeDays, file.FiledOn),
                     Late = file.Late,
                 },
-                stop
+                ct
             );
     }
 

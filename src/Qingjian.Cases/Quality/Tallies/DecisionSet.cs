@@ -37,5 +37,5 @@ internal sealed class DecisionSet(CountedCases cases) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) => cases.Of(slice, decided: true, fields, stop);
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) => cases.Of(slice, decided: true, fields, ct);
 }

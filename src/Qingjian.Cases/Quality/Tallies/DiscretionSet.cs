@@ -32,7 +32,7 @@ internal sealed class DiscretionSet(MattersDb db) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) =>
         (
             from tally in new TallyFilter().Of(slice, db)
             join one in db.Set<Case>() on tally.Id equals one.Id
@@ -63,7 +63,7 @@ internal sealed class DiscretionSet(MattersDb db) : IStoredDataset
                 EnterpriseId = one.EnterpriseId,
                 Officers = HandledRow.Investigators(one.Roles),
             },
-            stop
+            ct
         );
 
     private static Member? PlaceOf(decimal fine, FineRange? range) =>

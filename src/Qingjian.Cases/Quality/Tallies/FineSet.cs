@@ -61,9 +61,9 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var places = await workplaces.OfPeople(stop);
+        var places = await workplaces.OfPeople(ct);
         var lines = ReadFines.On(db.Set<FineStretch>().In(slice.Division).Between(slice, row => (DateOnly?)row.ImposedOn), db.Today);
         var cases = db.Set<Case>()
             .Select(one => new Account
@@ -119,7 +119,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
                     LateFeePaid = LateFees(one.Payments, one.Execution),
                     AtCourt = one.Execution != null && (one.Execution.AppliedToCourtOn ?? one.Execution.CourtAcceptedOn) != null,
                 },
-                stop
+                ct
             );
     }
 

@@ -11,33 +11,33 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
 {
     protected override ModuleDb Db => db;
 
-    protected override Task<List<string>> Find(string[]? changed, CancellationToken stop) =>
+    protected override Task<List<string>> Find(string[]? changed, CancellationToken ct) =>
         Among(
             db.Set<Case>()
                 .IgnoreQueryFilters()
                 .Where(file => !db.Set<CaseTally>().Any(tally => tally.Id == file.Id && tally.CaseVersion == file.Version))
                 .Select(file => file.Id),
             changed,
-            stop
+            ct
         );
 
-    public Task Hear(CaseDecided fact, CancellationToken stop) => WorkOn([fact.CaseId], stop);
+    public Task Hear(CaseDecided fact, CancellationToken ct) => WorkOn([fact.CaseId], ct);
 
-    public Task Hear(CaseClosed fact, CancellationToken stop) => WorkOn([fact.CaseId], stop);
+    public Task Hear(CaseClosed fact, CancellationToken ct) => WorkOn([fact.CaseId], ct);
 
-    protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+    protected override async Task WorkOn(List<string> ids, CancellationToken ct)
     {
-        var files = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(stop);
+        var files = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().Where(file => ids.Contains(file.Id)).ToListAsync(ct);
         if (files.Count == 0)
             return;
-        var tallies = await db.Set<CaseTally>().Where(tally => ids.Contains(tally.Id)).ToDictionaryAsync(tally => tally.Id, stop);
+        var tallies = await db.Set<CaseTally>().Where(tally => ids.Contains(tally.Id)).ToDictionaryAsync(tally => tally.Id, ct);
         var clocks = (
             await db.Set<DeadlineInstance>()
                 .AsNoTracking()
                 .Where(clock => ids.Contains(clock.OwnerId) && (clock.Key == "case_filing" || clock.Key == "decision"))
                 .OrderBy(clock => clock.Position)
                 .ThenBy(clock => clock.OpenedAt)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(clock => clock.OwnerId);
         var owners = files.Where(file => file.Closing?.On is not null).SelectMany(file => file.Owners()).ToList();
         var papers = (
@@ -45,7 +45,7 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
                 .IgnoreQueryFilters()
                 .Where(paper => owners.Contains(paper.OwnerId) && paper.CancelledReason == null)
                 .Select(paper => new { paper.OwnerId, paper.Code })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(paper => paper.OwnerId, paper => paper.Code);
 
         foreach (var file in files)
@@ -54,7 +54,7 @@ internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("t
                 [.. clocks[file.Id]],
                 file.Owners().SelectMany(owner => papers[owner])
             );
-        await db.Commit(new Act("case.tally", "case", "tallies", $"更新案件统计 {files.Count} 件"), stop);
+        await db.Commit(new Act("case.tally", "case", "tallies", $"更新案件统计 {files.Count} 件"), ct);
         await db.Forget();
         live.Raise("case-tallies");
     }

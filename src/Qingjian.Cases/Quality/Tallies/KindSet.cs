@@ -47,12 +47,12 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var places = await workplaces.OfPeople(stop);
-        List<CountedRow> rows = [.. await Decided(slice, fields, places, stop), .. await OnTheSpot(slice, fields, places, stop)];
+        var places = await workplaces.OfPeople(ct);
+        List<CountedRow> rows = [.. await Decided(slice, fields, places, ct), .. await OnTheSpot(slice, fields, places, ct)];
         foreach (var kind in Beside)
-            rows.AddRange(await Measured(kind, slice, fields, places, stop));
+            rows.AddRange(await Measured(kind, slice, fields, places, ct));
         return rows;
     }
 
@@ -62,7 +62,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
             NotImported = kind != Usual,
         };
 
-    private Task<IReadOnlyList<CountedRow>> Decided(ListQuery slice, RowFields fields, Places places, CancellationToken stop) =>
+    private Task<IReadOnlyList<CountedRow>> Decided(ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
         (
             from tally in new TallyFilter().Of(slice, db)
             join one in db.Set<Case>() on tally.Id equals one.Id
@@ -85,10 +85,10 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
                 Officers = HandledRow.Investigators(one.Roles),
                 Workplaces = HandledRow.WorkplacesOf(one.Roles, places),
             },
-            stop
+            ct
         );
 
-    private Task<IReadOnlyList<CountedRow>> OnTheSpot(ListQuery slice, RowFields fields, Places places, CancellationToken stop) =>
+    private Task<IReadOnlyList<CountedRow>> OnTheSpot(ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
         db.Set<SpotPenalty>()
             .Where(one => one.State != SpotState.Revoked)
             .In(slice.Division)
@@ -113,10 +113,10 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
                     Workplaces = HandledRow.WorkplacesOf(one.Officers, places),
                     SpotFine = one.Fine.HasValue ? one.Fine.Value.Yuan : null,
                 },
-                stop
+                ct
             );
 
-    private Task<IReadOnlyList<CountedRow>> Measured(Member kind, ListQuery slice, RowFields fields, Places places, CancellationToken stop) =>
+    private Task<IReadOnlyList<CountedRow>> Measured(Member kind, ListQuery slice, RowFields fields, Places places, CancellationToken ct) =>
         (
             from taken in measures.All.Single(each => each.Key == kind.Key).Within(db, slice)
             join one in db.Set<Case>() on taken.CaseId equals one.Id
@@ -138,6 +138,6 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
                 Officers = HandledRow.Investigators(one.Roles),
                 Workplaces = HandledRow.WorkplacesOf(one.Roles, places),
             },
-            stop
+            ct
         );
 }

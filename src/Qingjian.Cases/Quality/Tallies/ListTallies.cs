@@ -85,19 +85,19 @@ internal static class ListTallies
         tallies.MapGet("/export", Export).Requires(Duty.ReadCases);
     }
 
-    private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, [AsParameters] TallyFilter filter, MattersDb db, CancellationToken stop) =>
-        TypedResults.Ok(await filter.Of(query, db).ToPage(query, OrdersOf(filter), ViewOf(filter, db), stop));
+    private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, [AsParameters] TallyFilter filter, MattersDb db, CancellationToken ct) =>
+        TypedResults.Ok(await filter.Of(query, db).ToPage(query, OrdersOf(filter), ViewOf(filter, db), ct));
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] ListQuery query,
         [AsParameters] TallyFilter filter,
         [AsParameters] SheetRequest sheet,
         MattersDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var rows = await filter.Of(query, db).ToAll(query, OrdersOf(filter), ViewOf(filter, db), stop);
-        return await sheet.Answer("案件质量明细", query, Columns, rows, new Act("case.export", "case", "list", $"导出案件质量明细 {rows.Count} 件"), stop);
+        var rows = await filter.Of(query, db).ToAll(query, OrdersOf(filter), ViewOf(filter, db), ct);
+        return await sheet.Answer("案件质量明细", query, Columns, rows, new Act("case.export", "case", "list", $"导出案件质量明细 {rows.Count} 件"), ct);
     }
 
     private static Orders<CaseTally> OrdersOf(TallyFilter filter)

@@ -46,23 +46,23 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
 
     private const string List = "/case-tallies";
 
-    public async Task<View> Of(AreaAndDays asked, CancellationToken stop)
+    public async Task<View> Of(AreaAndDays asked, CancellationToken ct)
     {
         var decided = new TallyFilter().Of(asked.Query(), db);
-        var (articles, unused) = await Articles(asked, decided, stop);
-        var (deviations, weighing) = await Weighing(asked, decided, stop);
-        return new(await Filing(asked, stop), await Steps(asked, decided, stop), articles, unused, deviations, weighing, await Undone(asked, stop));
+        var (articles, unused) = await Articles(asked, decided, ct);
+        var (deviations, weighing) = await Weighing(asked, decided, ct);
+        return new(await Filing(asked, ct), await Steps(asked, decided, ct), articles, unused, deviations, weighing, await Undone(asked, ct));
     }
 
-    private async Task<List<FilingRow>> Filing(AreaAndDays asked, CancellationToken stop)
+    private async Task<List<FilingRow>> Filing(AreaAndDays asked, CancellationToken ct)
     {
         var counts = await new TallyFilter(Filed: true)
             .Of(asked.Query(), db)
             .GroupBy(t => new { t.Division, t.FiledLate })
             .Select(same => new { same.Key, Cases = same.Count() })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // Imported cases do not say whether they were filed in time.
-        var earlier = asked.To < (await db.FirstDay(stop) ?? db.Today);
+        var earlier = asked.To < (await db.FirstDay(ct) ?? db.Today);
         return asked.ByCounty(
             counts,
             count => count.Key.Division,
@@ -96,13 +96,13 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
         );
     }
 
-    private static async Task<List<StepRow>> Steps(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken stop)
+    private static async Task<List<StepRow>> Steps(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
     {
         var rows = new List<StepRow>();
         foreach (var step in Enum.GetValues<TimedStep>())
         {
             var column = CaseTally.ColumnOf(step);
-            var counts = await decided.GroupBy(t => EF.Property<int?>(t, column)).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(stop);
+            var counts = await decided.GroupBy(t => EF.Property<int?>(t, column)).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(ct);
             var spread = new DaySpread(counts.Where(each => each.Key is not null).Select(each => (each.Key!.Value, each.Cases)));
             var path = asked.PathTo(List, ("step", new Word<TimedStep>(step).ToString()), ("sort", "-days"));
             rows.Add(new(new(step.InChinese(), spread.Cases, "件", "这段时间作出决定、走完了这一环节的案件", path), spread.Median, spread.P90));
@@ -110,14 +110,14 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
         return rows;
     }
 
-    private async Task<(List<ArticleRow> Used, List<UnusedRow> Unused)> Articles(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken stop)
+    private async Task<(List<ArticleRow> Used, List<UnusedRow> Unused)> Articles(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
     {
         var counts = await decided
             .Where(t => t.Article != null)
             .GroupBy(t => t.Article!)
             .Select(same => new { same.Key, Cases = same.Count() })
-            .ToDictionaryAsync(each => each.Key, each => each.Cases, stop);
-        foreach (var further in (await decided.Where(t => t.FurtherArticles != "").Select(t => t.FurtherArticles).ToListAsync(stop)).SelectMany(NameList.In))
+            .ToDictionaryAsync(each => each.Key, each => each.Cases, ct);
+        foreach (var further in (await decided.Where(t => t.FurtherArticles != "").Select(t => t.FurtherArticles).ToListAsync(ct)).SelectMany(NameList.In))
             counts[further] = counts.GetValueOrDefault(further) + 1;
         var (all, today) = (counts.Values.Sum(), db.Today);
         var catalogue = book.Causes(today)
@@ -153,7 +153,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
         static string Names(IEnumerable<Cause> causes) => string.Join('；', causes.Select(cause => cause.Name).Distinct());
     }
 
-    private async Task<(List<Figure> Bands, List<WeighingRow> Counties)> Weighing(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken stop)
+    private async Task<(List<Figure> Bands, List<WeighingRow> Counties)> Weighing(AreaAndDays asked, IQueryable<CaseTally> decided, CancellationToken ct)
     {
         const string counted = "这段时间作出、裁量表给出过建议数额的罚款决定";
         var counts = await decided
@@ -165,7 +165,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
                 Cases = same.Count(),
                 Permille = same.Sum(t => (long?)t.DeviationPermille),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return (
             [
                 .. Enum.GetValues<FineDeviation>()
@@ -194,9 +194,9 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
         );
     }
 
-    private async Task<List<Figure>> Undone(AreaAndDays asked, CancellationToken stop) =>
+    private async Task<List<Figure>> Undone(AreaAndDays asked, CancellationToken ct) =>
         [
-            .. (await ListUndone.Found(db, asked.Query(), null).GroupBy(u => u.Ground).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(stop))
+            .. (await ListUndone.Found(db, asked.Query(), null).GroupBy(u => u.Ground).Select(same => new { same.Key, Cases = same.Count() }).ToListAsync(ct))
                 .OrderByDescending(each => each.Cases)
                 .ThenBy(each => each.Key, StringComparer.Ordinal)
                 .Select(each => new Figure(

@@ -22,23 +22,23 @@ internal static class ReadFigures
         quality.MapGet("/export", Export).Requires(Duty.ReadCases);
     }
 
-    private static async Task<Ok<QualityFigures.View>> Handle([AsParameters] AreaAndDays asked, QualityFigures figures, CancellationToken stop) =>
-        TypedResults.Ok(await figures.Of(asked, stop));
+    private static async Task<Ok<QualityFigures.View>> Handle([AsParameters] AreaAndDays asked, QualityFigures figures, CancellationToken ct) =>
+        TypedResults.Ok(await figures.Of(asked, ct));
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] AreaAndDays asked,
         [AsParameters] SheetRequest sheet,
         QualityFigures figures,
         MattersDb db,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         await sheet.Answer(
             "案件质量统计",
-            asked.Query().Scope + await db.EarlyNote(asked.From, stop),
+            asked.Query().Scope + await db.EarlyNote(asked.From, ct),
             Columns,
-            Lines(await figures.Of(asked, stop)),
+            Lines(await figures.Of(asked, ct)),
             new Act("case.export", "case", "list", "导出案件质量统计"),
-            stop
+            ct
         );
 
     private static IEnumerable<Line> Lines(QualityFigures.View view) =>

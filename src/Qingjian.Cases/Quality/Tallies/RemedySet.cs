@@ -35,9 +35,9 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredD
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
-        var places = await workplaces.OfPeople(stop);
+        var places = await workplaces.OfPeople(ct);
         return await db.Set<Remedy>()
             .In(slice.Division)
             .Between(slice, one => (DateOnly?)one.AppliedOn)
@@ -62,7 +62,7 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredD
                     Officers = HandledRow.Investigators(one.OfCase ?? one.OnTheSpot ?? Nobody),
                     Workplaces = HandledRow.WorkplacesOf(one.OfCase ?? one.OnTheSpot ?? Nobody, places),
                 },
-                stop
+                ct
             );
     }
 

@@ -25,19 +25,19 @@ internal sealed class UndoneDecision : IScoped
 [StoredName("Qingjian.Cases.Quality.CountUndone", Title = "统计被纠正的决定")]
 internal sealed class CountUndone(MattersDb db, LiveSignals live) : IHear<CaseDecisionUndone>, IHear<CaseDecisionRestored>
 {
-    public async Task Hear(CaseDecisionRestored fact, CancellationToken stop)
+    public async Task Hear(CaseDecisionRestored fact, CancellationToken ct)
     {
         // This fails while the undoing has not been counted yet, and is then told again.
         var counted = db.Set<UndoneDecision>().IgnoreQueryFilters().Where(row => row.CaseId == fact.CaseId && row.Number == fact.Number);
-        db.Remove(await counted.OrderBy(row => row.Id).FirstAsync(row => row.UndoneOn == fact.UndoneOn && row.How == fact.How, stop));
-        await db.Commit(new Act("case.tally", "case", "tallies", $"{fact.Number}不再统计为被纠正的决定"), stop);
+        db.Remove(await counted.OrderBy(row => row.Id).FirstAsync(row => row.UndoneOn == fact.UndoneOn && row.How == fact.How, ct));
+        await db.Commit(new Act("case.tally", "case", "tallies", $"{fact.Number}不再统计为被纠正的决定"), ct);
         live.Raise("case-tallies");
     }
 
-    public async Task Hear(CaseDecisionUndone fact, CancellationToken stop)
+    public async Task Hear(CaseDecisionUndone fact, CancellationToken ct)
     {
         // A penalty on the spot has no case, and is in none of these figures.
-        if (await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(each => each.Id == fact.CaseId, stop) is not { } file)
+        if (await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(each => each.Id == fact.CaseId, ct) is not { } file)
             return;
         var row = new UndoneDecision
         {
@@ -52,7 +52,7 @@ internal sealed class CountUndone(MattersDb db, LiveSignals live) : IHear<CaseDe
             Ground = fact.Ground,
         };
         db.Add(row);
-        await db.Commit(new Act("case.tally", "case", "tallies", $"统计被纠正的决定 {fact.Number}"), stop);
+        await db.Commit(new Act("case.tally", "case", "tallies", $"统计被纠正的决定 {fact.Number}"), ct);
         live.Raise("case-tallies");
     }
 }

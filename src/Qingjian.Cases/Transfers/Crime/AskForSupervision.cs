@@ -29,7 +29,7 @@ internal sealed class AskForSupervision(CaseOffice office) : ActOnTrack<CrimeTra
     }
 
     private static async Task<DeadlineInstance?> Waiting(CrimeTransfer track, CaseWork work) =>
-        (await work.Clocks.Running(track.Id, work.Stop)).FirstOrDefault(clock =>
+        (await work.Clocks.Running(track.Id, work.Cancellation)).FirstOrDefault(clock =>
             clock.Key is "crime_filing" or "crime_reconsidered" && !(work.Today > clock.DueOn)
         );
 }

@@ -8,7 +8,7 @@ internal sealed class AskToComplete(CaseOffice office, FileStore files) : ActOnR
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Replying request, TransferReply reply, CaseWork work)
     {
         var asked = reply.On == work.Today ? work.Now : BeijingTime.StartOf(reply.On);
-        var inTime = await work.Clocks.Running(track.Id, "crime_supplement", work.Stop) is { } window && asked <= window.EndsAt;
+        var inTime = await work.Clocks.Running(track.Id, "crime_supplement", work.Cancellation) is { } window && asked <= window.EndsAt;
         await work.End("crime_supplement", inTime ? "已告知" : "期满后提出补充调查意见", reply.On);
         if (inTime)
             await work.Start("crime_complete", reply.ToldOn);

@@ -16,7 +16,7 @@ internal sealed class AskToReconsider(CaseOffice office) : ActOnTrack<CrimeTrans
     protected override async Task<Refusal?> Not(CrimeTransfer track, CaseWork work) =>
         work.NotHandler()
         ?? (
-            await work.Clocks.Running(track.Id, "crime_reconsider", work.Stop) is { } window && work.Today > window.DueOn
+            await work.Clocks.Running(track.Id, "crime_reconsider", work.Cancellation) is { } window && work.Today > window.DueOn
                 ? Refusal.Of("reconsider-late", $"申请复议的期限已于{window.Shown}届满（{TransferLaw.Link}第十一条）。仍有异议的，请建议立案监督。")
                 : null
         );

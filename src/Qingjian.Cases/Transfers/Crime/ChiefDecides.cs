@@ -18,7 +18,7 @@ internal abstract class ChiefDecides(CaseOffice office, IOfficers officers) : By
 {
     protected override async Task<Refusal?> Do(CrimeTransfer track, ChiefsWord request, CaseWork work)
     {
-        var title = (await officers.Person(work.Caller.PersonId, work.Stop))?.JobTitle ?? work.Caller.PostTitle;
+        var title = (await officers.Person(work.Caller.PersonId, work.Cancellation))?.JobTitle ?? work.Caller.PostTitle;
         if (title.Contains('副', StringComparison.Ordinal) && !request.Presides)
             return Refusal.OfField("not-chief", "presides", $"您是{title}。涉嫌犯罪移送须由正职负责人或者主持工作的负责人审批（{TransferLaw.Crimes}第五条）。");
         var (word, chief) = (work.Act.Title, $"{(request.Presides ? "主持工作的负责人" : "正职负责人")}：{work.Caller.Name}");
@@ -37,8 +37,8 @@ internal sealed class RefuseCrimeTransfer(CaseOffice office, IOfficers officers,
     // His reason answers the hints that show now, and no later one.
     protected override async Task<Refusal?> Do(CrimeTransfer track, ChiefsWord request, CaseWork work)
     {
-        var found = HintDismissal.Of((await hints.Of(work.Case, work.Stop)).Hints, request.Reason, work.Caller.Name, work.Today);
-        (await hints.Check(work.Case, work.Stop)).Dismissal = found with { ApprovedByName = work.Caller.Name };
+        var found = HintDismissal.Of((await hints.Of(work.Case, work.Cancellation)).Hints, request.Reason, work.Caller.Name, work.Today);
+        (await hints.Check(work.Case, work.Cancellation)).Dismissal = found with { ApprovedByName = work.Caller.Name };
         return await base.Do(track, request, work);
     }
 }

@@ -9,11 +9,11 @@ internal static class CrimeClocks
 
     /// <summary>The time to decide the case stands still from a Beijing day on (办法30 art 54).</summary>
     public static async Task<Refusal?> HoldCase(this CaseWork work, DateOnly from) =>
-        await work.Clocks.Pause(work.Case.Id, "decision", from, Pause, "移送涉嫌犯罪", work.Stop) ?? await work.Watch();
+        await work.Clocks.Pause(work.Case.Id, "decision", from, Pause, "移送涉嫌犯罪", work.Cancellation) ?? await work.Watch();
 
     /// <summary>It runs on from the day on which the agency learned that it has the case again.</summary>
     public static async Task<Refusal?> ReleaseCase(this CaseWork work, DateOnly from) =>
-        await work.Clocks.Resume(work.Case.Id, "decision", from, Pause, work.Stop) ?? await work.Watch();
+        await work.Clocks.Resume(work.Case.Id, "decision", from, Pause, work.Cancellation) ?? await work.Watch();
 
     /// <summary>The agency decided something today that belongs on the shared platform.</summary>
     public static Task OwesEntry(this CaseWork work, CrimeTransfer track)
@@ -34,7 +34,7 @@ internal static class CrimeClocks
 
     private static async Task<Refusal?> Watch(this CaseWork work)
     {
-        work.Case.Watch(await work.Clocks.Running(work.Case.Id, work.Stop));
+        work.Case.Watch(await work.Clocks.Running(work.Case.Id, work.Cancellation));
         return null;
     }
 }

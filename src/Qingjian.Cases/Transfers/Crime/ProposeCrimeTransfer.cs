@@ -61,7 +61,7 @@ internal sealed class ProposeCrimeTransfer(CaseOffice office, HintsOfCase hints)
             Basis = request.Basis.Trim(),
             Suspects = request.Suspects.Trim(),
             Team = CaseText.Names(work.Case) + (string.IsNullOrWhiteSpace(request.Others) ? "" : $"、{request.Others.Trim()}"),
-            ReachedHints = [.. (await hints.Of(work.Case, work.Stop)).Hints.Where(hint => hint.Reached).Select(hint => hint.Code)],
+            ReachedHints = [.. (await hints.Of(work.Case, work.Cancellation)).Hints.Where(hint => hint.Reached).Select(hint => hint.Code)],
         };
         if (await TransferDemand.OpenOn(work) is { } demand)
             demand.TransferId = track.Id;

@@ -28,7 +28,7 @@ internal sealed class TakeLonger(CaseOffice office, FileStore files, Rulebook bo
 
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Request request, TransferReply reply, CaseWork work)
     {
-        var clock = (await work.Clocks.Running(track.Id, "crime_filing", work.Stop))!;
+        var clock = (await work.Clocks.Running(track.Id, "crime_filing", work.Cancellation))!;
         if (clock.Extensions.Any(earlier => earlier.Step >= (int)request.Ground))
             return Refusal.OfField("longest-review", "ground", $"已经适用这一期限或者更长的期限，不能再延长（{TransferLaw.Link}第九条）。");
         if (reply.On > clock.DueOn)

@@ -42,9 +42,9 @@ internal static class ListDamageClaims
         MattersDb db,
         FileStore files,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<DamageClaim>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } claim && claim.Files().Contains(file)
-            ? await files.ShowNamed(file, http, stop)
+        await db.Set<DamageClaim>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } claim && claim.Files().Contains(file)
+            ? await files.ShowNamed(file, http, ct)
             : Problems.NotFound();
 }

@@ -27,7 +27,7 @@ internal sealed class PayDamage(CaseOffice office, FileStore files, IReceipts re
                     ? null
                     : Refusal.OfField("damage-amount", "amount", $"金额应大于零，且不超过未缴的{PaperWords.Figures(claim.Unpaid())}元。")
             );
-        why ??= await receipts.Book(request.Receipt, claim.Id, claim.Division, $"{claim.CaseNumber}的损害赔偿", work.Stop);
+        why ??= await receipts.Book(request.Receipt, claim.Id, claim.Division, $"{claim.CaseNumber}的损害赔偿", work.Cancellation);
         if (why is null)
             claim.Paid += request.Amount;
         return why;

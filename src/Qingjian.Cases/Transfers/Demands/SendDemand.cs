@@ -18,17 +18,17 @@ internal static class SendDemand
 
     public static void Map(RouteGroupBuilder demands) => demands.MapPost("/", Handle).Requires(Duty.SuperviseTransfers).WithSummary("提出检察意见");
 
-    private static async Task<Results<Created<Sent>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<Case> desk, CancellationToken stop)
+    private static async Task<Results<Created<Sent>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<Case> desk, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } unfit)
             return unfit.ToProblem();
         var number = DocumentNumber.Read(request.CaseNumber);
-        var owners = await db.Set<Paper>().Where(paper => paper.Number == number).Select(paper => paper.OwnerId).ToListAsync(stop);
-        var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => owners.Contains(each.Id), stop);
+        var owners = await db.Set<Paper>().Where(paper => paper.Number == number).Select(paper => paper.OwnerId).ToListAsync(ct);
+        var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => owners.Contains(each.Id), ct);
         if (file is null || CodeText.Normalise(file.Party.Name, out _) != CodeText.Normalise(request.PartyName, out _))
             return Refusal.OfField("case-unknown", "caseNumber", "本辖区没有当事人和文号都相符的案件，请核对，或者向生态环境部门查询。").ToProblem();
         var ask = new EnterDemand.Request(file.Version, request.Procuratorate, request.Number, request.Text, FileIds: request.FileIds);
-        if (!(await desk.Ask<EnterDemand, EnterDemand.Request>(file.Id, ask, stop)).Try(out var done, out var problem))
+        if (!(await desk.Ask<EnterDemand, EnterDemand.Request>(file.Id, ask, ct)).Try(out var done, out var problem))
             return problem;
         var id = done.Work.Born.OfType<TransferDemand>().Single().Id;
         return TypedResults.Created($"/api/transfer-demands/{id}", new Sent(id));

@@ -7,7 +7,7 @@ internal sealed class AskForEvidence(CaseOffice office, FileStore files) : ActOn
 {
     protected override async Task<Refusal?> Follow(DetentionTransfer track, Replying request, TransferReply reply, CaseWork work)
     {
-        if (await work.Clocks.Latest(track.Id, "detention_supplement", work.Stop) is { } window && reply.On > window.DueOn)
+        if (await work.Clocks.Latest(track.Id, "detention_supplement", work.Cancellation) is { } window && reply.On > window.DueOn)
             return Refusal.Of("supplement-late", $"告知补充证据的期限已于{window.Shown}届满，可由公安机关自行调查取证（{TransferLaw.Detention}第十三条）。");
         await work.End("detention_supplement", "已告知", reply.On);
         return null;

@@ -128,9 +128,9 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
         MattersDb db,
         TransferLaw law,
         CaseLaw causes,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } file
+        await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } file
             ? TypedResults.Ok(
                 Open(law, causes, file).Select(g => new Choice(g.Code, g.Name, CaseText.Article(g.Source), g.Detention, g.Causes is not [])).ToList()
             )

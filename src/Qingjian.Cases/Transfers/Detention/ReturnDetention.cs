@@ -7,7 +7,7 @@ internal sealed class ReturnDetention(CaseOffice office, FileStore files) : ActO
 {
     protected override async Task<Refusal?> Follow(DetentionTransfer track, Replying request, TransferReply reply, CaseWork work)
     {
-        var last = (await work.Clocks.Running(track.Id, "detention_return", work.Stop))?.DueOn;
+        var last = (await work.Clocks.Running(track.Id, "detention_return", work.Cancellation))?.DueOn;
         var late = reply.On > last ? $"（逾期{reply.On.DayNumber - last!.Value.DayNumber}日）" : "";
         await work.End("detention_supplement", "未要求补证", reply.On);
         await work.End("detention_return", $"已退回{late}", reply.On);

@@ -15,7 +15,7 @@ internal sealed class DismissCrimeHints(CaseOffice office, HintsOfCase hints) : 
                 "no-crime-hint",
                 "有待认定的涉嫌犯罪提示",
                 "",
-                async it => await hints.Of(it.Case, it.Stop) is { Open.Count: 0 } or { AwaitsApproval: true },
+                async it => await hints.Of(it.Case, it.Cancellation) is { Open.Count: 0 } or { AwaitsApproval: true },
                 "没有待认定的涉嫌犯罪提示。"
             )
             {
@@ -25,8 +25,8 @@ internal sealed class DismissCrimeHints(CaseOffice office, HintsOfCase hints) : 
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {
-        var found = await hints.Of(work.Case, work.Stop);
-        (await hints.Check(work.Case, work.Stop)).Dismissal = HintDismissal.Of(found.Hints, request.Reason, work.Caller.Name, work.Today);
+        var found = await hints.Of(work.Case, work.Cancellation);
+        (await hints.Check(work.Case, work.Cancellation)).Dismissal = HintDismissal.Of(found.Hints, request.Reason, work.Caller.Name, work.Today);
         work.Say($"认定不涉嫌犯罪，报负责人批准（提示：{string.Join("；", found.OpenHints().Select(hint => hint.Working))}）");
         return null;
     }

@@ -10,18 +10,18 @@ internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSo
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.DecideCases))
             return InboxSlice.Empty;
         var underway = db.Set<Case>().AsNoTracking().Where(file => HintsOfCase.Answered.Contains(file.State));
-        var checks = await db.Set<CrimeCheck>().AsNoTracking().Where(check => underway.Any(file => file.Id == check.CaseId)).ToListAsync(stop);
+        var checks = await db.Set<CrimeCheck>().AsNoTracking().Where(check => underway.Any(file => file.Id == check.CaseId)).ToListAsync(ct);
         var ids = checks.Where(check => check.Dismissal is { ApprovedByName: null }).Select(check => check.CaseId).ToList();
         if (ids.Count == 0)
             return InboxSlice.Empty;
         List<InboxItem> lines = [];
-        foreach (var file in await underway.Where(file => ids.Contains(file.Id)).OrderBy(file => file.ActedAt).ToListAsync(stop))
-            if (CaseSeparation.Check(file.Roles, db.Caller, CaseRoleKind.Decider) is null && await hints.Of(file, stop) is { AwaitsApproval: true } found)
+        foreach (var file in await underway.Where(file => ids.Contains(file.Id)).OrderBy(file => file.ActedAt).ToListAsync(ct))
+            if (CaseSeparation.Check(file.Roles, db.Caller, CaseRoleKind.Decider) is null && await hints.Of(file, ct) is { AwaitsApproval: true } found)
                 lines.Add(
                     new(
                         Kind,

@@ -72,7 +72,7 @@ internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : 
             ManyCertificates = request.ManyCertificates,
             CheatingTools = request.CheatingTools,
         };
-        var check = await hints.Check(work.Case, work.Stop);
+        var check = await hints.Check(work.Case, work.Cancellation);
         if (check.Figures != figures)
             (check.Figures, check.Dismissal) = (figures, null);
         work.Act.Enter("evidence.add", figures);

@@ -36,13 +36,13 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
     private (string Id, CaseHints Hints)? known;
 
     /// <summary>Worked out once in a request, for the page asks it for several of its buttons.</summary>
-    public async Task<CaseHints> Of(Case file, CancellationToken stop)
+    public async Task<CaseHints> Of(Case file, CancellationToken ct)
     {
         if (known is { } last && last.Id == file.Id)
             return last.Hints;
-        var check = await db.Set<CrimeCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.CaseId == file.Id, stop);
+        var check = await db.Set<CrimeCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.CaseId == file.Id, ct);
         var (rules, figures) = (law.Triggers(file.ActTo), check?.Figures ?? new());
-        var first = await Facts(file, rules.Body, figures, stop);
+        var first = await Facts(file, rules.Body, figures, ct);
         // The measured value is that of the clue, and so of the first violation. Of each trigger the nearest approach counts.
         List<CrimeHint> hints =
         [
@@ -57,7 +57,7 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
         if (hints.Count == 0 && file.Violations().FirstOrDefault(one => (one.Number > 1 || first.Factor is null) && causes.MayBeCrime(one)) is { } risky)
             hints.Add(new(General, risky.Named(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
         var transfers = file.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
-            ? await db.Set<CrimeTransfer>().AsNoTracking().Where(each => each.CaseId == file.Id).ToListAsync(stop)
+            ? await db.Set<CrimeTransfer>().AsNoTracking().Where(each => each.CaseId == file.Id).ToListAsync(ct)
             : [];
         var approved = check?.Dismissal is { ApprovedByName: not null } given ? given : null;
         // What nobody has looked into is open as well, or leaving the figures out would pass. The general remark on a cause names no trigger.
@@ -69,9 +69,9 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
         return known.Value.Hints;
     }
 
-    public async Task<OpenHint?> Open(Case file, CancellationToken stop)
+    public async Task<OpenHint?> Open(Case file, CancellationToken ct)
     {
-        var found = await Of(file, stop);
+        var found = await Of(file, ct);
         if (found.Open.Count == 0)
             return null;
         var working = string.Join("；", found.OpenHints().Select(hint => hint.Working));
@@ -101,10 +101,10 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
     }
 
     /// <summary>The row of a case, to be changed.</summary>
-    public async Task<CrimeCheck> Check(Case file, CancellationToken stop) =>
-        await db.Set<CrimeCheck>().SingleOrDefaultAsync(each => each.CaseId == file.Id, stop) ?? db.Add(new CrimeCheck { CaseId = file.Id }).Entity;
+    public async Task<CrimeCheck> Check(Case file, CancellationToken ct) =>
+        await db.Set<CrimeCheck>().SingleOrDefaultAsync(each => each.CaseId == file.Id, ct) ?? db.Add(new CrimeCheck { CaseId = file.Id }).Entity;
 
-    private async Task<CrimeFacts> Facts(Case file, CrimeTriggers rules, CrimeFigures figures, CancellationToken stop)
+    private async Task<CrimeFacts> Facts(Case file, CrimeTriggers rules, CrimeFigures figures, CancellationToken ct)
     {
         var clue = await db
             .Clues.Where(each => each.Id == file.ClueId)
@@ -114,13 +114,13 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
                 each.FactValue,
                 each.FactLimit,
             })
-            .SingleOrDefaultAsync(stop);
+            .SingleOrDefaultAsync(ct);
         // Only their days are used, so penalties of other areas and sealed ones count too.
         var others = await db.Set<Case>()
             .IgnoreQueryFilters()
             .AsNoTracking()
             .Where(other => other.EnterpriseId != null && other.EnterpriseId == file.EnterpriseId && other.Id != file.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // The list of key units is long, and only one trigger asks for it.
         var asked =
             figures.Tampered
@@ -131,12 +131,12 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
             clue?.FactorCode,
             clue?.FactValue,
             clue?.FactLimit,
-            asked && file.EnterpriseId is { } enterprise && await sources.IsKeyUnit(enterprise, stop),
+            asked && file.EnterpriseId is { } enterprise && await sources.IsKeyUnit(enterprise, ct),
             [.. others.Select(other => other.FirstDecision()).Where(decision => decision is { NoPenalty: false }).Select(decision => decision!.On)]
         )
         {
             PermitClass =
-                asked && file.EnterpriseId is { } id && await entries.Of("permit", null, id, file.ActTo, stop) is [var permit, ..]
+                asked && file.EnterpriseId is { } id && await entries.Of("permit", null, id, file.ActTo, ct) is [var permit, ..]
                     ? Typed.Optional(permit.Answers.GetValueOrDefault("level"))
                     : null,
         };

@@ -13,7 +13,7 @@ internal abstract class ReviewDismissal(CaseOffice office, HintsOfCase hints, bo
                 "no-dismissal",
                 "承办人已经写明不涉嫌犯罪的理由，尚未审批",
                 "",
-                async it => !(await hints.Of(it.Case, it.Stop)).AwaitsApproval,
+                async it => !(await hints.Of(it.Case, it.Cancellation)).AwaitsApproval,
                 "没有待审批的不涉嫌犯罪认定。请承办人先“认定不涉嫌犯罪”。"
             )
             {
@@ -23,7 +23,7 @@ internal abstract class ReviewDismissal(CaseOffice office, HintsOfCase hints, bo
 
     protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
     {
-        var check = await hints.Check(work.Case, work.Stop);
+        var check = await hints.Check(work.Case, work.Cancellation);
         check.Dismissal = approves ? check.Dismissal! with { ApprovedByName = work.Caller.Name } : null;
         return null;
     }

@@ -43,7 +43,7 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
                     && await StepOf(it.Work, it.Ask) is ""
                     && await it.Work.Db.Clues.AnyAsync(
                         clue => clue.Id == it.Case.ClueId && clue.SourceCode == "dept_transfer" && clue.SourceSubcode != "third_party",
-                        it.Work.Stop
+                        it.Work.Cancellation
                     ),
                 "本案是其他机关移送来的，不得再自行移送；对管辖有异议的，报请共同的上一级指定管辖。"
             )

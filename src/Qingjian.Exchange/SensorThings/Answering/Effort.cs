@@ -4,7 +4,7 @@ using Qingjian.Exchange.SensorThings.Asking;
 namespace Qingjian.Exchange.SensorThings.Answering;
 
 /// <summary>What one request has cost. Beyond a limit it is refused: nothing is left out of an answer unsaid.</summary>
-internal sealed class Effort(SensorThingsOptions limits, CancellationToken stop) : IDisposable
+internal sealed class Effort(SensorThingsOptions limits, CancellationToken ct) : IDisposable
 {
     private const int MostSeries = 5_000,
         MostEntities = 20_000;
@@ -18,7 +18,7 @@ internal sealed class Effort(SensorThingsOptions limits, CancellationToken stop)
         entities;
     private bool isLong;
 
-    public CancellationToken Stop => stop;
+    public CancellationToken Stop => ct;
 
     /// <summary>Unpacked so far.</summary>
     public int Values { get; private set; }
@@ -49,7 +49,7 @@ internal sealed class Effort(SensorThingsOptions limits, CancellationToken stop)
         (series, Values) = (series + (first ? 1 : 0), Values + values);
         if (!isLong && Values > 2 * OfOnePage)
         {
-            if (!await LongRequests.WaitAsync(Patience, stop))
+            if (!await LongRequests.WaitAsync(Patience, ct))
                 throw UnansweredException.Busy();
             isLong = true;
         }
@@ -64,7 +64,7 @@ internal sealed class Effort(SensorThingsOptions limits, CancellationToken stop)
 
     public void Step()
     {
-        stop.ThrowIfCancellationRequested();
+        ct.ThrowIfCancellationRequested();
         if (Stopwatch.GetElapsedTime(began).TotalSeconds > limits.MostSeconds)
             throw UnansweredException.TooMuch($"在{limits.MostSeconds}秒内做不完");
     }

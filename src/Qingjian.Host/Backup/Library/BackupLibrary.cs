@@ -99,10 +99,10 @@ internal sealed partial class BackupLibrary : IDisposable
 
     /// <summary>Enters a point whose pieces are there.</summary>
     /// <returns>Its name.</returns>
-    public string Add(RestorePoint point, CancellationToken stop)
+    public string Add(RestorePoint point, CancellationToken ct)
     {
         // The list is cut like a file: most of it is the same from one point to the next.
-        var (list, _) = Pieces.Put(new MemoryStream(JsonSerializer.SerializeToUtf8Bytes(point, Json)), stop);
+        var (list, _) = Pieces.Put(new MemoryStream(JsonSerializer.SerializeToUtf8Bytes(point, Json)), ct);
         var number = Points is [.., var last] ? int.Parse(last.AsSpan(0, 7), CultureInfo.InvariantCulture) + 1 : 1;
         var name = string.Create(CultureInfo.InvariantCulture, $"{number:D7}-{BeijingTime.ClockOf(point.At):yyyy-MM-dd-HHmmss}");
         Directory.CreateDirectory(PathOf(""));
@@ -114,7 +114,7 @@ internal sealed partial class BackupLibrary : IDisposable
 
     /// <summary>Reads every byte of some points.</summary>
     /// <param name="mend">Sets damaged pieces aside: else every later point would lean on them too.</param>
-    public HouseReport Check(IEnumerable<string> points, bool mend, CancellationToken stop)
+    public HouseReport Check(IEnumerable<string> points, bool mend, CancellationToken ct)
     {
         var (seen, files, faults) = (new HashSet<string>(), new HashSet<string>(), new List<HouseFault>());
         foreach (var name in points)
@@ -125,7 +125,7 @@ internal sealed partial class BackupLibrary : IDisposable
             {
                 files.Add(file.Name);
                 foreach (var id in file.Pieces.Where(seen.Add))
-                    Try(file.Name, () => Pieces.Join([id], Stream.Null, stop));
+                    Try(file.Name, () => Pieces.Join([id], Stream.Null, ct));
             }
         }
         return new HouseReport(0, files.Count, 0, faults.Count, [.. faults.Take(FaultsListed)]);
@@ -147,20 +147,20 @@ internal sealed partial class BackupLibrary : IDisposable
 
     /// <summary>Deletes the points that <see cref="Keeping"/> lets go, then the pieces that only they needed.</summary>
     /// <exception cref="DamagedBackupException">Nobody knows what a kept point needs; nothing is deleted.</exception>
-    public void ThinOut(CancellationToken stop) =>
-        KeepOnly(Keeping.Of(Points, name => DateOnly.ParseExact(name.AsSpan(8, 10), "yyyy-MM-dd", CultureInfo.InvariantCulture)), stop);
+    public void ThinOut(CancellationToken ct) =>
+        KeepOnly(Keeping.Of(Points, name => DateOnly.ParseExact(name.AsSpan(8, 10), "yyyy-MM-dd", CultureInfo.InvariantCulture)), ct);
 
     /// <summary>Deletes every second point, again and again while room is short. The newest always stays.</summary>
     /// <exception cref="DamagedBackupException">As above.</exception>
-    public void MakeRoom(Func<bool> isShort, CancellationToken stop)
+    public void MakeRoom(Func<bool> isShort, CancellationToken ct)
     {
         while (Points is { Count: > 1 } points && isShort())
-            KeepOnly([.. Enumerable.Reverse(points).Where((_, age) => age % 2 == 0)], stop);
+            KeepOnly([.. Enumerable.Reverse(points).Where((_, age) => age % 2 == 0)], ct);
     }
 
     /// <summary>Deletes the pieces that no point needs: those of failed attempts, and of points that somebody deleted to make room.</summary>
     /// <exception cref="DamagedBackupException">As above.</exception>
-    public void Sweep(CancellationToken stop) => Pieces.DeleteAllBut(NeededBy(Points, stop));
+    public void Sweep(CancellationToken ct) => Pieces.DeleteAllBut(NeededBy(Points, ct));
 
     public void Dispose() => held?.Dispose();
 
@@ -178,12 +178,12 @@ internal sealed partial class BackupLibrary : IDisposable
 
     private static string FolderOf(string path) => PointAt(path) is null ? path : Path.GetFullPath(Path.Combine(path, "..", ".."));
 
-    private void KeepOnly(HashSet<string> kept, CancellationToken stop)
+    private void KeepOnly(HashSet<string> kept, CancellationToken ct)
     {
         var points = Points;
         if (kept.Count == points.Count)
             return;
-        var needed = NeededBy(kept, stop);
+        var needed = NeededBy(kept, ct);
         foreach (var name in points.Except(kept))
             File.Delete(PathOf(name));
         Durable.SyncFolder(PathOf(""));
@@ -202,12 +202,12 @@ internal sealed partial class BackupLibrary : IDisposable
         }
     }
 
-    private HashSet<string> NeededBy(IEnumerable<string> points, CancellationToken stop)
+    private HashSet<string> NeededBy(IEnumerable<string> points, CancellationToken ct)
     {
         var needed = new HashSet<string>();
         foreach (var name in points)
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             try
             {
                 needed.UnionWith(Read(name).Files.SelectMany(file => file.Pieces).Concat(PiecesOfList(name)));

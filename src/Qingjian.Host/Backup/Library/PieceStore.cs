@@ -29,13 +29,13 @@ internal sealed class PieceStore(string library, Envelope envelope)
     public bool Has(string id) => Present.Contains(id);
 
     /// <summary>Writes the pieces that are not there yet.</summary>
-    public (List<string> Pieces, long Size) Put(Stream content, CancellationToken stop)
+    public (List<string> Pieces, long Size) Put(Stream content, CancellationToken ct)
     {
         var (pieces, size) = (new List<string>(), 0L);
         using var room = new MemoryStream();
         foreach (var piece in cutter.Cut(content))
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             pieces.Add(Convert.ToHexStringLower(envelope.Digest(piece.Span)));
             size += piece.Length;
             Moved?.Invoke(piece.Length);
@@ -46,24 +46,24 @@ internal sealed class PieceStore(string library, Envelope envelope)
     }
 
     /// <summary>Takes over from another library of the same key what this one lacks.</summary>
-    public void CopyFrom(PieceStore other, IEnumerable<string> pieces, CancellationToken stop)
+    public void CopyFrom(PieceStore other, IEnumerable<string> pieces, CancellationToken ct)
     {
         using MemoryStream content = new(),
             room = new();
         foreach (var id in pieces.Where(id => !Has(id)))
         {
             content.SetLength(0);
-            other.Join([id], content, stop);
+            other.Join([id], content, ct);
             Write(id, content.GetBuffer().AsSpan(0, (int)content.Length), room);
         }
     }
 
     /// <exception cref="DamagedBackupException">One is missing or changed.</exception>
-    public void Join(IEnumerable<string> pieces, Stream into, CancellationToken stop)
+    public void Join(IEnumerable<string> pieces, Stream into, CancellationToken ct)
     {
         foreach (var id in pieces)
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             using var file = Open(id);
             var wrapped = new ArraySegment<byte>(ArrayPool<byte>.Shared.Rent((int)file.Length), 0, (int)file.Length);
             file.ReadExactly(wrapped);

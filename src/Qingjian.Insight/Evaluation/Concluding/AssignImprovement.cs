@@ -20,16 +20,16 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
 
     public override async Task<Refusal?> Do(ConcludedEvaluation thing, Request ask, Work work)
     {
-        var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == thing.Id, work.Stop)).Sheet;
+        var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == thing.Id, work.Cancellation)).Sheet;
         if (sheet.Gauges.FirstOrDefault(each => each.Head.Key == ask.Gauge) is not { } gauge)
             return Refusal.OfField("improvement-gauge", "gauge", "请从这次评估的指标中选择一项。");
-        var owner = await personnel.Find(ask.OwnerId, work.Stop);
+        var owner = await personnel.Find(ask.OwnerId, work.Cancellation);
         var division = owner?.Division.StartsWith(DivisionScope.Prefix(thing.Division), StringComparison.Ordinal) == true ? owner.Division : thing.Division;
         if (await Improvement.Unfit(owner, division, ask.DueOn, holders, work) is { } unfit)
             return unfit;
         var extent = sheet.Extent with { Division = division };
         var evaluated = new TakenFigure(extent, gauge.Now);
-        if (division != thing.Division && !(await figures.Take(ask.Gauge, extent, work.Stop)).Try(out evaluated, out var why))
+        if (division != thing.Division && !(await figures.Take(ask.Gauge, extent, work.Cancellation)).Try(out evaluated, out var why))
             return why;
         var item = new Improvement
         {

@@ -24,7 +24,7 @@ internal static class ConcludeEvaluation
         IDivisions divisions,
         AreaOffices offices,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -36,14 +36,14 @@ internal static class ConcludeEvaluation
         )
             return why.ToProblem();
         await using var reader = scopes.AsReaderOf(extent.Division);
-        if (!(await reader.ServiceProvider.GetRequiredService<DrawUpSheet>().Of(extent, stop)).Try(out var sheet, out why))
+        if (!(await reader.ServiceProvider.GetRequiredService<DrawUpSheet>().Of(extent, ct)).Try(out var sheet, out why))
             return why.ToProblem();
         var evaluation = new ConcludedEvaluation
         {
             Id = NewId.Make(),
             Division = extent.Division,
             Area = sheet.Area,
-            Agency = await offices.NameOf(db.Caller.DivisionCode, stop),
+            Agency = await offices.NameOf(db.Caller.DivisionCode, ct),
             Title = Typed.Line(request.Title),
             FromDay = extent.From,
             ToDay = extent.To,
@@ -62,7 +62,7 @@ internal static class ConcludeEvaluation
             }
         );
         var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(sheet, HouseJson.Options)));
-        await desk.Commit(evaluation, desk.Begin(evaluation, "conclude", "作出评估结论", stop).Fixed(digest));
+        await desk.Commit(evaluation, desk.Begin(evaluation, "conclude", "作出评估结论", ct).Fixed(digest));
         return TypedResults.Ok(new Concluded(evaluation.Id));
     }
 }

@@ -38,29 +38,29 @@ internal static class ReadConcluded
         concluded.MapGet("/{id}/paper", Paper).Requires(Duty.ReadReports).WithSummary("下载评估结论的文书");
     }
 
-    private static async Task<Results<Ok<EvaluationSheet>, ProblemHttpResult>> Sheet(string id, InsightDb db, CancellationToken stop) =>
-        await Find(id, db, stop) is var (_, sheet) ? TypedResults.Ok(sheet) : Problems.NotFound();
+    private static async Task<Results<Ok<EvaluationSheet>, ProblemHttpResult>> Sheet(string id, InsightDb db, CancellationToken ct) =>
+        await Find(id, db, ct) is var (_, sheet) ? TypedResults.Ok(sheet) : Problems.NotFound();
 
-    private static async Task<Results<Ok<List<ReadImprovements.Row>>, ProblemHttpResult>> Improvements(string id, InsightDb db, CancellationToken stop) =>
-        await db.Set<ConcludedEvaluation>().AnyAsync(one => one.Id == id, stop)
-            ? TypedResults.Ok(await ReadImprovements.Of(id, db, stop))
+    private static async Task<Results<Ok<List<ReadImprovements.Row>>, ProblemHttpResult>> Improvements(string id, InsightDb db, CancellationToken ct) =>
+        await db.Set<ConcludedEvaluation>().AnyAsync(one => one.Id == id, ct)
+            ? TypedResults.Ok(await ReadImprovements.Of(id, db, ct))
             : Problems.NotFound();
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
         string id,
         [AsParameters] SheetRequest request,
         InsightDb db,
-        CancellationToken stop
-    ) => await Find(id, db, stop) is var (evaluation, sheet) ? await SheetLines.Export(sheet, TitleOf(evaluation), id, request, stop) : Problems.NotFound();
+        CancellationToken ct
+    ) => await Find(id, db, ct) is var (evaluation, sheet) ? await SheetLines.Export(sheet, TitleOf(evaluation), id, request, ct) : Problems.NotFound();
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail trail, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail trail, CancellationToken ct)
     {
-        if (await Find(id, db, stop) is not var (evaluation, sheet))
+        if (await Find(id, db, ct) is not var (evaluation, sheet))
             return Problems.NotFound();
         var title = TitleOf(evaluation);
-        await trail.Note(new Act("evaluation.export", "evaluation", id, $"下载{title}"), stop);
+        await trail.Note(new Act("evaluation.export", "evaluation", id, $"下载{title}"), ct);
         return TypedResults.File(
-            EvaluationPaper.Write(title, evaluation, sheet, await ReadImprovements.Of(id, db, stop)),
+            EvaluationPaper.Write(title, evaluation, sheet, await ReadImprovements.Of(id, db, ct)),
             "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
             $"{title}.docx"
         );
@@ -69,8 +69,8 @@ internal static class ReadConcluded
     private static string TitleOf(ConcludedEvaluation evaluation) =>
         evaluation.State == EvaluationState.Withdrawn ? $"{evaluation.Title}（已作废）" : evaluation.Title;
 
-    private static async Task<(ConcludedEvaluation, EvaluationSheet)?> Find(string id, InsightDb db, CancellationToken stop) =>
-        await db.Set<ConcludedEvaluation>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) is { } evaluation
-            ? (evaluation, (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == id, stop)).Sheet)
+    private static async Task<(ConcludedEvaluation, EvaluationSheet)?> Find(string id, InsightDb db, CancellationToken ct) =>
+        await db.Set<ConcludedEvaluation>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is { } evaluation
+            ? (evaluation, (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == id, ct)).Sheet)
             : null;
 }

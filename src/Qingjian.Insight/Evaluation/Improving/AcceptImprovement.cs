@@ -7,7 +7,7 @@ internal sealed class AcceptImprovement(ImprovementFigures figures) : ActOn<Impr
 
     public override async Task<Refusal?> Do(Improvement thing, Reasoned ask, Work work)
     {
-        if (!(await figures.Since(thing, work.Today, work.Stop)).Try(out var reached, out var why))
+        if (!(await figures.Since(thing, work.Today, work.Cancellation)).Try(out var reached, out var why))
             return why;
         thing.Reached = reached;
         work.Keep(new { before = thing.Evaluated.Cell.Value, reached = reached.Cell.Value });

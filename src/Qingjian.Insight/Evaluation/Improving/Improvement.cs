@@ -65,7 +65,7 @@ internal sealed class Improvement : ILiving<ImprovementState>
     public static async Task<Refusal?> Unfit(Employee? owner, string division, DateOnly dueOn, IPostHolders holders, Work work) =>
         owner is not { Left: false } || !division.StartsWith(DivisionScope.Prefix(owner.Division), StringComparison.Ordinal)
             ? Refusal.OfField("improvement-owner", "ownerId", "请选择管辖这个地区的机构的在岗人员。")
-        : !(await holders.Holding(Duty.ReadReports, work.Stop)).ContainsKey(owner.Id)
+        : !(await holders.Holding(Duty.ReadReports, work.Cancellation)).ContainsKey(owner.Id)
             ? Refusal.OfField("improvement-no-account", "ownerId", $"{owner.Name}没有能办理改进事项的账号。请另选责任人，或者请安全管理员先开通。")
         : dueOn < work.Today || dueOn > work.Today.AddYears(5) ? Refusal.OfField("improvement-due", "dueOn", "完成期限应在今天起的五年之内，请改正。")
         : null;

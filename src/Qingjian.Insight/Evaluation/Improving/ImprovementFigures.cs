@@ -3,19 +3,19 @@ namespace Qingjian.Insight.Evaluation.Improving;
 /// <summary>Counts the measure of an item, the same for its owner and for whoever accepts it.</summary>
 internal sealed class ImprovementFigures(IServiceScopeFactory scopes)
 {
-    public async Task<Outcome<TakenFigure>> Take(string gauge, Extent extent, CancellationToken stop)
+    public async Task<Outcome<TakenFigure>> Take(string gauge, Extent extent, CancellationToken ct)
     {
         await using var reader = scopes.AsReaderOf(extent.Division);
         var reckoner = reader.ServiceProvider.GetRequiredService<Reckoner>();
-        if (await reckoner.Read([gauge], extent, stop) is { } why)
+        if (await reckoner.Read([gauge], extent, ct) is { } why)
             return why;
-        return new TakenFigure(extent, (await reckoner.Of(gauge, extent, null, null, stop)).Total);
+        return new TakenFigure(extent, (await reckoner.Of(gauge, extent, null, null, ct)).Total);
     }
 
     /// <summary>From the day after the evaluated period until today.</summary>
-    public Task<Outcome<TakenFigure>> Since(Improvement item, DateOnly today, CancellationToken stop)
+    public Task<Outcome<TakenFigure>> Since(Improvement item, DateOnly today, CancellationToken ct)
     {
         var evaluated = item.Evaluated.Extent;
-        return Take(item.Gauge, evaluated with { From = evaluated.To < today ? evaluated.To.AddDays(1) : today, To = today }, stop);
+        return Take(item.Gauge, evaluated with { From = evaluated.To < today ? evaluated.To.AddDays(1) : today, To = today }, ct);
     }
 }

@@ -45,17 +45,17 @@ internal static class ReadImprovements
     }
 
     /// <summary>Those of one evaluation, in the order in which they were assigned.</summary>
-    public static Task<List<Row>> Of(string evaluationId, InsightDb db, CancellationToken stop) =>
+    public static Task<List<Row>> Of(string evaluationId, InsightDb db, CancellationToken ct) =>
         db.Set<Improvement>()
             .Where(item => item.EvaluationId == evaluationId)
             .OrderBy(item => item.AssignedAt)
             .ThenBy(item => item.Id)
             .Select(Register.View)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
-    private static async Task<Ok<IEnumerable<Owner>>> Owners(IPersonnel personnel, IPostHolders holders, CancellationToken stop)
+    private static async Task<Ok<IEnumerable<Owner>>> Owners(IPersonnel personnel, IPostHolders holders, CancellationToken ct)
     {
-        var (present, able) = (await personnel.Present(stop), await holders.Holding(Duty.ReadReports, stop));
+        var (present, able) = (await personnel.Present(ct), await holders.Holding(Duty.ReadReports, ct));
         return TypedResults.Ok(present.Where(person => able.ContainsKey(person.Id)).Select(person => new Owner(person.Id, person.Name, person.Organisation)));
     }
 
@@ -63,12 +63,12 @@ internal static class ReadImprovements
         string id,
         InsightDb db,
         ImprovementFigures figures,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Set<Improvement>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, stop) switch
+        await db.Set<Improvement>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) switch
         {
             null => Problems.NotFound(),
             { Reached: { } reached } => TypedResults.Ok(reached),
-            var item => (await figures.Since(item, db.Today, stop)).ToAnswer(),
+            var item => (await figures.Since(item, db.Today, ct)).ToAnswer(),
         };
 }

@@ -10,7 +10,7 @@ internal sealed class ReassignImprovement(IPersonnel personnel, IPostHolders hol
 
     public override async Task<Refusal?> Do(Improvement thing, Request ask, Work work)
     {
-        var owner = await personnel.Find(ask.OwnerId, work.Stop);
+        var owner = await personnel.Find(ask.OwnerId, work.Cancellation);
         if (await Improvement.Unfit(owner, thing.Division, ask.DueOn, holders, work) is { } unfit)
             return unfit;
         (thing.OwnerId, thing.OwnerName, thing.DueAt) = (owner!.Id, owner.Name, BeijingTime.EndOf(ask.DueOn));

@@ -6,15 +6,15 @@ namespace Qingjian.Matters.Command.Board;
 internal sealed class FreeOfficers(MattersDb db, IOfficers officers, IPostHolders holders)
 {
     /// <summary>Those who may enforce in any of some divisions, each once.</summary>
-    public async Task<List<Officer>> In(IEnumerable<string> divisions, CancellationToken stop)
+    public async Task<List<Officer>> In(IEnumerable<string> divisions, CancellationToken ct)
     {
         // Also a visit in another county, or one under a seal, keeps him.
-        var crews = await db.Tasks.IgnoreQueryFilters().Where(Crew.IsOutOn(db.Today)).Select(t => new { t.LeadPersonId, t.SecondPersonId }).ToListAsync(stop);
+        var crews = await db.Tasks.IgnoreQueryFilters().Where(Crew.IsOutOn(db.Today)).Select(t => new { t.LeadPersonId, t.SecondPersonId }).ToListAsync(ct);
         var busy = crews.SelectMany(t => new[] { t.LeadPersonId, t.SecondPersonId }).ToHashSet();
-        busy.UnionWith((await holders.Holding(Duty.ReadCases, stop)).Keys.Except((await holders.Holding(Duty.Inspect, stop)).Keys));
+        busy.UnionWith((await holders.Holding(Duty.ReadCases, ct)).Keys.Except((await holders.Holding(Duty.Inspect, ct)).Keys));
         var qualified = new List<Officer>();
         foreach (var division in divisions)
-            qualified.AddRange(await officers.Qualified(division, db.Now, stop));
+            qualified.AddRange(await officers.Qualified(division, db.Now, ct));
         return [.. qualified.DistinctBy(each => each.PersonId).Where(each => !busy.Contains(each.PersonId))];
     }
 }

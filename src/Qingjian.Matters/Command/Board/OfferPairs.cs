@@ -20,25 +20,25 @@ internal static class OfferPairs
         IOfficers officers,
         IPostHolders holders,
         IDeviceSkills skills,
-        CancellationToken stop,
+        CancellationToken ct,
         string? taskId = null,
         string? enterpriseId = null
     )
     {
-        var task = await db.Tasks.AsNoTracking().In(db.Caller.Division).FirstOrDefaultAsync(t => t.Id == taskId, stop);
-        var source = taskId is null && enterpriseId is not null ? await sources.Enterprise(enterpriseId, stop) : null;
+        var task = await db.Tasks.AsNoTracking().In(db.Caller.Division).FirstOrDefaultAsync(t => t.Id == taskId, ct);
+        var source = taskId is null && enterpriseId is not null ? await sources.Enterprise(enterpriseId, ct) : null;
         if ((task?.Division ?? source?.Division) is not { } division)
             return Problems.NotFound();
-        var recused = await db.Recused(task?.EnterpriseId ?? source?.Id, stop);
-        var seals = await db.CaseSeals.Where(seal => seal.ObjectId == taskId).Select(seal => seal.Readers).ToListAsync(stop);
-        var able = (await free.In([division], stop)).FindAll(each =>
+        var recused = await db.Recused(task?.EnterpriseId ?? source?.Id, ct);
+        var seals = await db.CaseSeals.Where(seal => seal.ObjectId == taskId).Select(seal => seal.Readers).ToListAsync(ct);
+        var able = (await free.In([division], ct)).FindAll(each =>
             !db.Caller.Is(each.PersonId)
             && !recused.ContainsKey(each.PersonId)
             && (task is not { DrawnCrew.Count: > 0 } || task.DrawnCrew.Contains(each.PersonId))
             && seals.TrueForAll(readers => readers.Contains($"|{each.PersonId}|", StringComparison.Ordinal))
         );
-        var reached = await holders.Holding(Duty.HandleTasks, stop);
-        var held = await skills.Held(db.Today, able.ConvertAll(each => each.PersonId), stop);
+        var reached = await holders.Holding(Duty.HandleTasks, ct);
+        var held = await skills.Held(db.Today, able.ConvertAll(each => each.PersonId), ct);
         var needed = task?.Devices.Select(device => device.Code).ToList() ?? [];
         var offers = new List<(int Level, Pair Pair)>();
         // Those of a draw go together, whatever their units.
@@ -54,7 +54,7 @@ internal static class OfferPairs
                 from second in unit.OrderByDescending(each => reached.ContainsKey(each.PersonId))
                 where second != lead && !needed.Except(held[lead.PersonId]).Except(held[second.PersonId]).Any()
                 select (Lead: lead, Second: second);
-            if (pairs.Take(1).ToList() is [var (first, other)] && await officers.Organisation(first.OrganisationId, stop) is { } card)
+            if (pairs.Take(1).ToList() is [var (first, other)] && await officers.Organisation(first.OrganisationId, ct) is { } card)
                 offers.Add(
                     (
                         DivisionScope.Prefix(card.Division).Length,

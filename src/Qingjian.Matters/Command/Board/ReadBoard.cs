@@ -30,7 +30,7 @@ internal static class ReadBoard
 
     public static void Map(RouteGroupBuilder command) => command.MapGet("/board", Handle).Requires(Duty.ReadDuty).WithSummary("待派的任务和空闲的人员");
 
-    private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, FreeOfficers free, IPersonnel personnel, CancellationToken stop)
+    private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, FreeOfficers free, IPersonnel personnel, CancellationToken ct)
     {
         var area = db.Caller.Division;
         var all = db.Tasks.AsNoTracking().In(area).Where(t => t.State == TaskState.Initiated || t.State == TaskState.Triaged || t.State == TaskState.Returned);
@@ -40,13 +40,13 @@ internal static class ReadBoard
             .ThenBy(t => t.StepDue)
             .ThenBy(t => t.Id)
             .Take(Most)
-            .ToListAsync(stop);
-        var siteOf = await sites.Of(tasks.Select(t => (t.EnterpriseId, t.ClueId)), stop);
-        var units = (await personnel.Employers(stop))
+            .ToListAsync(ct);
+        var siteOf = await sites.Of(tasks.Select(t => (t.EnterpriseId, t.ClueId)), ct);
+        var units = (await personnel.Employers(ct))
             .Select(each => each.Card)
             .Where(unit => DivisionScope.Prefix(unit.Division).Length <= area.Length + 2)
             .ToList();
-        var officers = (await free.In(units.Select(unit => unit.Division).Distinct(), stop)).ToLookup(each => each.OrganisationId, each => each.Name);
+        var officers = (await free.In(units.Select(unit => unit.Division).Distinct(), ct)).ToLookup(each => each.OrganisationId, each => each.Name);
         return TypedResults.Ok(
             new Answer(
                 tasks.ConvertAll(t => new Waiting(
@@ -61,7 +61,7 @@ internal static class ReadBoard
                     t.EnterpriseId,
                     siteOf(t.EnterpriseId, t.ClueId)
                 )),
-                tasks.Count < Most ? tasks.Count : await all.CountAsync(stop),
+                tasks.Count < Most ? tasks.Count : await all.CountAsync(ct),
                 [.. units.Where(unit => officers.Contains(unit.Id)).Select(unit => new Unit(unit.Id, unit.ShortName, unit.Division, [.. officers[unit.Id]]))]
             )
         );

@@ -14,7 +14,7 @@ internal static class ReadOwnVisits
 
     public static void Map(RouteGroupBuilder workbench) => workbench.MapGet("/visits", Handle).Requires(Duty.HandleTasks).WithSummary("本人还要去的现场");
 
-    private static async Task<Ok<Trips>> Handle(MattersDb db, Sites sites, IOfficers officers, CancellationToken stop)
+    private static async Task<Ok<Trips>> Handle(MattersDb db, Sites sites, IOfficers officers, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
         var tasks = await db
@@ -23,9 +23,9 @@ internal static class ReadOwnVisits
             .Where(task => task.State == TaskState.Dispatched || task.State == TaskState.Accepted || task.State == TaskState.OnSite)
             .OrderBy(task => task.VisitOn)
             .ThenBy(task => task.Id)
-            .ToListAsync(stop);
-        var siteOf = await sites.Of(tasks.Select(task => (task.EnterpriseId, task.ClueId)), stop);
-        var fit = (await officers.MayEnforceAt(me, db.Now, db.Caller.DivisionCode, stop)).Try(out var officer, out var why);
+            .ToListAsync(ct);
+        var siteOf = await sites.Of(tasks.Select(task => (task.EnterpriseId, task.ClueId)), ct);
+        var fit = (await officers.MayEnforceAt(me, db.Now, db.Caller.DivisionCode, ct)).Try(out var officer, out var why);
         return TypedResults.Ok(
             new Trips(
                 tasks.ConvertAll(task => new Trip(

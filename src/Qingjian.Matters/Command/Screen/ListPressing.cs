@@ -17,32 +17,32 @@ internal static class ListPressing
 
     public static void Map(RouteGroupBuilder screen) => screen.MapGet("/pressing", Handle).Requires(Duty.ReadCases).WithSummary("驾驶舱：急需处理的事");
 
-    private static async Task<Ok<Answer>> Handle(MattersDb db, IOpenAlarms desk, ISources sources, Sites sites, CancellationToken stop)
+    private static async Task<Ok<Answer>> Handle(MattersDb db, IOpenAlarms desk, ISources sources, Sites sites, CancellationToken ct)
     {
         var now = db.Now;
-        var emergencies = await db.Set<Emergency>().AsNoTracking().Where(e => e.State == EmergencyState.Responding).ToListAsync(stop);
+        var emergencies = await db.Set<Emergency>().AsNoTracking().Where(e => e.State == EmergencyState.Responding).ToListAsync(ct);
         var complaints = await db.Set<Complaint>()
             .AsNoTracking()
             .Where(c => (c.State == ComplaintState.Received || c.State == ComplaintState.Accepted) && c.DueAt < now)
             .OrderBy(c => c.DueAt)
             .Take(MostOfKind)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var all = InOrder([
             .. emergencies.Select(e => Pressing.Of(e, now)),
-            .. await AtSources(db, await desk.Lately(stop), stop),
+            .. await AtSources(db, await desk.Lately(ct), ct),
             .. complaints.Select(Pressing.Of),
         ]);
         var shown = InOrder(all.GroupBy(each => each.Division).SelectMany(same => same.Take(MostOfDivision)));
 
-        var siteOf = await sites.Of(shown.Select(each => (each.EnterpriseId, each.ClueId)), stop);
+        var siteOf = await sites.Of(shown.Select(each => (each.EnterpriseId, each.ClueId)), ct);
         var bare = shown.Where(each => each.TaskId is null).Select(each => each.OutletId).OfType<string>().ToList();
-        var outlets = await sources.Outlets(bare, stop);
+        var outlets = await sources.Outlets(bare, ct);
         // A clue that waits for its first look is taken up, not entered a second time.
         var clues = (
             await db
                 .Clues.Where(c => c.State == ClueState.Registered && c.CaseId == null && bare.Contains(c.OutletId!))
                 .Select(c => new { c.OutletId, c.Id })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(c => c.OutletId, c => c.Id);
         return TypedResults.Ok(
             new Answer(
@@ -74,7 +74,7 @@ internal static class ListPressing
                 .ThenBy(each => each.Id, StringComparer.Ordinal),
         ];
 
-    private static async Task<List<Pressing>> AtSources(MattersDb db, IReadOnlyList<OpenAlarm> alarms, CancellationToken stop)
+    private static async Task<List<Pressing>> AtSources(MattersDb db, IReadOnlyList<OpenAlarm> alarms, CancellationToken ct)
     {
         var now = db.Now;
         var (first, firms) = (alarms.Select(each => each.At).DefaultIfEmpty(now).Min(), alarms.Select(each => each.EnterpriseId).Distinct().ToList());
@@ -85,14 +85,14 @@ internal static class ListPressing
             .OrderByDescending(t => t.Alert || t.Priority != TaskPriority.Normal)
             .ThenBy(t => t.StepSince)
             .Take(MostOfKind)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // A routine visit that only waits at the same source answers no alarm.
         var answering = (
             await db
                 .Tasks.AsNoTracking()
                 .Where(t => t.EnterpriseId != null && EF.Parameter(firms).Contains(t.EnterpriseId))
                 .Where(t => t.State == TaskState.OnSite || (t.ClueId != null && (TaskLife.Joinable.Contains(t.State) || t.FeedbackAt >= first)))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(t => t.EnterpriseId);
         var alarmed = alarms
             .GroupBy(each => each.EnterpriseId ?? each.OutletId)

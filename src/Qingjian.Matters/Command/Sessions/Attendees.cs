@@ -8,18 +8,18 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
     /// <param name="Post">Division code of the post in whose inbox a decision would lie; null for somebody who would never see it.</param>
     internal sealed record Choice(string PersonId, string Name, string Unit, string? Post);
 
-    public async Task<List<Choice>> All(CancellationToken stop)
+    public async Task<List<Choice>> All(CancellationToken ct)
     {
-        var posts = await holders.Holding(ResolutionLife.Owns, stop);
-        var people = await officers.Colleagues(db.Caller.DivisionCode, stop);
+        var posts = await holders.Holding(ResolutionLife.Owns, ct);
+        var people = await officers.Colleagues(db.Caller.DivisionCode, ct);
         return [.. people.Select(each => new Choice(each.PersonId, each.Name, each.Organisation.ShortName, posts.GetValueOrDefault(each.PersonId)))];
     }
 
     /// <summary>Writes who took part besides the chair.</summary>
-    public async Task<Refusal?> Seat(JointSession session, IReadOnlyList<string> people, string? others, CancellationToken stop)
+    public async Task<Refusal?> Seat(JointSession session, IReadOnlyList<string> people, string? others, CancellationToken ct)
     {
         var wanted = people.Where(id => id != session.ChairId).ToHashSet();
-        var found = (await All(stop)).FindAll(each => wanted.Contains(each.PersonId));
+        var found = (await All(ct)).FindAll(each => wanted.Contains(each.PersonId));
         if (found.Count < wanted.Count || found.Count > Most)
             return Refusal.OfField("session-people", "people", $"请从名单里选择参加人员，最多{Most}人。");
         session.Others = Typed.Text(others) is { Length: > 0 } typed ? typed : null;
@@ -31,11 +31,11 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
     }
 
     /// <summary>Whoever is to see to a decision by a day, or why he cannot.</summary>
-    public async Task<Outcome<Choice>> Owner(string personId, DateOnly dueOn, CancellationToken stop)
+    public async Task<Outcome<Choice>> Owner(string personId, DateOnly dueOn, CancellationToken ct)
     {
         if (dueOn < db.Today)
             return Refusal.OfField("resolution-due", "dueOn", "完成期限已经过去，请改正。");
-        if ((await All(stop)).Find(each => each.PersonId == personId) is not { Post: not null } owner)
+        if ((await All(ct)).Find(each => each.PersonId == personId) is not { Post: not null } owner)
             return Refusal.OfField("resolution-owner", "ownerId", "负责人须是本单位能登录办理的人员，请另选一人。");
         return owner;
     }

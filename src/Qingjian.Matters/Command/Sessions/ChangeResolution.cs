@@ -8,7 +8,7 @@ internal sealed class ChangeResolution(Attendees attendees) : ActOn<Resolution, 
 
     public override async Task<Refusal?> Do(Resolution thing, Request ask, Work work)
     {
-        if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Stop)).Try(out var owner, out var why))
+        if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;
         work.Say($"改由{owner.Name}在{BeijingTime.InChinese(ask.DueOn)}前完成（原为{thing.Owner}，{BeijingTime.InChinese(thing.DueOn)}）");
         (thing.OwnerId, thing.Owner, thing.OwnerPost, thing.DueOn) = (owner.PersonId, $"{owner.Name}（{owner.Unit}）", owner.Post!, ask.DueOn);

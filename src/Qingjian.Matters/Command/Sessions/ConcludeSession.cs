@@ -7,21 +7,21 @@ namespace Qingjian.Matters.Command.Sessions;
 internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISources sources, MakeTask maker) : ActOn<JointSession, Plain>
 {
     public override async Task<Refusal?> Not(JointSession thing, Work work) =>
-        thing.Remarks.Count == 0 ? Refusal.Of("session-empty", "还没有记录发言，请先记录。") : await ConveneSession.Sealed(db, thing.AboutId, work.Stop);
+        thing.Remarks.Count == 0 ? Refusal.Of("session-empty", "还没有记录发言，请先记录。") : await ConveneSession.Sealed(db, thing.AboutId, work.Cancellation);
 
     public override async Task<Refusal?> Do(JointSession thing, Plain ask, Work work)
     {
         thing.Number = (await work.Issue("JOINT-SESSION", head => Blocks(thing, head))).Number;
         foreach (var (at, motion) in thing.Motions.Index())
         {
-            if (!(await attendees.Owner(motion.OwnerId, motion.DueOn, work.Stop)).Try(out var owner, out var why))
+            if (!(await attendees.Owner(motion.OwnerId, motion.DueOn, work.Cancellation)).Try(out var owner, out var why))
                 return Refusal.Of("resolution-unfit", $"第{at + 1}项议定事项：{why.Message}可以删去后重新记录。");
             FieldTask? task = null;
             if (motion.Visit)
             {
-                if (await sources.Enterprise(thing.EnterpriseId!, work.Stop) is not { } firm)
+                if (await sources.Enterprise(thing.EnterpriseId!, work.Cancellation) is not { } firm)
                     return Refusal.Of("resolution-unfit", $"第{at + 1}项议定事项：企业已经迁出您的辖区，请删去后重新记录。");
-                task = await maker.For(firm, new("会商议定的检查", motion.Text), work.Stop);
+                task = await maker.For(firm, new("会商议定的检查", motion.Text), work.Cancellation);
                 task.DueAt = BeijingTime.EndOf(motion.DueOn);
                 work.Begins(task, "plan", $"发起任务，来自{thing.Number}");
             }

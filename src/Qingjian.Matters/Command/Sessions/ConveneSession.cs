@@ -24,8 +24,8 @@ internal static class ConveneSession
     public static void Map(RouteGroupBuilder sessions) => sessions.MapPost("/", Handle).Requires(Duty.TriageClues).WithSummary("发起会商");
 
     /// <summary>The record is read by the whole bureau.</summary>
-    public static async Task<Refusal?> Sealed(MattersDb db, string aboutId, CancellationToken stop) =>
-        await db.CaseSeals.AnyAsync(seal => seal.ObjectId == aboutId, stop)
+    public static async Task<Refusal?> Sealed(MattersDb db, string aboutId, CancellationToken ct) =>
+        await db.CaseSeals.AnyAsync(seal => seal.ObjectId == aboutId, ct)
             ? Refusal.Of("session-sealed", "这项任务属于保密的专案，会商记录全局可见，不能在这里记录；请记入专案。")
             : null;
 
@@ -35,14 +35,14 @@ internal static class ConveneSession
         ISources sources,
         Attendees attendees,
         Desk<JointSession> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         if (request.HeldAt > db.Now)
             return Refusal.OfField("session-time", "heldAt", "会商时间不能晚于现在。").ToProblem();
-        var about = await Find(request, db, sources, stop);
+        var about = await Find(request, db, sources, ct);
         if (about is null && $"{request.TaskId}{request.EmergencyId}{request.EnterpriseId}".Length > 0)
             return Refusal.Of("session-subject", "没有找到要会商的任务、事件或者企业，或不在您的管辖范围内。").ToProblem();
         var id = NewId.Make();
@@ -60,23 +60,23 @@ internal static class ConveneSession
             ChairId = db.Caller.PersonId,
             Chair = db.Caller.Name,
         };
-        if ((await Sealed(db, session.AboutId, stop) ?? await attendees.Seat(session, request.People, request.Others, stop)) is { } why)
+        if ((await Sealed(db, session.AboutId, ct) ?? await attendees.Seat(session, request.People, request.Others, ct)) is { } why)
             return why.ToProblem();
-        await desk.Commit(session, desk.Begin(session, "convene", "发起会商", stop));
+        await desk.Commit(session, desk.Begin(session, "convene", "发起会商", ct));
         return TypedResults.Ok(new Convened(id));
     }
 
-    private static async Task<Subject?> Find(Request request, MattersDb db, ISources sources, CancellationToken stop)
+    private static async Task<Subject?> Find(Request request, MattersDb db, ISources sources, CancellationToken ct)
     {
         if (request.TaskId is { Length: > 0 })
-            return await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == request.TaskId, stop) is { } task
+            return await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == request.TaskId, ct) is { } task
                 ? new(task.Id, $"{task.Number} {task.Target}", $"/tasks/{task.Id}", task.EnterpriseId)
                 : null;
         if (request.EmergencyId is { Length: > 0 })
-            return await db.Set<Emergency>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.EmergencyId, stop) is { } emergency
+            return await db.Set<Emergency>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.EmergencyId, ct) is { } emergency
                 ? new(emergency.Id, emergency.Named, $"/emergencies/{emergency.Id}", emergency.EnterpriseId)
                 : null;
-        return request.EnterpriseId is { Length: > 0 } && await sources.Enterprise(request.EnterpriseId, stop) is { } firm
+        return request.EnterpriseId is { Length: > 0 } && await sources.Enterprise(request.EnterpriseId, ct) is { } firm
             ? new(firm.Id, firm.Name, $"/sources/{firm.Id}", firm.Id)
             : null;
     }

@@ -11,7 +11,7 @@ internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishR
         if (!work.Caller.Is(thing.OwnerId))
             return Refusal.OfCaller("resolution-of-other", $"这一项由{thing.Owner}负责，由他报告完成。");
         // The visit may lie in another county than the owner's.
-        return await db.Tasks.IgnoreQueryFilters().AnyAsync(t => t.Id == thing.TaskId && t.FeedbackAt == null && t.State != TaskState.Dismissed, work.Stop)
+        return await db.Tasks.IgnoreQueryFilters().AnyAsync(t => t.Id == thing.TaskId && t.FeedbackAt == null && t.State != TaskState.Dismissed, work.Cancellation)
             ? Refusal.Of("resolution-unvisited", $"{thing.TaskNumber}还没有反馈，检查结束后再报告完成。")
             : null;
     }

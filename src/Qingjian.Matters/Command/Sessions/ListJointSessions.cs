@@ -50,22 +50,22 @@ internal static class ListJointSessions
     public static void Map(RouteGroupBuilder sessions)
     {
         sessions
-            .MapGet("/people", async (Attendees attendees, CancellationToken stop) => TypedResults.Ok(await attendees.All(stop)))
+            .MapGet("/people", async (Attendees attendees, CancellationToken ct) => TypedResults.Ok(await attendees.All(ct)))
             .Requires(Duty.TriageClues)
             .WithSummary("可以参加会商的人员");
         sessions.MapGet("/{id}/progress", Follow).Requires(Duty.ReadDuty).WithSummary("会商议定事项的进展");
     }
 
-    private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Follow(string id, MattersDb db, CancellationToken stop)
+    private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Follow(string id, MattersDb db, CancellationToken ct)
     {
-        if (!await db.Set<JointSession>().AnyAsync(s => s.Id == id, stop))
+        if (!await db.Set<JointSession>().AnyAsync(s => s.Id == id, ct))
             return Problems.NotFound();
-        var given = await db.Set<Resolution>().AsNoTracking().Where(r => r.SessionId == id).ToListAsync(stop);
+        var given = await db.Set<Resolution>().AsNoTracking().Where(r => r.SessionId == id).ToListAsync(ct);
         var ids = given.Select(r => r.TaskId).OfType<string>().ToList();
         var visits = await db
             .Tasks.Where(t => ids.Contains(t.Id))
             .Select(t => new { t.Id, t.State })
-            .ToDictionaryAsync(t => t.Id, t => (TaskState?)t.State, stop);
+            .ToDictionaryAsync(t => t.Id, t => (TaskState?)t.State, ct);
         return TypedResults.Ok(
             given.ConvertAll(r => new Progress(r.Id, r.State, r.Owner, r.DueOn, r.Result, r.TaskId, r.TaskNumber, visits.GetValueOrDefault(r.TaskId ?? "")))
         );

@@ -13,9 +13,9 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
 
     public override async Task<Refusal?> Do(JointSession thing, Request ask, Work work)
     {
-        if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Stop)).Try(out var owner, out var why))
+        if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;
-        if (ask.Visit && await NoVisit(thing, work.Stop) is { } none)
+        if (ask.Visit && await NoVisit(thing, work.Cancellation) is { } none)
             return Refusal.OfField("resolution-visit", "visit", none);
         thing.Motions = [.. thing.Motions, new(NewId.Make(), ask.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", ask.DueOn, ask.Visit)];
         thing.Share();
@@ -23,10 +23,10 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
         return null;
     }
 
-    private async Task<string?> NoVisit(JointSession session, CancellationToken stop)
+    private async Task<string?> NoVisit(JointSession session, CancellationToken ct)
     {
-        if (session.EnterpriseId is null || await sources.Enterprise(session.EnterpriseId, stop) is not { State: not EnterpriseState.Closed } firm)
+        if (session.EnterpriseId is null || await sources.Enterprise(session.EnterpriseId, ct) is not { State: not EnterpriseState.Closed } firm)
             return "这次会商没有涉及辖区内在册的企业，不能发起检查任务；有线索的请登记线索。";
-        return await listings.ExemptsFromVisit(firm.Id, stop) is { } list ? $"{firm.Name}在{list}内，没有线索的不安排现场检查；有线索的请登记线索。" : null;
+        return await listings.ExemptsFromVisit(firm.Id, ct) is { } list ? $"{firm.Name}在{list}内，没有线索的不安排现场检查；有线索的请登记线索。" : null;
     }
 }

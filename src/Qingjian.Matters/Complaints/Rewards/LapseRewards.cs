@@ -4,10 +4,10 @@ namespace Qingjian.Matters.Complaints.Rewards;
 [Job("举报奖励逾期未领")]
 internal sealed class LapseRewards(MattersDb db, Desk<Reward> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
-        var late = await db.Set<Reward>().Where(each => each.State == RewardState.Approved && each.ClaimBy < today).Select(each => each.Id).ToListAsync(stop);
-        await desk.Each<Moves<Reward, Plain>, Plain>(late, each => new Plain(each.Version), stop);
+        var late = await db.Set<Reward>().Where(each => each.State == RewardState.Approved && each.ClaimBy < today).Select(each => each.Id).ToListAsync(ct);
+        await desk.Each<Moves<Reward, Plain>, Plain>(late, each => new Plain(each.Version), ct);
     }
 }

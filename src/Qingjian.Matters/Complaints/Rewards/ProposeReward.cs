@@ -20,12 +20,12 @@ internal static class ProposeReward
         IDecisions decisions,
         RewardLaw law,
         Desk<Reward> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } complaint)
+        if (await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } complaint)
             return Problems.NotFound();
-        var clue = complaint.ClueId is { } of ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == of, stop) : null;
+        var clue = complaint.ClueId is { } of ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == of, ct) : null;
         if (!complaint.Named)
             return Refusal.Of("reward-unnamed", "有奖举报须实名：举报人没有留下姓名或者电话。").ToProblem();
         if (clue?.State is not (ClueState.Confirmed or ClueState.Filed or ClueState.Punished))
@@ -38,11 +38,11 @@ internal static class ProposeReward
             )
             .Select(each => each.Id);
         var rivals = db.Set<Complaint>().Where(each => same.Contains(each.ClueId));
-        if (await db.Set<Reward>().AnyAsync(each => each.State != RewardState.Refused && rivals.Any(one => one.Id == each.ComplaintId), stop))
+        if (await db.Set<Reward>().AnyAsync(each => each.State != RewardState.Refused && rivals.Any(one => one.Id == each.ComplaintId), ct))
             return Refusal.Of("reward-once", "这件违法行为已经提出过奖励，同一行为只奖励一次。").ToProblem();
-        if (await rivals.AnyAsync(each => each.ReceivedAt < complaint.ReceivedAt && each.Named, stop))
+        if (await rivals.AnyAsync(each => each.ReceivedAt < complaint.ReceivedAt && each.Named, ct))
             return Refusal.Of("reward-first", "奖励最先举报的人：同一件事还有更早的实名举报。").ToProblem();
-        var decision = clue.CaseId is { } file ? await decisions.Find(file, stop) : null;
+        var decision = clue.CaseId is { } file ? await decisions.Find(file, ct) : null;
         if (clue.CaseId is not null && decision is null)
             return Refusal.Of("reward-undecided", "案件还没有作出处罚决定。奖励按罚款计算，等决定以后再提出。").ToProblem();
         var fine = decision?.Fine;
@@ -66,7 +66,7 @@ internal static class ProposeReward
             ProposedByName = db.Caller.Name,
             ProposedAt = db.Now,
         };
-        await desk.Commit(reward, desk.Begin(reward, "propose", $"提出奖励{amount}元", stop));
+        await desk.Commit(reward, desk.Begin(reward, "propose", $"提出奖励{amount}元", ct));
         return TypedResults.Ok(new Proposed(reward.Id, amount, working));
     }
 }

@@ -8,8 +8,8 @@ internal sealed class Coverage(IReadOnlyList<CrossBatch> batches, DateOnly today
     public IReadOnlyList<CrossBatch> Batches => batches;
     public DateOnly Today => today;
 
-    public static async Task<Coverage> Read(MattersDb db, CancellationToken stop) =>
-        new(await db.Set<CrossBatch>().AsNoTracking().Where(batch => batch.TakenAt != null).OrderBy(batch => batch.Id).ToListAsync(stop), db.Today);
+    public static async Task<Coverage> Read(MattersDb db, CancellationToken ct) =>
+        new(await db.Set<CrossBatch>().AsNoTracking().Where(batch => batch.TakenAt != null).OrderBy(batch => batch.Id).ToListAsync(ct), db.Today);
 
     /// <summary>What of it concerns the bureau of an area.</summary>
     public Coverage In(string area) => new([.. batches.Where(batch => batch.Touches(area))], today);

@@ -16,12 +16,12 @@ internal sealed record CrossParty(long Key, string Name, string Division, string
 internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entries, PermitFiles permits)
 {
     /// <summary>The parties by the ids of their names.</summary>
-    public async Task<Dictionary<long, CrossParty>> All(CancellationToken stop)
+    public async Task<Dictionary<long, CrossParty>> All(CancellationToken ct)
     {
-        var (owners, firms) = (await sources.Owners(stop), await sources.AllEnterprises(stop));
-        var names = (await db.Set<CrossName>().AsNoTracking().OrderByDescending(name => name.ImportId).ToListAsync(stop)).ToLookup(name => name.Id);
-        var said = await db.Set<CrossAlias>().ToDictionaryAsync(alias => alias.Id, alias => alias.SourceId, stop);
-        var reach = (await db.Set<CrossBatch>().AsNoTracking().ToListAsync(stop)).ToLookup(
+        var (owners, firms) = (await sources.Owners(ct), await sources.AllEnterprises(ct));
+        var names = (await db.Set<CrossName>().AsNoTracking().OrderByDescending(name => name.ImportId).ToListAsync(ct)).ToLookup(name => name.Id);
+        var said = await db.Set<CrossAlias>().ToDictionaryAsync(alias => alias.Id, alias => alias.SourceId, ct);
+        var reach = (await db.Set<CrossBatch>().AsNoTracking().ToListAsync(ct)).ToLookup(
             batch => batch.ImportId,
             batch => DivisionScope.Prefix(batch.Area).Length
         );
@@ -39,7 +39,7 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
                 .ToList();
             var exact = found.Find(each => Typed.NameKey(each.Name) == Typed.NameKey(name.Name)) ?? found.FirstOrDefault();
             var meant = exact is null ? said.GetValueOrDefault(name.Id) ?? same.Select(each => each.SourceId).FirstOrDefault(id => id is not null) : null;
-            var source = exact ?? (meant is null ? null : byId.GetValueOrDefault(meant) ?? await sources.Enterprise(meant, stop));
+            var source = exact ?? (meant is null ? null : byId.GetValueOrDefault(meant) ?? await sources.Enterprise(meant, ct));
             var key = CrossRow.Digest(code.Length > 0 ? code : $"{Owners.Stem(name.Name)} {name.Account}");
             var party = source is not null ? Of(source) : byKey.GetValueOrDefault(key) ?? (byKey[key] = new(key, name.Name, name.Area, null, null));
             if (source is null)
@@ -67,10 +67,10 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
     }
 
     /// <summary>The approvals, acceptances and permits in the files of sources, and the sources themselves. They are read here and not stored twice.</summary>
-    public async Task<List<CrossRow>> Registered(SomeSources which, CancellationToken stop)
+    public async Task<List<CrossRow>> Registered(SomeSources which, CancellationToken ct)
     {
         var rows = new List<CrossRow>();
-        foreach (var file in await permits.Of(which, stop))
+        foreach (var file in await permits.Of(which, ct))
         {
             rows.Add(Row(CrossTables.Sources, file.Firm.Id, file.Firm.Id, new() { ["名称"] = file.Firm.Name }));
             if (!string.IsNullOrEmpty(file.Number))
@@ -96,7 +96,7 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
                 ("acceptance", CrossTables.Acceptances, "approval", "passed"),
             }
         )
-        foreach (var entry in await entries.Of(kind, null, which, db.Today, stop))
+        foreach (var entry in await entries.Of(kind, null, which, db.Today, ct))
             rows.Add(
                 Row(
                     table,

@@ -6,7 +6,7 @@ using Qingjian.Matters.Permits;
 namespace Qingjian.Matters.CrossChecks.Comparing;
 
 /// <summary>A connection of its own on which checks are compared. It writes only temporary tables, and ends by rolling them back.</summary>
-internal sealed class CrossStore(DbConnection connection, DbTransaction transaction, Dictionary<long, CrossParty> parties, CancellationToken stop)
+internal sealed class CrossStore(DbConnection connection, DbTransaction transaction, Dictionary<long, CrossParty> parties, CancellationToken ct)
     : IAsyncDisposable
 {
     private const int AtOnce = 40;
@@ -18,18 +18,18 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
     private bool IsPostgres => connection is not SqliteConnection;
 
     /// <summary>Opens it with the tables <c>cross_party</c> and <c>cross_entry</c>, which hold the register as the scope sees it.</summary>
-    public static async Task<CrossStore> Open(IServiceProvider scope, CancellationToken stop)
+    public static async Task<CrossStore> Open(IServiceProvider scope, CancellationToken ct)
     {
         var known = scope.GetRequiredService<CrossParties>();
-        var (parties, registered) = (await known.All(stop), await known.Registered(new(null), stop));
+        var (parties, registered) = (await known.All(ct), await known.Registered(new(null), ct));
         var classes = scope.GetRequiredService<PermitLaw>().Classes.On(scope.GetRequiredService<MattersDb>().Today).Body;
-        var connection = await scope.GetRequiredService<HouseStore>().Open(stop);
+        var connection = await scope.GetRequiredService<HouseStore>().Open(ct);
         // SQLite would else take the turn of the one writer.
         var store = new CrossStore(
             connection,
-            connection is SqliteConnection sqlite ? sqlite.BeginTransaction(deferred: true) : await connection.BeginTransactionAsync(stop),
+            connection is SqliteConnection sqlite ? sqlite.BeginTransaction(deferred: true) : await connection.BeginTransactionAsync(ct),
             parties,
-            stop
+            ct
         );
         try
         {
@@ -79,9 +79,9 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
     public async Task<List<object?[]>> Read(string query)
     {
         await using var command = Command(query);
-        await using var reader = await command.ExecuteReaderAsync(stop);
+        await using var reader = await command.ExecuteReaderAsync(ct);
         var rows = new List<object?[]>();
-        while (await reader.ReadAsync(stop))
+        while (await reader.ReadAsync(ct))
             rows.Add([.. Enumerable.Range(0, reader.FieldCount).Select(at => reader.IsDBNull(at) ? null : reader.GetValue(at))]);
         return rows;
     }
@@ -158,14 +158,14 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
                 (parameter.ParameterName, parameter.Value) = ($"@p{at}", value ?? DBNull.Value);
                 command.Parameters.Add(parameter);
             }
-            await command.ExecuteNonQueryAsync(stop);
+            await command.ExecuteNonQueryAsync(ct);
         }
     }
 
     private async Task Run(string sql)
     {
         await using var command = Command(sql);
-        await command.ExecuteNonQueryAsync(stop);
+        await command.ExecuteNonQueryAsync(ct);
     }
 
     private DbCommand Command(string sql)

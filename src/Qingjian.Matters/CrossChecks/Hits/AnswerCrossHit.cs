@@ -16,15 +16,15 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
     public override async Task<Refusal?> Do(CrossHit thing, Request ask, Work work)
     {
         var (check, proof) = (
-            (await law.InForce(db, work.Stop)).Find(each => each.Check.Id == thing.CheckCode)?.Check,
-            await rows.Of(thing, int.MaxValue, work.Stop)
+            (await law.InForce(db, work.Cancellation)).Find(each => each.Check.Id == thing.CheckCode)?.Check,
+            await rows.Of(thing, int.MaxValue, work.Cancellation)
         );
         if (proof.Gone > 0)
             return Refusal.Of("cross-changed", "这条结果依据的表格刚被撤销，请等重新比对以后再办。");
         using var content = new MemoryStream(HitRows.AsSheet(thing, proof));
-        if (!(await files.Keep(content, $"比对表-{thing.Title}.xlsx", thing.Division, null, work.Stop)).Try(out var sheet, out var why))
+        if (!(await files.Keep(content, $"比对表-{thing.Title}.xlsx", thing.Division, null, work.Cancellation)).Try(out var sheet, out var why))
             return why;
-        var firm = thing.EnterpriseId is { } id ? await sources.Enterprise(id, work.Stop) : null;
+        var firm = thing.EnterpriseId is { } id ? await sources.Enterprise(id, work.Cancellation) : null;
         var degrees = proof.Place is { } at ? $"东经{at.Longitude}°，北纬{at.Latitude}°" : null;
         var address = proof.Address is { } written ? string.Concat(written.EnumerateRunes().Take(LongestAddress)) : null;
         var place =
@@ -56,7 +56,7 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
                 Content = $"{thing.Title}：{thing.Sentence}。{check?.NextStep}{Typed.Text(ask.Remark)}",
                 FileIds = [sheet.Id],
             },
-            work.Stop
+            work.Cancellation
         );
         (thing.ClueId, thing.DecidedAt, thing.Remark) = (clue.Id, work.Now, null);
         work.Say($"转为线索{clue.Number}").Begins(clue, "register", "登记线索，来源：数据碰撞");
@@ -82,7 +82,7 @@ internal sealed class ReopenCrossHit(MattersDb db) : ActOn<CrossHit, Reasoned>
 
     public override async Task<Refusal?> Not(CrossHit thing, Work work) =>
         thing.State == CrossHitState.Raised
-        && await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.Id == thing.ClueId && !db.Withdrawals.Any(mark => mark.Id == clue.Id), work.Stop)
+        && await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.Id == thing.ClueId && !db.Withdrawals.Any(mark => mark.Id == clue.Id), work.Cancellation)
             ? Refusal.Of("cross-clue", "已经转为线索。转错了的，请先在线索上撤回。")
             : null;
 
@@ -107,8 +107,8 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : ActOn
     {
         var (names, id) = (thing.Proof.Names, Typed.Optional(ask.EnterpriseId));
         var (firm, said) = (
-            id is null ? null : await sources.Enterprise(id, work.Stop),
-            await db.Set<CrossAlias>().Where(each => names.Contains(each.Id)).ToListAsync(work.Stop)
+            id is null ? null : await sources.Enterprise(id, work.Cancellation),
+            await db.Set<CrossAlias>().Where(each => names.Contains(each.Id)).ToListAsync(work.Cancellation)
         );
         if (firm is null && (id is not null || said.Count == 0))
             return Refusal.OfField("no-enterprise", "enterpriseId", "请从列表中选择企业。");

@@ -42,23 +42,23 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
     }
 
     /// <param name="most">Of a longer list, half are its first rows and half its last, among which are those that they were held against.</param>
-    public async Task<Read> Of(CrossHit hit, int most, CancellationToken stop)
+    public async Task<Read> Of(CrossHit hit, int most, CancellationToken ct)
     {
         var all = hit.Proof.Rows;
         List<long> keys = all.Count <= most ? [.. all] : [.. all.Take(most / 2), .. all.TakeLast(most / 2)];
-        var rows = await db.Set<CrossRow>().AsNoTracking().Where(row => keys.Contains(row.RowKey) && row.Part == 0 && !row.Outdated).ToListAsync(stop);
+        var rows = await db.Set<CrossRow>().AsNoTracking().Where(row => keys.Contains(row.RowKey) && row.Part == 0 && !row.Outdated).ToListAsync(ct);
         if (rows.Count < keys.Count)
-            rows.AddRange((await parties.Registered(new(null), stop)).Where(row => keys.Contains(row.RowKey)));
+            rows.AddRange((await parties.Registered(new(null), ct)).Where(row => keys.Contains(row.RowKey)));
         var (imports, named) = (
             rows.Select(row => row.ImportId).Distinct().ToList(),
             rows.SelectMany(row => new[] { row.Named, row.Other ?? 0 }).Distinct().ToList()
         );
-        var files = (await db.Set<CrossBatch>().AsNoTracking().Where(batch => imports.Contains(batch.ImportId)).ToListAsync(stop)).ToLookup(batch =>
+        var files = (await db.Set<CrossBatch>().AsNoTracking().Where(batch => imports.Contains(batch.ImportId)).ToListAsync(ct)).ToLookup(batch =>
             batch.ImportId
         );
         var names = await db.Set<CrossName>()
             .Where(name => imports.Contains(name.ImportId) && named.Contains(name.Id))
-            .ToDictionaryAsync(name => (name.ImportId, name.Id), name => name.Name, stop);
+            .ToDictionaryAsync(name => (name.ImportId, name.Id), name => name.Name, ct);
         var order = keys.Index().ToDictionary(each => each.Item, each => each.Index);
         var tables = (from row in rows orderby order[row.RowKey] join table in CrossTables.All on row.TableKey equals table.Key group row by table).ToList();
         var spot =

@@ -62,31 +62,31 @@ internal static class ListCrossChecks
     /// <param name="Parties">Those with an open hit.</param>
     internal sealed record View(int Parties, int Usual, DateTimeOffset? RanAt, IReadOnlyList<Check> Checks);
 
-    public static async Task<Ok<View>> Handle(MattersDb db, CrossLaw law, CancellationToken stop)
+    public static async Task<Ok<View>> Handle(MattersDb db, CrossLaw law, CancellationToken ct)
     {
-        var (all, hits) = (await Coverage.Read(db, stop), db.Set<CrossHit>());
-        var (own, basisOf) = (all.In(db.Caller.Division), await RunCrossChecks.Bases(db, all, stop));
-        var runs = await db.Set<CrossRun>().AsNoTracking().ToDictionaryAsync(run => run.Id, stop);
+        var (all, hits) = (await Coverage.Read(db, ct), db.Set<CrossHit>());
+        var (own, basisOf) = (all.In(db.Caller.Division), await RunCrossChecks.Bases(db, all, ct));
+        var runs = await db.Set<CrossRun>().AsNoTracking().ToDictionaryAsync(run => run.Id, ct);
         var open = (
             await hits.Where(hit => hit.State == CrossHitState.Open)
                 .OrderByDescending(hit => hit.RowCount)
                 .ThenBy(hit => hit.Id)
                 .Select(hit => new { hit.CheckCode, Hit = new Hit(hit.Id, hit.Party, hit.Period, hit.Figure) })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(each => each.CheckCode, each => each.Hit);
         var area = db.Caller.Division;
         var clues = (
             await db.OnRecord<Clue>()
                 .Where(clue => clue.Origin!.StartsWith(CrossHit.Pages) && clue.Division.StartsWith(area))
                 .Select(clue => new { clue.Origin, clue.State })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(clue => clue.Origin![CrossHit.Pages.Length..].Split('-')[0], clue => clue.State);
         return TypedResults.Ok(
             new View(
                 open.SelectMany(same => same).DistinctBy(hit => CrossCells.IsMasked(hit.Party) ? hit.Id : hit.Party).Count(),
-                await hits.CountAsync(hit => hit.State == CrossHitState.Usual, stop),
+                await hits.CountAsync(hit => hit.State == CrossHitState.Usual, ct),
                 own.Batches.Count == 0 ? null : runs.Values.Max(run => (DateTimeOffset?)run.RanAt),
-                (await law.InForce(db, stop)).ConvertAll(Of)
+                (await law.InForce(db, ct)).ConvertAll(Of)
             )
         );
 

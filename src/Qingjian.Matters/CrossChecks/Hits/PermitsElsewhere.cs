@@ -6,7 +6,7 @@ namespace Qingjian.Matters.CrossChecks.Hits;
 /// <summary>Gives the list of missing permits the imported permits and the hits of X02, so that one lack is asked about once.</summary>
 internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
 {
-    public async Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken stop)
+    public async Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken ct)
     {
         var (table, today, names) = (CrossTables.Permits.Key, db.Today.DayNumber, db.Set<CrossName>().AsQueryable());
         var aliases = db.Set<CrossAlias>();
@@ -24,7 +24,7 @@ internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
                 name.Name,
                 SourceId = aliases.Where(said => said.Id == name.Id).Select(said => said.SourceId).FirstOrDefault() ?? name.SourceId,
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         var numbers = listed
             .SelectMany(each => new[] { each.Code, each.Name, each.SourceId }, (each, key) => (key, each.Number))
             .ToLookup(each => each.key ?? "");
@@ -36,12 +36,12 @@ internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
             .ToLookup(each => each.Id, each => each.Number);
     }
 
-    public async Task<ILookup<string, DateOnly?>> Producing(SomeSources which, CancellationToken stop) =>
+    public async Task<ILookup<string, DateOnly?>> Producing(SomeSources which, CancellationToken ct) =>
         (
             await db.Set<CrossHit>()
                 .Where(hit => hit.CheckCode == "X02" && hit.EnterpriseId != null && hit.State != CrossHitState.Lapsed)
                 .About(hit => hit.EnterpriseId!, which)
                 .Select(hit => new { hit.EnterpriseId, hit.DecidedAt })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(hit => hit.EnterpriseId!, hit => hit.DecidedAt is { } at ? BeijingTime.DayOf(at) : (DateOnly?)null);
 }

@@ -74,40 +74,40 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
     public static void Map(RouteGroupBuilder hits)
     {
         hits.MapLife(CrossHit.Life, Register);
-        hits.MapGet("/{id}/detail", (string id, ReadCrossHits read, CancellationToken stop) => read.Show(id, stop))
+        hits.MapGet("/{id}/detail", (string id, ReadCrossHits read, CancellationToken ct) => read.Show(id, ct))
             .Requires(Duty.ReadClues)
             .WithSummary("一条碰撞结果依据的各行");
         hits.MapGet("/{id}/sheet", Download).Requires(Duty.ReadClues).WithSummary("导出比对表");
     }
 
-    public async Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken stop) =>
+    public async Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken ct) =>
         await db.Set<CrossHit>()
             .Where(hit => hit.EnterpriseId == enterpriseId && hit.State == CrossHitState.Open)
             .OrderBy(hit => hit.CheckCode)
             .ThenBy(hit => hit.Period)
             .Select(hit => new SourceDoubt(hit.Title, hit.Sentence, CrossHit.Pages + hit.Id))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(
         string id,
         MattersDb db,
         HitRows rows,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<CrossHit>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } hit)
+        if (await db.Set<CrossHit>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } hit)
             return Problems.NotFound();
-        await trail.Note(new Act("cross-hit.export", "cross-hit", id, $"导出{hit.Party}的比对表"), stop);
-        return TypedResults.File(HitRows.AsSheet(hit, await rows.Of(hit, int.MaxValue, stop)), XlsxBook.MediaType, $"比对表-{hit.CheckCode}.xlsx");
+        await trail.Note(new Act("cross-hit.export", "cross-hit", id, $"导出{hit.Party}的比对表"), ct);
+        return TypedResults.File(HitRows.AsSheet(hit, await rows.Of(hit, int.MaxValue, ct)), XlsxBook.MediaType, $"比对表-{hit.CheckCode}.xlsx");
     }
 
-    private async Task<Results<Ok<Detail>, ProblemHttpResult>> Show(string id, CancellationToken stop)
+    private async Task<Results<Ok<Detail>, ProblemHttpResult>> Show(string id, CancellationToken ct)
     {
-        if (await db.Set<CrossHit>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } hit)
+        if (await db.Set<CrossHit>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } hit)
             return Problems.NotFound();
-        var (check, read) = ((await law.InForce(db, stop)).Find(each => each.Check.Id == hit.CheckCode)?.Check, await rows.Of(hit, MostShown, stop));
-        var batches = (await Coverage.Read(db, stop)).In(DivisionScope.Prefix(hit.Division)).Batches;
+        var (check, read) = ((await law.InForce(db, ct)).Find(each => each.Check.Id == hit.CheckCode)?.Check, await rows.Of(hit, MostShown, ct));
+        var batches = (await Coverage.Read(db, ct)).In(DivisionScope.Prefix(hit.Division)).Batches;
         var searched =
             from table in (check?.Tables ?? []).SelectMany(some => some).Select(CrossTables.Named)
             let own = batches.Where(batch => batch.TableKey == table.Key).ToList()
@@ -123,14 +123,14 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
                 hit.Proof.Drawn,
                 hit.Proof.Bars,
                 [.. searched],
-                hit.EnterpriseId is null && read.Place is null ? [.. (await sources.Owners(stop)).Alike(hit.Party).Select(each => each.Name)] : [],
+                hit.EnterpriseId is null && read.Place is null ? [.. (await sources.Owners(ct)).Alike(hit.Party).Select(each => each.Name)] : [],
                 check?.Explanations ?? [],
                 check?.NextStep ?? "",
                 [.. (check?.Causes ?? []).SelectMany(cause => Offences(cause, hit)).Distinct()],
                 hit.LastDay < db.Today.AddYears(-2),
                 read.Place?.Longitude,
                 read.Place?.Latitude,
-                read.Place is { } place ? await Around(place, stop) : []
+                read.Place is { } place ? await Around(place, ct) : []
             )
         );
     }
@@ -155,10 +155,10 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
                 ));
     }
 
-    private async Task<List<Neighbour>> Around(Coordinates place, CancellationToken stop) =>
+    private async Task<List<Neighbour>> Around(Coordinates place, CancellationToken ct) =>
         [
             .. (
-                from firm in await sources.EnterprisesAround(place, AroundMetres, stop)
+                from firm in await sources.EnterprisesAround(place, AroundMetres, ct)
                 where firm is { Longitude: not null, Latitude: not null }
                 let metres = (int)place.MetresTo(new(firm.Longitude!.Value, firm.Latitude!.Value))
                 where metres <= AroundMetres

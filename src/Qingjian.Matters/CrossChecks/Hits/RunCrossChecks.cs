@@ -25,10 +25,10 @@ internal sealed class CrossRun
 internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Desk<CrossHit> desk, LiveSignals live, IServiceProvider scope) : IRecurring
 {
     /// <summary>What each check depends on now. One that has run on this needs no further run.</summary>
-    public static async Task<Func<CheckInForce, string>> Bases(MattersDb db, Coverage coverage, CancellationToken stop)
+    public static async Task<Func<CheckInForce, string>> Bases(MattersDb db, Coverage coverage, CancellationToken ct)
     {
         var aliases = db.Set<CrossAlias>();
-        var shared = $"{db.Today:O} {await aliases.CountAsync(stop)} {await aliases.MaxAsync(alias => (DateTimeOffset?)alias.SaidAt, stop):O}";
+        var shared = $"{db.Today:O} {await aliases.CountAsync(ct)} {await aliases.MaxAsync(alias => (DateTimeOffset?)alias.SaidAt, ct):O}";
         return one =>
         {
             var read = one
@@ -43,40 +43,40 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Desk<CrossHit> 
         };
     }
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        var (coverage, runs) = (await Coverage.Read(db, stop), await db.Set<CrossRun>().AsNoTracking().ToDictionaryAsync(run => run.Id, stop));
+        var (coverage, runs) = (await Coverage.Read(db, ct), await db.Set<CrossRun>().AsNoTracking().ToDictionaryAsync(run => run.Id, ct));
         if (coverage.Batches.Count + runs.Count == 0)
             return;
-        var basisOf = await Bases(db, coverage, stop);
-        var due = (await law.InForce(db, stop)).FindAll(one =>
+        var basisOf = await Bases(db, coverage, ct);
+        var due = (await law.InForce(db, ct)).FindAll(one =>
             runs.GetValueOrDefault(one.Check.Id) is { } run ? run.Basis != basisOf(one) : coverage.HasTables(one.Check)
         );
         if (due.Count == 0)
             return;
         var results = new List<Outcome<FindHits.Found>>();
-        await using (var store = await CrossStore.Open(scope, stop))
+        await using (var store = await CrossStore.Open(scope, ct))
             foreach (var one in due)
                 results.Add(one.Paused || !coverage.HasTables(one.Check) ? new FindHits.Found([], 0) : await FindHits.Of(one.Check, store, coverage));
         foreach (var (one, result) in due.Zip(results))
         {
             if (result.Try(out var found, out var why))
-                await Follow(one.Check, found.Hits, coverage.HasFreshTables(one.Check), stop);
+                await Follow(one.Check, found.Hits, coverage.HasFreshTables(one.Check), ct);
             db.ChangeTracker.Clear();
-            var run = await db.FindAsync<CrossRun>([one.Check.Id], stop) ?? db.Add(new CrossRun { Id = one.Check.Id }).Entity;
+            var run = await db.FindAsync<CrossRun>([one.Check.Id], ct) ?? db.Add(new CrossRun { Id = one.Check.Id }).Entity;
             (run.Basis, run.RanAt, run.Unjudged, run.Failure) = (basisOf(one), db.Now, found?.Unjudged ?? 0, why?.Message);
-            await db.Commit(new Act("cross-check.run", "cross-check", run.Id, $"比对“{one.Check.Title}”：{why?.Message ?? $"{found!.Hits.Count}条"}"), stop);
+            await db.Commit(new Act("cross-check.run", "cross-check", run.Id, $"比对“{one.Check.Title}”：{why?.Message ?? $"{found!.Hits.Count}条"}"), ct);
         }
         live.Raise("cross-hits");
     }
 
     // With a stale table nothing new is listed, but what is no longer true goes.
-    private async Task Follow(CrossCheck check, List<FoundHit> found, bool fresh, CancellationToken stop)
+    private async Task Follow(CrossCheck check, List<FoundHit> found, bool fresh, CancellationToken ct)
     {
-        var known = await db.Set<CrossHit>().AsNoTracking().Where(hit => hit.CheckCode == check.Id).ToDictionaryAsync(hit => hit.Id, stop);
+        var known = await db.Set<CrossHit>().AsNoTracking().Where(hit => hit.CheckCode == check.Id).ToDictionaryAsync(hit => hit.Id, ct);
         var byId = found.ToDictionary(hit => hit.Id);
         var gone = known.Values.Where(hit => !byId.ContainsKey(hit.Id)).ToList();
-        await desk.Each<LapseCrossHit, Plain>(gone.Where(hit => hit.State == CrossHitState.Open).Select(hit => hit.Id), hit => new(hit.Version), stop);
+        await desk.Each<LapseCrossHit, Plain>(gone.Where(hit => hit.State == CrossHitState.Open).Select(hit => hit.Id), hit => new(hit.Version), ct);
         if (!fresh)
             return;
         var clueIds = known.Values.Select(hit => hit.ClueId).OfType<string>().ToList();
@@ -84,11 +84,11 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Desk<CrossHit> 
             .Clues.IgnoreQueryFilters()
             .Where(clue => clueIds.Contains(clue.Id) && clue.FilingDone == null && ClueLife.Open.Contains(clue.State))
             .Select(clue => clue.Id)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         await desk.Each<RenewCrossHit, RenewCrossHit.As>(
             known.Values.Where(hit => byId.ContainsKey(hit.Id) && IsRenewed(hit)).Select(hit => hit.Id),
             hit => IsRenewed(hit) ? new(byId[hit.Id], check) : null,
-            stop
+            ct
         );
         // A party that has been registered since has another key, and the same rows.
         var settled = gone.Where(hit => hit is { State: CrossHitState.Usual or CrossHitState.Raised, Proof.Rows.Count: > 0 }).ToList();
@@ -103,7 +103,7 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Desk<CrossHit> 
                 Period = one.Period,
                 FoundAt = db.Now,
             }.As(one, check);
-            await desk.Commit(hit, desk.Begin(hit, "find", $"比对发现：{one.Figure}", stop));
+            await desk.Commit(hit, desk.Begin(hit, "find", $"比对发现：{one.Figure}", ct));
             db.ChangeTracker.Clear();
         }
 

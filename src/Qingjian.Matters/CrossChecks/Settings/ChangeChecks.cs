@@ -44,15 +44,15 @@ internal static class ChangeChecks
         MattersDb db,
         CrossLaw law,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var coverage = await Coverage.Read(db, stop);
-        if (!(await Meant(request, db, law, stop)).Try(out var check, out var why))
+        var coverage = await Coverage.Read(db, ct);
+        if (!(await Meant(request, db, law, ct)).Try(out var check, out var why))
             return why.ToProblem();
         if (!coverage.In(db.Caller.Division).HasTables(check))
             return Refusal.Of("cross-no-table", "这项比对要用的表还没有导入，请先导入。").ToProblem();
-        if (!(await Run(check, coverage, scopes, stop)).Try(out var found, out why))
+        if (!(await Run(check, coverage, scopes, ct)).Try(out var found, out why))
             return why.ToProblem();
         var own = found.Hits.FindAll(hit => hit.Party.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal));
         return TypedResults.Ok(
@@ -66,18 +66,18 @@ internal static class ChangeChecks
         CrossLaw law,
         IServiceScopeFactory scopes,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var coverage = await Coverage.Read(db, stop);
+        var coverage = await Coverage.Read(db, ct);
         if (coverage.Batches.Any(batch => !batch.Area.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
             return Refusal.OfCaller("cross-shared", "比对规则各区县共用，请市局执法机构的负责人修改。").ToProblem();
         if (
-            !(await Meant(request, db, law, stop)).Try(out var check, out var why)
-            || (request.Own is not null && !request.Paused && !(await Run(check, coverage, scopes, stop)).Try(out _, out why))
+            !(await Meant(request, db, law, ct)).Try(out var check, out var why)
+            || (request.Own is not null && !request.Paused && !(await Run(check, coverage, scopes, ct)).Try(out _, out why))
         )
             return why.ToProblem();
-        if (await db.FindAsync<CrossSetting>([check.Id], stop) is not { } setting)
+        if (await db.FindAsync<CrossSetting>([check.Id], ct) is not { } setting)
             db.Add(setting = new() { Id = check.Id });
         var usual = law.On(db.Today).FirstOrDefault(file => file.Body.Id == check.Id)?.Body.Tolerances;
         setting.Tolerances = check.Tolerances.Except(usual ?? []).ToDictionary(each => each.Name, each => each.Value);
@@ -90,22 +90,22 @@ internal static class ChangeChecks
         var title = $"{(request.Paused ? "停用" : "修改")}比对“{check.Title}”";
         await db.Commit(
             new Act("cross-check.change", "cross-check", check.Id, title).Enter("config", new { rule = HitWords.RuleOf(check), request.Paused }),
-            stop
+            ct
         );
         live.Raise("cross-hits");
         return TypedResults.Ok(new Saved(check.Id));
     }
 
-    private static async Task<Outcome<FindHits.Found>> Run(CrossCheck check, Coverage coverage, IServiceScopeFactory scopes, CancellationToken stop)
+    private static async Task<Outcome<FindHits.Found>> Run(CrossCheck check, Coverage coverage, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        await using var store = await CrossStore.Open(scope.ServiceProvider, stop);
+        await using var store = await CrossStore.Open(scope.ServiceProvider, ct);
         return await FindHits.Of(check, store, coverage);
     }
 
-    private static async Task<Outcome<CrossCheck>> Meant(Request request, MattersDb db, CrossLaw law, CancellationToken stop)
+    private static async Task<Outcome<CrossCheck>> Meant(Request request, MattersDb db, CrossLaw law, CancellationToken ct)
     {
-        var all = await law.InForce(db, stop);
+        var all = await law.InForce(db, ct);
         var (known, own) = (all.Find(each => each.Check.Id == request.Code), all.Count(each => each.Shipped is null));
         if (known is null && (request.Code is not null || request.Own is null))
             return Refusal.Of("cross-unknown", "没有这项比对，请刷新后重新选择。");

@@ -40,9 +40,9 @@ internal sealed class CrossLaw(IOptions<HouseOptions> house)
             .Select(versions => versions.Where(file => file.From <= day).MaxBy(file => file.From) ?? versions.MinBy(file => file.From)!);
 
     /// <summary>The shipped checks with the bureau's tolerances, the most valuable first, and then its own.</summary>
-    public async Task<List<CheckInForce>> InForce(MattersDb db, CancellationToken stop)
+    public async Task<List<CheckInForce>> InForce(MattersDb db, CancellationToken ct)
     {
-        var settings = await db.Set<CrossSetting>().AsNoTracking().ToDictionaryAsync(each => each.Id, stop);
+        var settings = await db.Set<CrossSetting>().AsNoTracking().ToDictionaryAsync(each => each.Id, ct);
         return
         [
             .. from file in On(db.Today)

@@ -30,7 +30,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
 
     public void Reads(string fileName) => this.fileName = fileName;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop)
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct)
     {
         List<TemplateColumn> all = [Column(table.Party, "没有登记的单位照样导入。", required: true)];
         if (table.OtherParty.Length > 0)
@@ -60,13 +60,13 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
             new(names.Split(' ')[0], hint, required) { Also = names.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1..] };
     }
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (owners, provinces, importedAt) = (await sources.Owners(stop), divisions.Below(null), db.Now.ToUnixTimeMilliseconds());
+        var (owners, provinces, importedAt) = (await sources.Owners(ct), divisions.Below(null), db.Now.ToUnixTimeMilliseconds());
         var (seen, stated) = (new Dictionary<long, (long Content, string Place)>(), new Dictionary<string, CrossBatch>());
         var stored = new HashSet<long>();
         var earlier = (
-            await db.Set<CrossBatch>().AsNoTracking().Where(batch => batch.TableKey == table.Key && batch.ImportId != ImportId).ToListAsync(stop)
+            await db.Set<CrossBatch>().AsNoTracking().Where(batch => batch.TableKey == table.Key && batch.ImportId != ImportId).ToListAsync(ct)
         ).ToLookup(batch => batch.ImportId, batch => batch.Area);
         leftOut = 0;
         return async row =>
@@ -100,7 +100,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
                     cells.Known(table.PartyTitle, $"与{seen[key].Place}相同，只算一次。");
                 else
                     cells.Fault(table.PartyTitle, $"{seen[key].Place}是同一条记录，内容却不同。请只留正确的一行。");
-            if (cells.IsGood && earlier.Count > 0 && await Counting(key, stop) is { } old)
+            if (cells.IsGood && earlier.Count > 0 && await Counting(key, ct) is { } old)
             {
                 var same = (ignored is null) == (old.TableKey.Length > 0) && table.Fields.All(field => Equals(old.Value(field), read.Values[field.Name]));
                 if (same || earlier[old.ImportId].Any(area => area.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
@@ -116,12 +116,12 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
 
             async Task<Act?> Take()
             {
-                if (await db.FindAsync<CrossBatch>([batch!.Id], stop) is null)
+                if (await db.FindAsync<CrossBatch>([batch!.Id], ct) is null)
                     db.Add(batch);
                 foreach (var name in new[] { party, other }.OfType<CrossName>())
                     if (stored.Contains(name.Id))
                         continue;
-                    else if (await db.FindAsync<CrossName>([ImportId, name.Id], stop) is not { } known)
+                    else if (await db.FindAsync<CrossName>([ImportId, name.Id], ct) is not { } known)
                         db.Add(name);
                     else if (db.Entry(known).State == EntityState.Unchanged)
                         stored.Add(name.Id);
@@ -147,38 +147,38 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
         };
     }
 
-    public async Task Taken(CancellationToken stop)
+    public async Task Taken(CancellationToken ct)
     {
         var (id, now, left) = (ImportId, db.Now, leftOut);
-        await ChooseNewest(id, "", stop);
-        await Batches(id).ExecuteUpdateAsync(set => set.SetProperty(batch => batch.TakenAt, now).SetProperty(batch => batch.LeftOut, left), stop);
+        await ChooseNewest(id, "", ct);
+        await Batches(id).ExecuteUpdateAsync(set => set.SetProperty(batch => batch.TakenAt, now).SetProperty(batch => batch.LeftOut, left), ct);
     }
 
-    public Task<bool> Holds(string importId, CancellationToken stop) => Batches(importId).AnyAsync(stop);
+    public Task<bool> Holds(string importId, CancellationToken ct) => Batches(importId).AnyAsync(ct);
 
-    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken stop)
+    public async Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct)
     {
         var rows = db.Set<CrossRow>().Where(row => row.ImportId == importId);
-        var places = await rows.Where(row => row.Part == 0).Select(row => row.Place).ToListAsync(stop);
+        var places = await rows.Where(row => row.Part == 0).Select(row => row.Place).ToListAsync(ct);
         foreach (var place in places.OrderByDescending(place => place.Length).ThenByDescending(place => place, StringComparer.Ordinal))
             report.Goes(new(place, table.Name), 1, 0);
         if (record is null)
             return;
-        await db.BeginAct(stop);
-        await ChooseNewest(importId, importId, stop);
-        await rows.ExecuteDeleteAsync(stop);
-        await db.Set<CrossName>().Where(name => name.ImportId == importId).ExecuteDeleteAsync(stop);
-        await Batches(importId).ExecuteDeleteAsync(stop);
-        await db.Commit(record(), stop);
+        await db.BeginAct(ct);
+        await ChooseNewest(importId, importId, ct);
+        await rows.ExecuteDeleteAsync(ct);
+        await db.Set<CrossName>().Where(name => name.ImportId == importId).ExecuteDeleteAsync(ct);
+        await Batches(importId).ExecuteDeleteAsync(ct);
+        await db.Commit(record(), ct);
     }
 
-    private Task<CrossRow?> Counting(long key, CancellationToken stop) =>
-        db.Set<CrossRow>().AsNoTracking().FirstOrDefaultAsync(row => row.RowKey == key && row.Part == 0 && !row.Outdated, stop);
+    private Task<CrossRow?> Counting(long key, CancellationToken ct) =>
+        db.Set<CrossRow>().AsNoTracking().FirstOrDefaultAsync(row => row.RowKey == key && row.Part == 0 && !row.Outdated, ct);
 
     private IQueryable<CrossBatch> Batches(string importId) => db.Set<CrossBatch>().Where(batch => batch.ImportId == importId);
 
     // Of each key of an import, the newest row counts; those of an import that is going do not.
-    private Task<int> ChooseNewest(string importId, string going, CancellationToken stop)
+    private Task<int> ChooseNewest(string importId, string going, CancellationToken ct)
     {
         var rows = db.Set<CrossRow>();
         var keys = rows.Where(row => row.ImportId == importId).Select(row => row.RowKey);
@@ -191,7 +191,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
                     && (other.Recency > row.Recency || (other.Recency == row.Recency && other.ImportId.CompareTo(row.ImportId) > 0))
                 )
             )
-            .ExecuteUpdateAsync(set => set.SetProperty(row => row.Outdated, row => !row.Outdated), stop);
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.Outdated, row => !row.Outdated), ct);
     }
 
     private CrossBatch? Stated(Cells cells)

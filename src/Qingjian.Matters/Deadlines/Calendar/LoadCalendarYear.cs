@@ -44,7 +44,7 @@ internal static class LoadCalendarYear
         IEnumerable<IRunningDeadlines> running,
         LiveSignals live,
         NodeNews news,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (string.IsNullOrWhiteSpace(request.Document))
@@ -65,7 +65,7 @@ internal static class LoadCalendarYear
 
         var (year, text) = written;
         var file = new LawFile(CalendarText.PathOf(year), Encoding.UTF8.GetBytes(text));
-        await OneAtATime.WaitAsync(stop);
+        await OneAtATime.WaitAsync(ct);
         try
         {
             if (request.Provisional && law.Book.Calendar.Years.FirstOrDefault(each => each.Year == year) is { Provisional: false })
@@ -79,9 +79,9 @@ internal static class LoadCalendarYear
             var because = $"{year}年{(request.Provisional ? "暂定" : "")}工作日历载入";
             var moved = new List<MovedDeadline>();
             foreach (var kind in running)
-                moved.AddRange(await kind.Recount(book, because, stop));
+                moved.AddRange(await kind.Recount(book, because, ct));
             // The latest loading holds, so this one has to follow the others even if the clock was set back. The audit record has the clock's time.
-            var earlier = await db.Set<CalendarYearRow>().Where(row => row.Year == year).Select(row => row.LoadedAt).ToListAsync(stop);
+            var earlier = await db.Set<CalendarYearRow>().Where(row => row.Year == year).Select(row => row.LoadedAt).ToListAsync(ct);
             db.Add(
                 new CalendarYearRow
                 {
@@ -117,7 +117,7 @@ internal static class LoadCalendarYear
                     }
                 )
                 .Tell(new CalendarYearLoaded(year));
-            await db.Commit(act, stop);
+            await db.Commit(act, ct);
             // Scopes that begin from here on count with the new year; what was open has been counted above.
             law.Take(file);
             news.Tell(LoadedYears.Topic);

@@ -12,16 +12,16 @@ internal sealed class LoadedYears(HouseStore house, ILawInForce law, NodeNews ne
 
     private sealed record Loading(string Id, int Year, bool Provisional, string Text);
 
-    public async Task Take(CancellationToken stop)
+    public async Task Take(CancellationToken ct)
     {
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
             var published = law.Book.Calendar.Years.Where(year => !year.Provisional).Select(year => year.Year).ToHashSet();
             var rows = await house.Rows(
                 "SELECT id, year, provisional, text FROM matters_calendar_year_row ORDER BY loaded_at",
                 row => new Loading(row.GetString(0), row.GetInt32(1), row.GetBoolean(2), row.GetString(3)),
-                stop
+                ct
             );
             // The notice that came with the program takes the place of a year that was only estimated.
             var latest = rows.GroupBy(row => row.Year).Select(year => year.Last()).Where(row => !row.Provisional || !published.Contains(row.Year)).ToList();

@@ -21,18 +21,18 @@ internal static class ReadCalendar
         calendar.MapGet("/{year:int}", Year).Requires(Duty.SignedIn).WithSummary("一年的工作日历");
     }
 
-    private static async Task<Ok<List<YearView>>> Years(ILawInForce law, MattersDb db, CancellationToken stop)
+    private static async Task<Ok<List<YearView>>> Years(ILawInForce law, MattersDb db, CancellationToken ct)
     {
-        var loadings = await Loadings(db, null, stop);
+        var loadings = await Loadings(db, null, ct);
         return TypedResults.Ok(law.Book.Calendar.Years.Select(year => View(year, law, loadings)).ToList());
     }
 
-    private static async Task<Results<Ok<YearFile>, ProblemHttpResult>> Year(int year, ILawInForce law, MattersDb db, CancellationToken stop)
+    private static async Task<Results<Ok<YearFile>, ProblemHttpResult>> Year(int year, ILawInForce law, MattersDb db, CancellationToken ct)
     {
         var calendar = law.Book.Calendar;
         if (calendar.Years.FirstOrDefault(each => each.Year == year) is not { } found)
             return Problems.NotFound();
-        var view = View(found, law, await Loadings(db, year, stop));
+        var view = View(found, law, await Loadings(db, year, ct));
         return TypedResults.Ok(
             new YearFile(
                 view,
@@ -53,12 +53,12 @@ internal static class ReadCalendar
 
     private static IEnumerable<DateOnly> Days(int year) => Enumerable.Range(0, DateTime.IsLeapYear(year) ? 366 : 365).Select(new DateOnly(year, 1, 1).AddDays);
 
-    private static async Task<ILookup<int, CalendarYearRow>> Loadings(MattersDb db, int? year, CancellationToken stop) =>
+    private static async Task<ILookup<int, CalendarYearRow>> Loadings(MattersDb db, int? year, CancellationToken ct) =>
         (
             await db.Set<CalendarYearRow>()
                 .AsNoTracking()
                 .Where(row => year == null || row.Year == year)
                 .OrderByDescending(row => row.LoadedAt)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(row => row.Year);
 }

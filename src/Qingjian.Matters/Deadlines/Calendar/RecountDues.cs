@@ -8,7 +8,7 @@ internal sealed class RecountDues(IServiceProvider scope) : IHear<CalendarYearLo
 {
     private const string Title = "按工作日历重算办理期限";
 
-    public Task Hear(CalendarYearLoaded fact, CancellationToken stop) => Run(stop);
+    public Task Hear(CalendarYearLoaded fact, CancellationToken ct) => Run(ct);
 
-    public Task Run(CancellationToken stop) => CountedDues.Recount(scope, stop);
+    public Task Run(CancellationToken ct) => CountedDues.Recount(scope, ct);
 }

@@ -3,22 +3,22 @@ namespace Qingjian.Matters.Deadlines.Calendar;
 /// <summary>Works out again the deadlines that waited for a year which came with a new build or a new law file.</summary>
 internal static class RecountWaiting
 {
-    public static async Task Run(IServiceProvider services, CancellationToken stop)
+    public static async Task Run(IServiceProvider services, CancellationToken ct)
     {
         await using var scope = services.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         var law = services.GetRequiredService<ILawInForce>();
 
-        if (!await Waiting(db, stop))
+        if (!await Waiting(db, ct))
             return;
         var moved = new List<MovedDeadline>();
         foreach (var kind in scope.ServiceProvider.GetServices<IRunningDeadlines>())
-            moved.AddRange(await kind.RecountWaiting(law.Book, "工作日历更新", stop));
+            moved.AddRange(await kind.RecountWaiting(law.Book, "工作日历更新", ct));
         if (moved.Count > 0)
-            await db.Commit(new Act("calendar.recount", "calendar", "start", $"按已有的工作日历重算期限 {moved.Count} 项"), stop);
+            await db.Commit(new Act("calendar.recount", "calendar", "start", $"按已有的工作日历重算期限 {moved.Count} 项"), ct);
     }
 
-    private static async Task<bool> Waiting(MattersDb db, CancellationToken stop) =>
-        await db.Set<DeadlineInstance>().IgnoreQueryFilters().AnyAsync(clock => clock.DoneOn == null && (clock.Provisional || clock.DueOn == null), stop)
-        || await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.FilingDone == null && clue.CaseId == null && clue.FilingDue == null, stop);
+    private static async Task<bool> Waiting(MattersDb db, CancellationToken ct) =>
+        await db.Set<DeadlineInstance>().IgnoreQueryFilters().AnyAsync(clock => clock.DoneOn == null && (clock.Provisional || clock.DueOn == null), ct)
+        || await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.FilingDone == null && clue.CaseId == null && clue.FilingDue == null, ct);
 }

@@ -15,19 +15,19 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
     /// <param name="Faults">What has to be mended before it can be confirmed.</param>
     internal sealed record Brought(string Id, string Title, int Articles, IReadOnlyList<string> Faults);
 
-    public async Task<Results<Ok<Brought>, ProblemHttpResult>> OfFile(IFormFile file, CancellationToken stop)
+    public async Task<Results<Ok<Brought>, ProblemHttpResult>> OfFile(IFormFile file, CancellationToken ct)
     {
-        if (await area.NotForStatutes(stop) is { } beyond)
+        if (await area.NotForStatutes(ct) is { } beyond)
             return beyond.ToProblem();
         if (file.Length > StatuteFile.Largest)
             return StatuteFile.TooLarge.ToProblem();
         var bytes = new byte[file.Length];
         await using (var content = file.OpenReadStream())
-            await content.ReadExactlyAsync(bytes, stop);
+            await content.ReadExactlyAsync(bytes, ct);
         if (!StatuteFile.Read(bytes).Try(out var read, out var why))
             return why.ToProblem();
         using var original = new MemoryStream(bytes);
-        if (!(await files.Keep(original, file.FileName, db.Caller.DivisionCode, null, stop)).Try(out var kept, out why))
+        if (!(await files.Keep(original, file.FileName, db.Caller.DivisionCode, null, ct)).Try(out var kept, out why))
             return why.ToProblem();
         var head = StatuteHead.Of(read, kept.Name);
         var name = statutes.NameOf(head.Title);
@@ -53,13 +53,13 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
             whole && !head.Ends ? "最后几条里没有“自×年×月×日起施行”，文件可能不完整，请核对最后一条。" : null,
         ];
         text.Enter(read.Articles, db.Caller, db.Now).Remarks = [.. remarks.OfType<string>(), .. read.Remarks];
-        await desk.Commit(text, desk.Begin(text, "upload", $"导入{kept.Name}，共{text.ArticleCount}条", stop).Fixed(kept.Sha256));
+        await desk.Commit(text, desk.Begin(text, "upload", $"导入{kept.Name}，共{text.ArticleCount}条", ct).Fixed(kept.Sha256));
         return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
     }
 
-    public async Task<Results<Ok<Brought>, ProblemHttpResult>> OfPaste(Pasted ask, CancellationToken stop)
+    public async Task<Results<Ok<Brought>, ProblemHttpResult>> OfPaste(Pasted ask, CancellationToken ct)
     {
-        if ((await area.NotForStatutes(stop) ?? AskedFields.Fault(ask, db.Today) ?? DescribeStatute.Unfit(ask.FirstDay, null)) is { } why)
+        if ((await area.NotForStatutes(ct) ?? AskedFields.Fault(ask, db.Today) ?? DescribeStatute.Unfit(ask.FirstDay, null)) is { } why)
             return why.ToProblem();
         if (statutes.NameOf(ask.Law) is not { Length: > 0 } name)
             return Refusal.OfField("statute-name", "law", "请填写法规名称。").ToProblem();
@@ -77,7 +77,7 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
             LastDay = KnownDays(name).Find(each => each.First == day).Last,
             Remarks = read.Remarks,
         }.Enter(read.Articles, db.Caller, db.Now);
-        await desk.Commit(text, desk.Begin(text, "paste", $"录入{StatuteText.Some([.. read.Articles.Select(each => each.Label)])}", stop));
+        await desk.Commit(text, desk.Begin(text, "paste", $"录入{StatuteText.Some([.. read.Articles.Select(each => each.Label)])}", ct));
         return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
     }
 

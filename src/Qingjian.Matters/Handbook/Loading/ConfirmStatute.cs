@@ -22,7 +22,7 @@ internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : Sta
         var (corrects, name, day, whole) = (thing.CorrectsId, thing.Name, thing.FirstDay, thing.Whole);
         var before = await db.Set<StatuteText>()
             .Where(each => each.State == StatuteTextState.InUse && (each.Id == corrects || (whole && each.Name == name && each.FirstDay == day)))
-            .ToListAsync(work.Stop);
+            .ToListAsync(work.Cancellation);
         foreach (var old in before)
             if (await work.Along<StatuteText, Moves<StatuteText, Plain>, Plain>(old, new(old.Version)) is { } why)
                 return why;

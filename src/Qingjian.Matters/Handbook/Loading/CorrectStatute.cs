@@ -7,7 +7,7 @@ internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : Sta
     public override async Task<Refusal?> Not(StatuteText thing, Work work) =>
         await base.Not(thing, work)
         ?? (
-            await db.Set<StatuteText>().AnyAsync(each => each.CorrectsId == thing.Id && each.State == StatuteTextState.Drafted, work.Stop)
+            await db.Set<StatuteText>().AnyAsync(each => each.CorrectsId == thing.Id && each.State == StatuteTextState.Drafted, work.Cancellation)
                 ? Refusal.Of("statute-being-corrected", "已经有一份更正稿在等待核对。请在“导入记录”里接着修改那一份，或者先撤回它。")
                 : null
         );

@@ -18,13 +18,13 @@ internal sealed class LoadedStatutes(HouseStore house, Statutes statutes, NodeNe
         return Take(CancellationToken.None);
     }
 
-    public async Task Take(CancellationToken stop)
+    public async Task Take(CancellationToken ct)
     {
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
             const string inUse = "FROM matters_statute_text WHERE state = 'InUse' AND first_day IS NOT NULL AND article_count > 0 ORDER BY confirmed_at, id";
-            if ((await house.Rows($"SELECT id {inUse}", row => row.GetString(0), stop)).SequenceEqual(taken))
+            if ((await house.Rows($"SELECT id {inUse}", row => row.GetString(0), ct)).SequenceEqual(taken))
                 return;
             var texts = await house.Rows(
                 $"SELECT id, name, title, issuer, document, first_day, last_day, whole, article_count, file_name, articles {inUse}",
@@ -45,7 +45,7 @@ internal sealed class LoadedStatutes(HouseStore house, Statutes statutes, NodeNe
                     var (head, articles) = (text.AsStatute(DayOf(row.GetString(5))), row.GetString(10));
                     return (text.Id, Head: head, Articles: articles);
                 },
-                stop
+                ct
             );
             statutes.Take(texts.Select(each => each.Head with { Articles = Parsed(each.Articles) }));
             taken = texts.ConvertAll(each => each.Id);

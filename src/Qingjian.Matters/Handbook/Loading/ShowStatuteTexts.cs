@@ -76,16 +76,16 @@ internal static class ShowStatuteTexts
             text.Version
         );
 
-    public static async Task<Results<Ok<Preview>, ProblemHttpResult>> Read(string id, MattersDb db, Statutes statutes, Rulebook book, CancellationToken stop)
+    public static async Task<Results<Ok<Preview>, ProblemHttpResult>> Read(string id, MattersDb db, Statutes statutes, Rulebook book, CancellationToken ct)
     {
         var texts = db.Set<StatuteText>().AsNoTracking();
-        if (await texts.FirstOrDefaultAsync(each => each.Id == id, stop) is not { } text)
+        if (await texts.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } text)
             return Problems.NotFound();
         if (text.State != StatuteTextState.Drafted)
         {
             var waiting = texts.Where(each => each.CorrectsId == id && each.State == StatuteTextState.Drafted).OrderBy(each => each.Id);
             return TypedResults.Ok(
-                new Preview(text.Articles, [], text.Remarks, null, [], 0, [], await waiting.Select(each => each.Id).FirstOrDefaultAsync(stop))
+                new Preview(text.Articles, [], text.Remarks, null, [], 0, [], await waiting.Select(each => each.Id).FirstOrDefaultAsync(ct))
             );
         }
         var versions = statutes.Versions(text.Name).ToList();

@@ -14,8 +14,8 @@ internal static class StatuteTextLife
         .House<Moves<StatuteText, Plain>, Plain>("replace", "由新的文本替换", From(InUse).To(Replaced));
 
     /// <summary>A text holds for the whole installation, so only posts whose jurisdiction covers all of it bring one in or change it.</summary>
-    public static async Task<Refusal?> NotForStatutes(this IInstallationArea area, CancellationToken stop) =>
-        await area.NotCovered("法规文本启用后", "法制审核导入，再由这一级的另一名法制审核或者局领导核对", stop) is { } beyond
+    public static async Task<Refusal?> NotForStatutes(this IInstallationArea area, CancellationToken ct) =>
+        await area.NotCovered("法规文本启用后", "法制审核导入，再由这一级的另一名法制审核或者局领导核对", ct) is { } beyond
             ? Refusal.OfCaller("statute-beyond-area", beyond.Message)
             : null;
 }
@@ -23,7 +23,7 @@ internal static class StatuteTextLife
 /// <summary>An act on a text, by somebody whose jurisdiction is wide enough.</summary>
 internal abstract class StatuteAct<TAsk>(IInstallationArea area) : ActOn<StatuteText, TAsk>
 {
-    public override Task<Refusal?> Not(StatuteText thing, Work work) => area.NotForStatutes(work.Stop);
+    public override Task<Refusal?> Not(StatuteText thing, Work work) => area.NotForStatutes(work.Cancellation);
 }
 
 /// <summary>撤回: from now on nothing is quoted from it. Papers that were issued stay as they are.</summary>

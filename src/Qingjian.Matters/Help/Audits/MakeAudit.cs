@@ -21,9 +21,9 @@ internal static class MakeAudit
         MattersDb db,
         ISources sources,
         Rulebook book,
-        CancellationToken stop,
+        CancellationToken ct,
         string? enterpriseId = null
-    ) => await Firm(db, sources, enterpriseId, stop) is { } firm ? TypedResults.Ok(book.SelfChecksFor(firm.Industry, db.Today)) : NoFirm().ToProblem();
+    ) => await Firm(db, sources, enterpriseId, ct) is { } firm ? TypedResults.Ok(book.SelfChecksFor(firm.Industry, db.Today)) : NoFirm().ToProblem();
 
     private static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
         Request request,
@@ -31,10 +31,10 @@ internal static class MakeAudit
         Desk<SelfAudit> desk,
         ISources sources,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Firm(db, sources, request.EnterpriseId, stop) is not { } firm)
+        if (await Firm(db, sources, request.EnterpriseId, ct) is not { } firm)
             return NoFirm().ToProblem();
         var today = db.Today;
         if (book.SelfChecksFor(firm.Industry, today).FirstOrDefault(each => each.Id == request.FormId) is not { } form)
@@ -65,12 +65,12 @@ internal static class MakeAudit
             MadeAt = db.Now,
             State = problems.Count > 0 ? AuditState.Open : AuditState.Clean,
         };
-        await desk.Commit(audit, desk.Begin(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", stop));
+        await desk.Commit(audit, desk.Begin(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", ct));
         return TypedResults.Ok(new Made(audit.Id, audit.State, problems.Count));
     }
 
-    private static async Task<SourceEnterprise?> Firm(MattersDb db, ISources sources, string? named, CancellationToken stop) =>
-        db.Caller.SpeaksFor(named) is { } id ? await sources.Enterprise(id, stop) : null;
+    private static async Task<SourceEnterprise?> Firm(MattersDb db, ISources sources, string? named, CancellationToken ct) =>
+        db.Caller.SpeaksFor(named) is { } id ? await sources.Enterprise(id, ct) : null;
 
     private static Refusal NoFirm() => Refusal.OfField("audit-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再填自查表。");
 }

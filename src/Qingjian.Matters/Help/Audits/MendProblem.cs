@@ -16,7 +16,7 @@ internal sealed class MendProblem(FileStore files) : ActOn<SelfAudit, MendProble
         if (Typed.Text(ask.Mended) is not { Length: > 0 and <= 1000 } said)
             return Refusal.OfField("audit-mended", "mended", "请写明怎样整改的，1000字以内。");
         var attached = ask.FileIds.Distinct().ToList();
-        if ((await files.Find(attached, work.Stop)).Count != attached.Count)
+        if ((await files.Find(attached, work.Cancellation)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
         thing.Problems = [.. thing.Problems.Select(each => each == problem ? each with { Mended = said, MendedAt = work.Now, FileIds = attached } : each)];
         if (thing.Problems.All(each => each.Mended is not null))

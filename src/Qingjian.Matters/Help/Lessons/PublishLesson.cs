@@ -34,16 +34,16 @@ internal static class PublishLesson
         Desk<Lesson> desk,
         ISources sources,
         FileStore files,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         var attached = request.FileIds.Distinct().ToList();
-        if ((await files.Find(attached, stop)).Count != attached.Count)
+        if ((await files.Find(attached, ct)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再发布。").ToProblem();
-        var bearing = request.Label is { } label ? await db.Segments.Where(m => m.Name == label).Select(m => m.EnterpriseId).ToHashSetAsync(stop) : null;
-        var firms = (await sources.AllEnterprises(stop))
+        var bearing = request.Label is { } label ? await db.Segments.Where(m => m.Name == label).Select(m => m.EnterpriseId).ToHashSetAsync(ct) : null;
+        var firms = (await sources.AllEnterprises(ct))
             .Where(firm => firm.State == EnterpriseState.Operating && bearing?.Contains(firm.Id) != false)
             .Where(firm => request.Industries.Count == 0 || request.Industries.Any(code => firm.Industry.StartsWith(code, StringComparison.Ordinal)))
             .ToList();
@@ -70,7 +70,7 @@ internal static class PublishLesson
             PublishedAt = db.Now,
             DueAt = BeijingTime.EndOf(request.DueOn),
         });
-        var work = desk.Begin(lessons[0], "publish", "发布培训", stop);
+        var work = desk.Begin(lessons[0], "publish", "发布培训", ct);
         foreach (var lesson in lessons.Skip(1))
             work.Begins(lesson, "publish", "发布培训");
         foreach (var lesson in lessons)
@@ -92,12 +92,12 @@ internal static class PublishLesson
         MattersDb db,
         CallerContext caller,
         FileStore files,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Lesson>().AsNoTracking().FirstOrDefaultAsync(lesson => lesson.Id == id, stop) is not { } lesson || !lesson.FileIds.Contains(fileId))
+        if (await db.Set<Lesson>().AsNoTracking().FirstOrDefaultAsync(lesson => lesson.Id == id, ct) is not { } lesson || !lesson.FileIds.Contains(fileId))
             return Problems.NotFound();
         caller.Current = Caller.System;
-        return await files.Find([fileId], stop) is [var file] ? TypedResults.File(files.Open(file), file.Type, file.Name) : Problems.NotFound();
+        return await files.Find([fileId], ct) is [var file] ? TypedResults.File(files.Open(file), file.Type, file.Name) : Problems.NotFound();
     }
 }

@@ -26,12 +26,12 @@ internal static class AskForHelp
         Desk<HelpRequest> desk,
         ISources sources,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
-        if (db.Caller.SpeaksFor(request.EnterpriseId) is not { } id || await sources.Enterprise(id, stop) is not { } firm)
+        if (db.Caller.SpeaksFor(request.EnterpriseId) is not { } id || await sources.Enterprise(id, ct) is not { } firm)
             return Refusal.OfField("help-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再提出咨询。").ToProblem();
         var help = new HelpRequest
         {
@@ -46,7 +46,7 @@ internal static class AskForHelp
             AskedAt = db.Now,
         };
         SetDue(help, book);
-        await desk.Commit(help, desk.Begin(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", stop));
+        await desk.Commit(help, desk.Begin(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", ct));
         return TypedResults.Ok(new Begun(help.Id, help.DueAt));
     }
 }

@@ -20,18 +20,18 @@ internal sealed class LiftAlert : ActOn<AlertMode, Reasoned>
 [StoredName("TasksFollowAlert", Title = "战时解除或者更正后调整任务")]
 internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert begin, AlertClock clock, Desk<FieldTask> desk) : IHear<AlertChanged>
 {
-    public async Task Hear(AlertChanged fact, CancellationToken stop)
+    public async Task Hear(AlertChanged fact, CancellationToken ct)
     {
         var calm = new List<FieldTask>();
-        foreach (var task in await AlertedTasks.Among(db.Tasks.EvenWithheld(), db, fact).ToListAsync(stop))
-            if (!await alerts.Holds(task.Division, task.EnterpriseId, task.Element, stop))
+        foreach (var task in await AlertedTasks.Among(db.Tasks.EvenWithheld(), db, fact).ToListAsync(ct))
+            if (!await alerts.Holds(task.Division, task.EnterpriseId, task.Element, ct))
                 calm.Add(task);
         foreach (var task in calm)
         {
             clock.Turn(task, alert: false, db.Now);
-            await desk.Commit(task, desk.BeginChange(task, "calm", $"战时解除（{fact.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", stop));
+            await desk.Commit(task, desk.BeginChange(task, "calm", $"战时解除（{fact.Title}）：优先级恢复为{task.Priority.InChinese()}，恢复平时时限", ct));
         }
-        await begin.Hurry(fact.Title, stop);
+        await begin.Hurry(fact.Title, ct);
     }
 }
 
@@ -86,22 +86,22 @@ internal static class AlertedTasks
                 var (alert, label) = (slip.Thing, slip.Thing.Label);
                 if (alert.State != AlertState.On || !slip.Changed(nameof(AlertMode.Element), nameof(AlertMode.Label)))
                     return null;
-                if (label is not null && !await slip.Get<MattersDb>().Segments.AnyAsync(each => each.Name == label, slip.Work.Stop))
+                if (label is not null && !await slip.Get<MattersDb>().Segments.AnyAsync(each => each.Name == label, slip.Work.Cancellation))
                     return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。");
                 slip.Work.Tell(new AlertChanged(alert.Title, alert.Division, slip.Was(each => each.Element), slip.Was(each => each.Label)));
                 slip.Follows("在办任务", "不再涉及的恢复平时的优先级和时限，新涉及的转入战时");
                 return null;
             });
 
-    private static async Task<Results<Ok<Found>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Found>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<AlertMode>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } alert)
+        if (await db.Set<AlertMode>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } alert)
             return Problems.NotFound();
         if (alert.State != AlertState.On)
             return TypedResults.Ok(new Found(0, []));
         var tasks = Among(db.Tasks.AsNoTracking(), db, new(alert.Title, alert.Division, alert.Element, alert.Label));
-        var first = await tasks.OrderBy(task => task.StepDue == null).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(Most).ToListAsync(stop);
+        var first = await tasks.OrderBy(task => task.StepDue == null).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(Most).ToListAsync(ct);
         var rows = first.ConvertAll(t => new Row(t.Id, t.Number, t.Target, t.State, t.Priority, t.Priority.Raised(t.Alert), t.StepDue));
-        return TypedResults.Ok(new Found(await tasks.CountAsync(stop), rows));
+        return TypedResults.Ok(new Found(await tasks.CountAsync(ct), rows));
     }
 }

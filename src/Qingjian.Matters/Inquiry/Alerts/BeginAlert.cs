@@ -27,12 +27,12 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertM
 
     public static void Map(RouteGroupBuilder alerts) => alerts.MapPost("/", Handle).Requires(Duty.TriageClues).WithSummary("进入战时");
 
-    private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, BeginAlert begin, CancellationToken stop)
+    private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, BeginAlert begin, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         var label = Typed.Text(request.Label) is { Length: > 0 } typed ? typed : null;
-        if (label is not null && !await db.Segments.AnyAsync(each => each.Name == label, stop))
+        if (label is not null && !await db.Segments.AnyAsync(each => each.Name == label, ct))
             return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。").ToProblem();
         var alert = new AlertMode
         {
@@ -44,27 +44,27 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertM
             BegunBy = db.Caller.Name,
             BegunAt = db.Now,
         };
-        return TypedResults.Ok(new Begun(alert.Id, await begin.Enter(alert, stop)));
+        return TypedResults.Ok(new Begun(alert.Id, await begin.Enter(alert, ct)));
     }
 
     /// <returns>How many open tasks it shortened.</returns>
-    public async Task<int> Enter(AlertMode alert, CancellationToken stop)
+    public async Task<int> Enter(AlertMode alert, CancellationToken ct)
     {
-        await desk.Commit(alert, desk.Begin(alert, "begin", "进入战时", stop));
-        return await Hurry(alert.Title, stop);
+        await desk.Commit(alert, desk.Begin(alert, "begin", "进入战时", ct));
+        return await Hurry(alert.Title, ct);
     }
 
     /// <summary>Puts every open task on alert that one in force is about.</summary>
-    public async Task<int> Hurry(string title, CancellationToken stop)
+    public async Task<int> Hurry(string title, CancellationToken ct)
     {
         // Planned visits are shortened too, whether or not he who begins it knows of them.
         var all = db.Tasks.EvenWithheld();
-        var open = await all.AsNoTracking().Where(task => !task.Alert && !TaskLife.Ended.Contains(task.State)).ToListAsync(stop);
+        var open = await all.AsNoTracking().Where(task => !task.Alert && !TaskLife.Ended.Contains(task.State)).ToListAsync(ct);
         var meant = new List<string>();
         foreach (var task in open)
-            if (await alerts.Holds(task.Division, task.EnterpriseId, task.Element, stop))
+            if (await alerts.Holds(task.Division, task.EnterpriseId, task.Element, ct))
                 meant.Add(task.Id);
-        return await tasks.Each<HurryTask, HurryTask.For>(all, meant, _ => new(title), stop);
+        return await tasks.Each<HurryTask, HurryTask.For>(all, meant, _ => new(title), ct);
     }
 }
 
@@ -73,21 +73,21 @@ internal sealed class AlertsInForce(MattersDb db)
 {
     private List<(AlertMode Alert, HashSet<string>? Firms)>? all;
 
-    public async Task<bool> Holds(string division, string? enterpriseId, string element, CancellationToken stop) =>
-        (all ??= await Read(stop)).Exists(each =>
+    public async Task<bool> Holds(string division, string? enterpriseId, string element, CancellationToken ct) =>
+        (all ??= await Read(ct)).Exists(each =>
             division.StartsWith(DivisionScope.Prefix(each.Alert.Division), StringComparison.Ordinal)
             && (each.Alert.Element is null || each.Alert.Element == element)
             && (each.Firms is null || (enterpriseId is not null && each.Firms.Contains(enterpriseId)))
         );
 
-    private async Task<List<(AlertMode, HashSet<string>?)>> Read(CancellationToken stop)
+    private async Task<List<(AlertMode, HashSet<string>?)>> Read(CancellationToken ct)
     {
         var found = new List<(AlertMode, HashSet<string>?)>();
-        foreach (var alert in await db.Set<AlertMode>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == AlertState.On).ToListAsync(stop))
+        foreach (var alert in await db.Set<AlertMode>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == AlertState.On).ToListAsync(ct))
             found.Add(
                 (
                     alert,
-                    alert.Label is { } label ? await db.Segments.Where(each => each.Name == label).Select(each => each.EnterpriseId).ToHashSetAsync(stop) : null
+                    alert.Label is { } label ? await db.Segments.Where(each => each.Name == label).Select(each => each.EnterpriseId).ToHashSetAsync(ct) : null
                 )
             );
         return found;

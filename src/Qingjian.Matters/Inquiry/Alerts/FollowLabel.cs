@@ -4,12 +4,12 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 [StoredName("AlertsFollowLabel", Title = "战时的标签随之改名")]
 internal sealed class FollowLabel(MattersDb db, Desk<AlertMode> desk) : IHear<LabelRenamed>
 {
-    public async Task Hear(LabelRenamed fact, CancellationToken stop)
+    public async Task Hear(LabelRenamed fact, CancellationToken ct)
     {
-        foreach (var alert in await db.Set<AlertMode>().Where(each => each.State == AlertState.On && each.Label == fact.From).ToListAsync(stop))
+        foreach (var alert in await db.Set<AlertMode>().Where(each => each.State == AlertState.On && each.Label == fact.From).ToListAsync(ct))
         {
             alert.Label = fact.To;
-            await desk.Commit(alert, desk.BeginChange(alert, "rename-label", $"标签“{fact.From}”改名为“{fact.To}”", stop));
+            await desk.Commit(alert, desk.BeginChange(alert, "rename-label", $"标签“{fact.From}”改名为“{fact.To}”", ct));
         }
     }
 }

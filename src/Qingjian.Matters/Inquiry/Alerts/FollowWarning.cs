@@ -4,9 +4,9 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 [StoredName("AlertsFollowWarning", Title = "随重污染天气预警进入、解除战时")]
 internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Desk<AlertMode> desk) : IHear<PollutionWarningChanged>
 {
-    public async Task Hear(PollutionWarningChanged fact, CancellationToken stop)
+    public async Task Hear(PollutionWarningChanged fact, CancellationToken ct)
     {
-        var alert = await db.Set<AlertMode>().FirstOrDefaultAsync(each => each.EpisodeId == fact.EpisodeId, stop);
+        var alert = await db.Set<AlertMode>().FirstOrDefaultAsync(each => each.EpisodeId == fact.EpisodeId, ct);
         if (alert is null && !fact.Over)
             await begin.Enter(
                 new()
@@ -19,9 +19,9 @@ internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Desk<AlertMo
                     BegunBy = fact.ByName,
                     BegunAt = db.Now,
                 },
-                stop
+                ct
             );
         else if (alert is { State: AlertState.On } && fact.Over)
-            await desk.Take<LiftAlert, Reasoned>(alert, new(alert.Version, fact.Why), stop);
+            await desk.Take<LiftAlert, Reasoned>(alert, new(alert.Version, fact.Why), ct);
     }
 }

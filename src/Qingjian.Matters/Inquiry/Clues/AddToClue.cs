@@ -22,7 +22,7 @@ internal sealed class AddToClue(MattersDb db) : ActOn<Clue, AddToClue.Further>
             return null;
         var line = Added + ask.Matter;
         thing.Content += line;
-        if (await db.Tasks.IgnoreQueryFilters().FirstOrDefaultAsync(task => task.Id == thing.TaskId, work.Stop) is { } sent)
+        if (await db.Tasks.IgnoreQueryFilters().FirstOrDefaultAsync(task => task.Id == thing.TaskId, work.Cancellation) is { } sent)
             sent.Facts += line;
         return null;
     }

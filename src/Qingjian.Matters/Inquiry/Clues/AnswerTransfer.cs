@@ -10,8 +10,8 @@ internal sealed record TransferAnswered(string ClueId, string Outcome);
 [StoredName("AnswerTransfer", Title = "向移送单位反馈办理结果")]
 internal sealed class AnswerTransfer(Desk<Clue> desk) : IHear<TransferAnswered>
 {
-    public Task Hear(TransferAnswered fact, CancellationToken stop) =>
-        desk.Each<OutcomeOfClue, OutcomeOfClue.Request>([fact.ClueId], clue => new(clue.Version, fact.Outcome), stop);
+    public Task Hear(TransferAnswered fact, CancellationToken ct) =>
+        desk.Each<OutcomeOfClue, OutcomeOfClue.Request>([fact.ClueId], clue => new(clue.Version, fact.Outcome), ct);
 }
 
 /// <summary>How an act that decides on a clue tells whoever handed it over.</summary>

@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class CloseOrderOfMatter(IOrders orders) : IHear<MatterEnded>
 {
     // A refusal is no fault: an order that was never upheld (or is closed already) stands where Monitoring put it.
-    public Task Hear(MatterEnded fact, CancellationToken stop) => orders.CloseOrder(fact.OrderId, fact.Result, fact.Path, fact.Established, stop);
+    public Task Hear(MatterEnded fact, CancellationToken ct) => orders.CloseOrder(fact.OrderId, fact.Result, fact.Path, fact.Established, ct);
 }
 
 /// <summary>The sentence with which the order of a clue is closed.</summary>

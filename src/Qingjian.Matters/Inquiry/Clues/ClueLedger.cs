@@ -14,7 +14,7 @@ internal static class ClueLedger
 
     public static void Map(RouteGroupBuilder clues) => clues.MapGet("/ledger", Handle).Requires(Duty.ReadClues).WithSummary("线索台账");
 
-    private static async Task<Ok<List<Row>>> Handle([AsParameters] ListQuery query, MattersDb db, InquiryLaw law, CancellationToken stop)
+    private static async Task<Ok<List<Row>>> Handle([AsParameters] ListQuery query, MattersDb db, InquiryLaw law, CancellationToken ct)
     {
         var clues = db.Clues.AsNoTracking().In(query.Division).Between(query, clue => clue.RegisteredAt);
         var counts = await Count(clues);
@@ -46,7 +46,7 @@ internal static class ClueLedger
                     clue.State,
                 })
                 .Select(of => new Counted(of.Key.SourceCode, of.Key.SourceSubcode, of.Key.State, of.Count()))
-                .ToListAsync(stop);
+                .ToListAsync(ct);
 
         static int Sum(IEnumerable<Counted> of, params ClueState[] states) => of.Where(each => states.Contains(each.State)).Sum(each => each.Count);
     }

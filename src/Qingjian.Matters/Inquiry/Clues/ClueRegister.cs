@@ -10,7 +10,7 @@ internal sealed class ClueRegister(MattersDb db, InquiryLaw law, FilingClock fil
     public async Task Make(Clue clue, string handling, Work work)
     {
         // A clue that came back to the review, from a dismissed task or a dispute, has its paper; the time line keeps the later opinion.
-        if (await db.Set<Paper>().IgnoreQueryFilters().AnyAsync(paper => paper.OwnerId == clue.Id && paper.Number == clue.Number, work.Stop))
+        if (await db.Set<Paper>().IgnoreQueryFilters().AnyAsync(paper => paper.OwnerId == clue.Id && paper.Number == clue.Number, work.Cancellation))
             return;
         var source = law.Sources(BeijingTime.DayOf(clue.RegisteredAt)).Words(clue.SourceCode, clue.SourceSubcode);
         // A day of a provisional calendar year is never printed.

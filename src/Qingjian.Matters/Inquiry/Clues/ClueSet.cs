@@ -28,7 +28,7 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var words = law.Sources(db.Today);
         return db
@@ -61,7 +61,7 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IStoredDataset
                 {
                     EnterpriseId = clue.EnterpriseId,
                 },
-                stop
+                ct
             );
     }
 }

@@ -49,17 +49,17 @@ internal sealed class CluesForPartner(
         Typed.NameKey(book.Find(clue.TransferredTo, clue.Division)?.Name ?? clue.TransferredTo ?? "")
         == Typed.NameKey(book.Find(partner.Name, clue.Division)?.Name ?? partner.Name);
 
-    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken ct)
     {
         var (book, head, clues) = (
-            await units.Book(stop),
+            await units.Book(ct),
             KeyOf(partner, ""),
             db.Clues.AsNoTracking().OrderBy(clue => clue.RegisteredAt).ThenBy(clue => clue.Id)
         );
-        var handed = await clues.Where(clue => clue.State == ClueState.Transferred && clue.TransferReceivedOn == null).ToListAsync(stop);
+        var handed = await clues.Where(clue => clue.State == ClueState.Transferred && clue.TransferReceivedOn == null).ToListAsync(ct);
         foreach (var clue in handed.Where(clue => WentTo(partner, clue, book)))
-            yield return await Hand(clue, stop);
-        foreach (var clue in await clues.Where(clue => clue.ParcelKey != null && clue.ParcelKey.StartsWith(head)).ToListAsync(stop))
+            yield return await Hand(clue, ct);
+        foreach (var clue in await clues.Where(clue => clue.ParcelKey != null && clue.ParcelKey.StartsWith(head)).ToListAsync(ct))
             yield return Row(
                 clue,
                 new()
@@ -67,16 +67,16 @@ internal sealed class CluesForPartner(
                     [Kind] = Answered,
                     [Theirs] = clue.ParcelKey![head.Length..],
                     [Received] = clue.SentReceivedOn,
-                    [Outcome] = await OutcomeOf(clue, stop),
+                    [Outcome] = await OutcomeOf(clue, ct),
                 },
                 null
             );
     }
 
-    private async Task<MatterFields> Hand(Clue clue, CancellationToken stop)
+    private async Task<MatterFields> Hand(Clue clue, CancellationToken ct)
     {
         var (leaving, staying, room) = (new List<StoredFile>(), clue.FileIds.Count, (long)IPartnerRows.MostAttached);
-        foreach (var file in clue.SourceCode == InformantMasks.FromPublic ? [] : await files.Unsealed(clue.FileIds, stop))
+        foreach (var file in clue.SourceCode == InformantMasks.FromPublic ? [] : await files.Unsealed(clue.FileIds, ct))
             if (file.Size <= room)
             {
                 leaving.Add(file);
@@ -87,16 +87,16 @@ internal sealed class CluesForPartner(
             new()
             {
                 [Kind] = Handed,
-                [Letter] = (await db.Papers(clue.Id, stop)).LastOrDefault(paper => paper.Code == "CLUEMOVE")?.Number,
-                [Code] = clue.EnterpriseId is { } firm ? (await sources.Enterprise(firm, stop))?.CreditCode : null,
+                [Letter] = (await db.Papers(clue.Id, ct)).LastOrDefault(paper => paper.Code == "CLUEMOVE")?.Number,
+                [Code] = clue.EnterpriseId is { } firm ? (await sources.Enterprise(firm, ct))?.CreditCode : null,
                 [Place] = clue.Place,
                 [Longitude] = clue.Longitude,
                 [Latitude] = clue.Latitude,
                 [Element] = law.Sources(db.Today).Element(clue.Element),
                 [Found] = BeijingTime.DayOf(clue.FoundAt),
                 [Content] = clue.Content,
-                [Findings] = await informants.Without(clue, clue.Findings, stop),
-                [Reason] = await informants.Without(clue, clue.Opinion, stop),
+                [Findings] = await informants.Without(clue, clue.Findings, ct),
+                [Reason] = await informants.Without(clue, clue.Opinion, ct),
                 [Due] = clue.TransferOutcomeBy,
                 [Attached] = string.Join('、', leaving.Select(file => file.Name).Concat(staying > 0 ? [$"另有{staying}个过大或者涉及举报人，没有附上"] : [])),
             },
@@ -104,9 +104,9 @@ internal sealed class CluesForPartner(
         );
     }
 
-    private async Task<string> OutcomeOf(Clue clue, CancellationToken stop)
+    private async Task<string> OutcomeOf(Clue clue, CancellationToken ct)
     {
-        string?[] said = [clue.FilingDone is null ? null : $"线索{clue.Number}{clue.State.InChinese()}", await informants.Without(clue, clue.Reply, stop)];
+        string?[] said = [clue.FilingDone is null ? null : $"线索{clue.Number}{clue.State.InChinese()}", await informants.Without(clue, clue.Reply, ct)];
         return string.Join('：', said.OfType<string>());
     }
 

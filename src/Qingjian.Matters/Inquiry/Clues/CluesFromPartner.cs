@@ -20,20 +20,20 @@ internal sealed class CluesFromPartner(
 {
     public IReportable For(Partner partner) => new CluesForPartner(partner, db, sources, units, law, informantFiles, informants);
 
-    public async Task<TakenRow> Taken(PartnerRow row, CancellationToken stop) =>
-        await Meant(row, stop) is { } clue ? new($"/clues/{clue.Id}", null)
+    public async Task<TakenRow> Taken(PartnerRow row, CancellationToken ct) =>
+        await Meant(row, ct) is { } clue ? new($"/clues/{clue.Id}", null)
         : Cell(row, Kind) == Handed ? new(null, null)
         : new(null, $"没有找到移送给{row.From.Name}的线索{Cell(row, Theirs)}，它可能已经改送别的单位。");
 
-    public async Task Hear(PartnerRow fact, CancellationToken stop)
+    public async Task Hear(PartnerRow fact, CancellationToken ct)
     {
-        var clue = await Meant(fact, stop);
+        var clue = await Meant(fact, ct);
         if (Cell(fact, Kind) == Handed)
         {
             var work = clue is null
-                ? desk.Begin(clue = await Make(fact, stop), "register", $"收到{fact.From.Name}用交换包移送的线索{Cell(fact, Number)}", stop)
-                : desk.BeginChange(clue, "sent-again", $"{fact.From.Name}重新发来这条线索，请核对有没有更正", stop);
-            foreach (var file in await files.FindNamed(fact.FileIds, stop))
+                ? desk.Begin(clue = await Make(fact, ct), "register", $"收到{fact.From.Name}用交换包移送的线索{Cell(fact, Number)}", ct)
+                : desk.BeginChange(clue, "sent-again", $"{fact.From.Name}重新发来这条线索，请核对有没有更正", ct);
+            foreach (var file in await files.FindNamed(fact.FileIds, ct))
                 work.Act.TakeIn(file.Id, file.Sha256, file.Size);
             string[] told =
                 db.Entry(clue).State == EntityState.Added ? [Found, Reason, CluesForPartner.Findings, Attached] : [Target, Place, Content, Reason, Attached];
@@ -41,24 +41,24 @@ internal sealed class CluesFromPartner(
             await desk.Commit(clue, work.Because(string.Join('\n', said)));
         }
         else if (clue is not null && new HearFromPartner.Told(DayOf(fact, Received) ?? db.Today, Cell(fact, Outcome)) is var told && told.IsNewTo(clue))
-            await desk.Take<HearFromPartner, HearFromPartner.Told>(clue, told, stop);
+            await desk.Take<HearFromPartner, HearFromPartner.Told>(clue, told, ct);
     }
 
-    private async Task<Clue?> Meant(PartnerRow row, CancellationToken stop)
+    private async Task<Clue?> Meant(PartnerRow row, CancellationToken ct)
     {
         var (area, key, number) = (DivisionScope.Prefix(row.Division), KeyOf(row.From, Cell(row, Number)), Cell(row, Theirs));
         var clues = db.Clues.IgnoreQueryFilters().Where(clue => clue.Division.StartsWith(area));
         if (Cell(row, Kind) == Handed)
-            return await clues.FirstOrDefaultAsync(clue => clue.ParcelKey == key, stop);
-        var handed = await clues.FirstOrDefaultAsync(clue => clue.Number == number && clue.State == ClueState.Transferred, stop);
-        return handed is not null && WentTo(row.From, handed, await units.Book(stop)) ? handed : null;
+            return await clues.FirstOrDefaultAsync(clue => clue.ParcelKey == key, ct);
+        var handed = await clues.FirstOrDefaultAsync(clue => clue.Number == number && clue.State == ClueState.Transferred, ct);
+        return handed is not null && WentTo(row.From, handed, await units.Book(ct)) ? handed : null;
     }
 
     // For this bureau the time to file runs from the day on which it learns of the matter.
-    private async Task<Clue> Make(PartnerRow row, CancellationToken stop)
+    private async Task<Clue> Make(PartnerRow row, CancellationToken ct)
     {
         var (area, code, name) = (DivisionScope.Prefix(row.Division), Cell(row, Code), Typed.NameKey(Cell(row, Target)));
-        var named = (await sources.AllEnterprises(stop))
+        var named = (await sources.AllEnterprises(ct))
             .Where(each => each.Division.StartsWith(area, StringComparison.Ordinal) && Typed.NameKey(each.Name) == name)
             .Where(each => code.Length == 0 || each.CreditCode is null || each.CreditCode == code)
             .ToList();
@@ -78,7 +78,7 @@ internal sealed class CluesFromPartner(
                 Content = Cell(row, Content),
                 FileIds = row.FileIds,
             },
-            stop
+            ct
         );
         (clue.ParcelKey, clue.SentBy, clue.SentNumber) = (KeyOf(row.From, Cell(row, Number)), row.From.Name, Typed.Optional(Cell(row, Letter)));
         var usual = law.Steps(db.Today).Body.TransferOutcomeDays is { } days ? db.Today.AddDays(days) : (DateOnly?)null;

@@ -7,7 +7,7 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
 
     public Duty Duty => Duty.ReadOwnReports;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
+    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {
         var open = await db
             .Clues.AsNoTracking()
@@ -26,7 +26,7 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
                 c.Latitude,
                 c.Division,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. open.Select(c => new MapMark(

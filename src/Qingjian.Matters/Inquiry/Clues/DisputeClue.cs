@@ -37,7 +37,7 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
         var above =
             named.Length > 0 || area.Length <= 2
                 ? null
-                : await officers.OrganisationFor(area[..Math.Min(4, area.Length - 2)].PadRight(6, '0'), OrganisationKind.Bureau, work.Stop);
+                : await officers.OrganisationFor(area[..Math.Min(4, area.Length - 2)].PadRight(6, '0'), OrganisationKind.Bureau, work.Cancellation);
         if (above is null && named.Length == 0)
             return Refusal.OfField("dispute-arbiter", "arbiter", "本系统中没有上一级机关，请写明报请哪个机关指定。");
         thing.Dispute = new(ask.With.Trim(), above?.Name ?? named, above?.Division, work.Now);

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal static class Doubles
 {
     /// <summary>Those at the same enterprise; without one, those of the same element, county and place or target. The oldest first, at most 20.</summary>
-    public static Task<List<Clue>> DoublesOf(this MattersDb db, Clue clue, CancellationToken stop)
+    public static Task<List<Clue>> DoublesOf(this MattersDb db, Clue clue, CancellationToken ct)
     {
         var open = db.Clues.Where(c =>
             c.Id != clue.Id && c.CaseId == null && (c.State == ClueState.Registered || c.State == ClueState.Verified || c.State == ClueState.Inspecting)
@@ -14,21 +14,21 @@ internal static class Doubles
             : open.Where(c =>
                 c.EnterpriseId == null && c.Division == clue.Division && c.Element == clue.Element && (c.Place == clue.Place || c.Target == clue.Target)
             );
-        return same.OrderBy(c => c.RegisteredAt).Take(20).ToListAsync(stop);
+        return same.OrderBy(c => c.RegisteredAt).Take(20).ToListAsync(ct);
     }
 
     /// <summary>Those that were verified as the same matter and borne out by the same visit, and that no case has taken. The oldest first.</summary>
-    public static Task<List<Clue>> ConfirmedWith(this MattersDb db, Clue clue, CancellationToken stop) => db.SameMatter(clue, [ClueState.Confirmed], stop);
+    public static Task<List<Clue>> ConfirmedWith(this MattersDb db, Clue clue, CancellationToken ct) => db.SameMatter(clue, [ClueState.Confirmed], ct);
 
     /// <summary>The same while the visit may still be under way.</summary>
-    public static Task<List<Clue>> VisitedWith(this MattersDb db, Clue clue, CancellationToken stop) =>
-        db.SameMatter(clue, [ClueState.Inspecting, ClueState.Confirmed], stop);
+    public static Task<List<Clue>> VisitedWith(this MattersDb db, Clue clue, CancellationToken ct) =>
+        db.SameMatter(clue, [ClueState.Inspecting, ClueState.Confirmed], ct);
 
-    private static Task<List<Clue>> SameMatter(this MattersDb db, Clue clue, ClueState[] states, CancellationToken stop) =>
+    private static Task<List<Clue>> SameMatter(this MattersDb db, Clue clue, ClueState[] states, CancellationToken ct) =>
         db
             .Clues.Where(c => c.Id != clue.Id && c.CaseId == null && states.Contains(c.State))
             .Where(c => c.TaskId != null && c.TaskId == clue.TaskId && c.ThreadId == clue.ThreadId)
             .Where(c => c.Element == clue.Element && c.OutletId == clue.OutletId && c.FactorCode == clue.FactorCode)
             .OrderBy(c => c.RegisteredAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 }

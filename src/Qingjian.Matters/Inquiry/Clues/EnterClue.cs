@@ -12,48 +12,48 @@ internal sealed class EnterClue(
     Desk<Clue> desk
 )
 {
-    public async Task<Clue> Enter(NewClue what, CancellationToken stop) => await Keep(await Make(what, stop), stop);
+    public async Task<Clue> Enter(NewClue what, CancellationToken ct) => await Keep(await Make(what, ct), ct);
 
     /// <summary>Commits a clue that <see cref="Make"/> gave.</summary>
-    public async Task<Clue> Keep(Clue clue, CancellationToken stop)
+    public async Task<Clue> Keep(Clue clue, CancellationToken ct)
     {
         db.Clues.Add(clue);
         var words = law.Sources(clue.FilingFrom).Words(clue.SourceCode, clue.SourceSubcode);
         var joins = clue.ThreadId == clue.Id ? "" : "；并入同一排放口的线索串";
-        var work = desk.Begin(clue, "register", $"登记线索，来源：{words}{joins}", stop);
-        foreach (var file in await files.Find(clue.FileIds, stop))
+        var work = desk.Begin(clue, "register", $"登记线索，来源：{words}{joins}", ct);
+        foreach (var file in await files.Find(clue.FileIds, ct))
             work.Act.Enter("evidence.add", file.Sha256, file.Size);
         await desk.Commit(clue, work);
         return clue;
     }
 
     /// <summary>The clue with number, thread and filing clock, for an act in which it begins.</summary>
-    public async Task<Clue> Make(NewClue what, CancellationToken stop)
+    public async Task<Clue> Make(NewClue what, CancellationToken ct)
     {
         var now = db.Now;
-        var bureau = await officers.OrganisationFor(what.Division, OrganisationKind.Bureau, stop);
+        var bureau = await officers.OrganisationFor(what.Division, OrganisationKind.Bureau, ct);
         var foundOn = BeijingTime.DayOf(what.FoundAt);
         var filing = clock.Start(foundOn);
         var id = NewId.Make();
         var byGridWorker = what.PatrolId is not null || db.Caller.Role == Role.GridWorker || what is { By: not null, SourceSubcode: "grid" };
-        if (await masks.OfClue(what, byGridWorker, stop) is { } mask)
+        if (await masks.OfClue(what, byGridWorker, ct) is { } mask)
             what = what with
             {
                 Content = db.Seal(id, "事项", what.Content, mask),
                 Place = db.Seal(id, "地点", what.Place, mask),
                 Target = what.EnterpriseId is null ? db.Seal(id, "对象", what.Target, mask) : what.Target,
             };
-        var thread = await ThreadOf(what.OutletId, stop) ?? id;
+        var thread = await ThreadOf(what.OutletId, ct) ?? id;
 
         var rule = law.Priorities(BeijingTime.DayOf(now));
-        var weights = await Weigh(what, rule, stop);
+        var weights = await Weigh(what, rule, ct);
         var points = weights.Sum(each => each.Points);
         var series = bureau?.Division ?? what.Division;
         var year = BeijingTime.DayOf(now).Year;
         return new Clue
         {
             Id = id,
-            Number = await db.NextWrittenNumber<Clue>($"{bureau?.DocumentPrefix ?? series}线索", "clue", series, year, stop),
+            Number = await db.NextWrittenNumber<Clue>($"{bureau?.DocumentPrefix ?? series}线索", "clue", series, year, ct),
             ThreadId = thread,
             SourceCode = what.SourceCode,
             SourceSubcode = what.SourceSubcode,
@@ -96,19 +96,19 @@ internal sealed class EnterClue(
         };
     }
 
-    private async Task<IReadOnlyList<Weight>> Weigh(NewClue what, PriorityRule rule, CancellationToken stop)
+    private async Task<IReadOnlyList<Weight>> Weigh(NewClue what, PriorityRule rule, CancellationToken ct)
     {
         var (words, since) = (law.Sources(db.Today), db.Now.AddDays(-rule.RepeatDays));
         if (what.EnterpriseId is not { } firm)
             return rule.Weigh(what, words, false, 0);
         var earlier = await db
             .Clues.EvenWithheld()
-            .CountAsync(c => c.EnterpriseId == firm && c.RegisteredAt >= since && c.State != ClueState.Dismissed && c.State != ClueState.Unfounded, stop);
-        return rule.Weigh(what, words, await sources.IsKeyUnit(firm, stop), earlier);
+            .CountAsync(c => c.EnterpriseId == firm && c.RegisteredAt >= since && c.State != ClueState.Dismissed && c.State != ClueState.Unfounded, ct);
+        return rule.Weigh(what, words, await sources.IsKeyUnit(firm, ct), earlier);
     }
 
     // Clues on one outlet that are open together belong to one matter.
-    private async Task<string?> ThreadOf(string? outletId, CancellationToken stop) =>
+    private async Task<string?> ThreadOf(string? outletId, CancellationToken ct) =>
         outletId is null
             ? null
             : await db
@@ -116,5 +116,5 @@ internal sealed class EnterClue(
                 .Where(c => c.OutletId == outletId && ClueLife.Open.Contains(c.State))
                 .OrderBy(c => c.RegisteredAt)
                 .Select(c => c.ThreadId)
-                .FirstOrDefaultAsync(stop);
+                .FirstOrDefaultAsync(ct);
 }

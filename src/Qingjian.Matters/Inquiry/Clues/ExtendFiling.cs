@@ -23,6 +23,6 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
         (thing.FilingExtended, thing.FilingExtendedOn, thing.FilingExtensionReason) = (true, work.Today, ask.Reason.Trim());
         (thing.FilingWarn, thing.FilingDue) = clock.Extended(thing.FilingFrom, work.Today);
         work.Say($"批准延长立案期限{(thing.IsHandledBy(work.Caller) ? OwnApproval.Noted : "")}");
-        return thing.CaseId is { } file ? await clocks.Extend(file, "case_filing", "机关负责人", ask.Reason.Trim(), work.Today, work.Stop) : null;
+        return thing.CaseId is { } file ? await clocks.Extend(file, "case_filing", "机关负责人", ask.Reason.Trim(), work.Today, work.Cancellation) : null;
     }
 }

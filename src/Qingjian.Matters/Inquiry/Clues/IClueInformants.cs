@@ -4,5 +4,5 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal interface IClueInformants
 {
     /// <summary>What officers wrote on a clue, as it may leave the bureau.</summary>
-    Task<string?> Without(Clue clue, string? text, CancellationToken stop);
+    Task<string?> Without(Clue clue, string? text, CancellationToken ct);
 }

@@ -48,7 +48,7 @@ internal sealed partial class ImportAssignments(
             ("危废", "solid"),
         ];
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Number, "上级给的编号；同一编号的同一对象只登记一次。", Required: true, Example: "DB2026120001", Width: 22)
             {
@@ -84,9 +84,9 @@ internal sealed partial class ImportAssignments(
             },
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (owners, elements) = (await sources.Owners(stop), Elements);
+        var (owners, elements) = (await sources.Owners(ct), Elements);
         var stored = await db
             .Clues.EvenWithheld()
             .Where(clue => clue.SourceCode == Clue.FromAbove && clue.SentNumber != null)
@@ -99,7 +99,7 @@ internal sealed partial class ImportAssignments(
                 clue.Number,
                 clue.AnswerBy,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var (known, above) = (stored.ToLookup(clue => Typed.NameKey(clue.SentNumber!)), new Dictionary<(string, string), string>());
         return row =>
         {
@@ -153,7 +153,7 @@ internal sealed partial class ImportAssignments(
             );
             return ValueTask.FromResult(cells.Close(Titles, async () =>
                 {
-                    var clue = await entry.Make(what, stop);
+                    var clue = await entry.Make(what, ct);
                     (clue.SentBy, clue.SentNumber, clue.SentReceivedOn, clue.AnswerBy) = (from, number, received, due);
                     desk.AddNew(clue, "register", $"登记线索，来源：{from}交办，{number}");
                     return null;
@@ -161,7 +161,7 @@ internal sealed partial class ImportAssignments(
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("clues");
         live.Raise("inbox");

@@ -8,14 +8,14 @@ internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadin
 
     private const int MostNamed = 3;
 
-    public async Task<NewClue> With(NewClue clue, CancellationToken stop)
+    public async Task<NewClue> With(NewClue clue, CancellationToken ct)
     {
         var ids =
-            clue.VerdictIds.Count > 0 ? [.. (await exceedances.Of(clue.VerdictIds, stop)).SelectMany(card => card.FileIds)]
+            clue.VerdictIds.Count > 0 ? [.. (await exceedances.Of(clue.VerdictIds, ct)).SelectMany(card => card.FileIds)]
             : clue is { OutletId: { } outlet, FactFrom: { } from, FactTo: { } to }
-                ? await imported.FilesOf(outlet, BeijingTime.DayOf(from), BeijingTime.DayOf(to.AddTicks(-1)), stop)
+                ? await imported.FilesOf(outlet, BeijingTime.DayOf(from), BeijingTime.DayOf(to.AddTicks(-1)), ct)
             : [];
-        if (ids.Count == 0 || await files.FindNamed(ids, stop) is not [_, ..] kept)
+        if (ids.Count == 0 || await files.FindNamed(ids, ct) is not [_, ..] kept)
             return clue;
         var names = string.Concat(kept.Take(MostNamed).Select(file => $"“{file.Name}”")) + (kept.Count > MostNamed ? $"等{kept.Count}个文件" : "");
         return clue with { Content = $"{clue.Content}{Named}{names}。", FileIds = [.. clue.FileIds, .. kept.Select(file => file.Id)] };
@@ -27,26 +27,26 @@ internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadin
 [StoredName("Qingjian.Matters.Clues.FollowWithdrawnVerdict", Title = "导入的数据变更后处理线索")]
 internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedances, Desk<Clue> desk) : IHear<ExceedanceEnded>
 {
-    public async Task Hear(ExceedanceEnded fact, CancellationToken stop)
+    public async Task Hear(ExceedanceEnded fact, CancellationToken ct)
     {
         if (fact.Withdrawn is not { } id)
             return;
         var clues = await db
             .Clues.Where(clue => clue.OutletId == fact.OutletId && clue.FactorCode == fact.Factor && clue.State != ClueState.Dismissed)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var clue in clues.Where(clue => clue.VerdictIds.Contains(id)))
         {
-            var cards = await exceedances.Of(clue.VerdictIds, stop);
+            var cards = await exceedances.Of(clue.VerdictIds, ct);
             if (cards.FirstOrDefault(card => card.Id == id) is not { FileIds.Count: > 0 } gone)
                 continue;
             if (clue is { State: ClueState.Registered or ClueState.Verified, CaseId: null } && cards.All(card => card.ValueNow is null))
                 await desk.Take<DismissClue, DismissClue.Request>(
                     clue,
                     new(clue.Version, "所依据的导入数据已经更正或者撤销，原来的超标判定不再成立", null),
-                    stop
+                    ct
                 );
             else
-                await desk.Commit(clue, desk.BeginChange(clue, "rejudged", $"导入的数据已经更正或者撤销，这项判定不再成立：{gone.Sentence}", stop));
+                await desk.Commit(clue, desk.BeginChange(clue, "rejudged", $"导入的数据已经更正或者撤销，这项判定不再成立：{gone.Sentence}", ct));
         }
     }
 }

@@ -53,13 +53,13 @@ internal static class InformantSeal
     public static void KeepFileName(this MattersDb db, string objectId, int index, string sent) =>
         db.KeepSealed(objectId, InformantFiles.PlainName(sent, index) + FileName, SentName.Kept(sent));
 
-    public static Task<bool> HasSealed(this MattersDb db, string objectId, CancellationToken stop) =>
-        db.Set<InformantWords>().AnyAsync(each => each.ObjectId == objectId, stop);
+    public static Task<bool> HasSealed(this MattersDb db, string objectId, CancellationToken ct) =>
+        db.Set<InformantWords>().AnyAsync(each => each.ObjectId == objectId, ct);
 
     /// <summary>Oldest first.</summary>
-    public static async Task<List<OriginalWords>> Originals(this MattersDb db, string objectId, CancellationToken stop) =>
+    public static async Task<List<OriginalWords>> Originals(this MattersDb db, string objectId, CancellationToken ct) =>
         [
-            .. (await db.Set<InformantWords>().AsNoTracking().Where(each => each.ObjectId == objectId).ToListAsync(stop))
+            .. (await db.Set<InformantWords>().AsNoTracking().Where(each => each.ObjectId == objectId).ToListAsync(ct))
                 .OrderBy(each => each.At)
                 .ThenBy(each => each.Label, StringComparer.Ordinal)
                 .Select(each => new OriginalWords(each.Label, each.Words))
@@ -68,14 +68,14 @@ internal static class InformantSeal
 
     /// <summary>Whether the caller is or was sent to look into a clue. He does not learn who reported it (法典 art 146), also where a seal hides the visit from
     /// him now.</summary>
-    public static Task<bool> Investigates(this MattersDb db, string? clueId, CancellationToken stop)
+    public static Task<bool> Investigates(this MattersDb db, string? clueId, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
         return db
             .Tasks.IgnoreQueryFilters()
             .AnyAsync(
                 task => (task.LeadPersonId == me || task.SecondPersonId == me) && db.Clues.Any(clue => clue.Id == clueId && clue.TaskId == task.Id),
-                stop
+                ct
             );
     }
 }

@@ -127,7 +127,7 @@ internal static class ListClues
         MattersDb db,
         InquiryLaw law,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var rows = clues.Select(clue =>
@@ -143,7 +143,7 @@ internal static class ListClues
         // Only the page links to the task.
         if (query.Whole)
             return [.. rows.Select(row => row with { TaskId = null })];
-        var withheld = await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(stop);
+        var withheld = await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(ct);
         return [.. rows.Select(row => withheld.Contains(row.TaskId ?? "") ? row with { TaskId = null } : row)];
     }
 

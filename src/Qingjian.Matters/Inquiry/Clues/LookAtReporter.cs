@@ -23,14 +23,14 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
         string fileId,
         MattersDb db,
         OriginalFiles originals,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } clue && clue.FileIds.Contains(fileId)
-            ? await originals.Answer("clue", id, clue.Number, fileId, stop)
+        await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } clue && clue.FileIds.Contains(fileId)
+            ? await originals.Answer("clue", id, clue.Number, fileId, ct)
             : Problems.NotFound();
 
-    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, Reasoned request, Desk<Clue> desk, CancellationToken stop) =>
-        (await desk.Ask<LookAtReporter, Reasoned>(id, request, stop)).Try(out var done, out var problem)
+    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, Reasoned request, Desk<Clue> desk, CancellationToken ct) =>
+        (await desk.Ask<LookAtReporter, Reasoned>(id, request, ct)).Try(out var done, out var problem)
             ? TypedResults.Ok(done.Work.Born.OfType<Opened>().Single())
             : problem;
 
@@ -42,11 +42,11 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
             NotInvestigator(db),
         ];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing.Id, work.Stop));
+    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing.Id, work.Cancellation));
 
     public override async Task<Refusal?> Do(Clue thing, Reasoned ask, Work work)
     {
-        var words = await db.Originals(thing.Id, work.Stop);
+        var words = await db.Originals(thing.Id, work.Cancellation);
         work.Because(InformantMask.Of("", "", words.Select(each => each.Text)).Hide(ask.Reason)).Makes(new Opened(words));
         return null;
     }

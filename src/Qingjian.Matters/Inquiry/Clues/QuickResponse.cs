@@ -6,13 +6,13 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>Takes the steps from a suspicion to a task that waits for its officers, each as the act that a person would take.</summary>
 internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue entry, Desk<Clue> clues, Desk<FieldTask> tasks) : IQuickResponse
 {
-    public async Task<Refusal?> Start(ResponseCall wanted, CancellationToken stop)
+    public async Task<Refusal?> Start(ResponseCall wanted, CancellationToken ct)
     {
-        if (await sources.Enterprise(wanted.EnterpriseId, stop) is not { } source)
+        if (await sources.Enterprise(wanted.EnterpriseId, ct) is not { } source)
             return Refusal.Of("response-source", "没有找到这家企业，或不在您的管辖范围内，请报上级发起任务。");
-        var clue = await db.Clues.FirstOrDefaultAsync(each => each.Origin == wanted.Origin && each.State != ClueState.Dismissed, stop)
+        var clue = await db.Clues.FirstOrDefaultAsync(each => each.Origin == wanted.Origin && each.State != ClueState.Dismissed, ct)
             ?? await entry.Enter(
-                await Raised.From(sources, source.Id, wanted.OutletId ?? "", source.Division, stop) with
+                await Raised.From(sources, source.Id, wanted.OutletId ?? "", source.Division, ct) with
                 {
                     Origin = wanted.Origin,
                     SourceCode = wanted.SourceCode,
@@ -25,27 +25,27 @@ internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue en
                     FactTo = wanted.Until,
                     FileIds = wanted.FileIds,
                 },
-                stop
+                ct
             );
         if (clue.State is ClueState.Inspecting || clue.FindingsAt is not null)
             return null;
         if (clue.State is not (ClueState.Registered or ClueState.Verified))
             return Refusal.Of("response-ended", $"{clue.Number}现在是“{clue.State.InChinese()}”，不能再发起任务；有新的情况，请另行登记线索。");
-        if (await clues.Take<VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "快速响应，派员现场核查。", null), stop) is { } why)
+        if (await clues.Take<VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "快速响应，派员现场核查。", null), ct) is { } why)
             return why;
-        var task = await db.Tasks.SingleAsync(each => each.Id == clue.TaskId, stop);
+        var task = await db.Tasks.SingleAsync(each => each.Id == clue.TaskId, ct);
         var priority = wanted.Urgent && task.Priority is TaskPriority.Normal ? TaskPriority.Urgent : task.Priority;
         // Where the bureau asks for a form or another role at this step, the task waits there.
-        await tasks.Take<TriageTask, TriageTask.Request>(task, new(task.Version, priority, task.Alert, null, null), stop);
+        await tasks.Take<TriageTask, TriageTask.Request>(task, new(task.Version, priority, task.Alert, null, null), ct);
         return null;
     }
 
-    public async Task<IReadOnlyDictionary<string, ResponseStanding>> Of(IReadOnlyCollection<string> origins, CancellationToken stop)
+    public async Task<IReadOnlyDictionary<string, ResponseStanding>> Of(IReadOnlyCollection<string> origins, CancellationToken ct)
     {
-        var found = await db.Clues.AsNoTracking().Where(clue => clue.Origin != null && origins.Contains(clue.Origin)).ToListAsync(stop);
+        var found = await db.Clues.AsNoTracking().Where(clue => clue.Origin != null && origins.Contains(clue.Origin)).ToListAsync(ct);
         found = [.. found.OrderBy(clue => clue.State is ClueState.Dismissed).ThenByDescending(clue => clue.RegisteredAt).DistinctBy(clue => clue.Origin)];
         var ids = found.Select(clue => clue.TaskId).OfType<string>().ToList();
-        var sent = await db.Tasks.AsNoTracking().Where(task => ids.Contains(task.Id)).ToDictionaryAsync(task => task.Id, stop);
+        var sent = await db.Tasks.AsNoTracking().Where(task => ids.Contains(task.Id)).ToDictionaryAsync(task => task.Id, ct);
         return found.ToDictionary(clue => clue.Origin!, clue => Standing(clue, sent.GetValueOrDefault(clue.TaskId ?? "")));
     }
 

@@ -4,12 +4,12 @@ namespace Qingjian.Matters.Inquiry.Clues;
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromExceedance", Title = "由超标督办生成线索")]
 internal sealed class RaiseClueFromExceedance(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHear<ExceedanceUpheld>
 {
-    public async Task Hear(ExceedanceUpheld fact, CancellationToken stop)
+    public async Task Hear(ExceedanceUpheld fact, CancellationToken ct)
     {
         const string kind = "order_upheld";
-        if (await db.Clues.AnyAsync(c => c.OrderId == fact.OrderId && c.SourceSubcode == kind, stop))
+        if (await db.Clues.AnyAsync(c => c.OrderId == fact.OrderId && c.SourceSubcode == kind, ct))
             return;
-        var what = await Raised.From(sources, fact.EnterpriseId, fact.OutletId, fact.Division, stop);
+        var what = await Raised.From(sources, fact.EnterpriseId, fact.OutletId, fact.Division, ct);
         await entry.Enter(
             await imported.With(
                 what with
@@ -26,9 +26,9 @@ internal sealed class RaiseClueFromExceedance(MattersDb db, ISources sources, Im
                     FactValue = fact.Value,
                     FactLimit = fact.Limit,
                 },
-                stop
+                ct
             ),
-            stop
+            ct
         );
     }
 }
@@ -37,12 +37,12 @@ internal sealed class RaiseClueFromExceedance(MattersDb db, ISources sources, Im
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromUnanswered", Title = "由逾期未反馈生成线索")]
 internal sealed class RaiseClueFromUnanswered(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHear<OrderUnanswered>
 {
-    public async Task Hear(OrderUnanswered fact, CancellationToken stop)
+    public async Task Hear(OrderUnanswered fact, CancellationToken ct)
     {
         const string kind = "order_unanswered";
-        if (await db.Clues.AnyAsync(c => c.OrderId == fact.OrderId && c.SourceSubcode == kind, stop))
+        if (await db.Clues.AnyAsync(c => c.OrderId == fact.OrderId && c.SourceSubcode == kind, ct))
             return;
-        var what = await Raised.From(sources, fact.EnterpriseId, fact.OutletId, fact.Division, stop);
+        var what = await Raised.From(sources, fact.EnterpriseId, fact.OutletId, fact.Division, ct);
         await entry.Enter(
             await imported.With(
                 what with
@@ -54,9 +54,9 @@ internal sealed class RaiseClueFromUnanswered(MattersDb db, ISources sources, Im
                     VerdictIds = fact.VerdictIds,
                     Content = fact.Summary,
                 },
-                stop
+                ct
             ),
-            stop
+            ct
         );
     }
 }
@@ -65,12 +65,12 @@ internal sealed class RaiseClueFromUnanswered(MattersDb db, ISources sources, Im
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromAnomaly", Title = "由数据异常生成线索")]
 internal sealed class RaiseClueFromAnomaly(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHear<AnomalySuspected>
 {
-    public async Task Hear(AnomalySuspected fact, CancellationToken stop)
+    public async Task Hear(AnomalySuspected fact, CancellationToken ct)
     {
         const string kind = "model";
-        if (await db.Clues.AnyAsync(c => c.OutletId == fact.OutletId && c.SourceSubcode == kind && c.FactFrom == fact.From && c.FactTo == fact.To, stop))
+        if (await db.Clues.AnyAsync(c => c.OutletId == fact.OutletId && c.SourceSubcode == kind && c.FactFrom == fact.From && c.FactTo == fact.To, ct))
             return;
-        var what = await Raised.From(sources, fact.EnterpriseId, fact.OutletId, fact.Division, stop);
+        var what = await Raised.From(sources, fact.EnterpriseId, fact.OutletId, fact.Division, ct);
         await entry.Enter(
             await imported.With(
                 what with
@@ -82,9 +82,9 @@ internal sealed class RaiseClueFromAnomaly(MattersDb db, ISources sources, Impor
                     FactTo = fact.To,
                     FileIds = fact.FileId is { } file ? [file] : [],
                 },
-                stop
+                ct
             ),
-            stop
+            ct
         );
     }
 }
@@ -93,9 +93,9 @@ internal sealed class RaiseClueFromAnomaly(MattersDb db, ISources sources, Impor
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromElectricity", Title = "由用电异常生成线索")]
 internal sealed class RaiseClueFromElectricity(MattersDb db, ISources sources, EnterClue entry) : IHear<ElectricityBreach>
 {
-    public async Task Hear(ElectricityBreach fact, CancellationToken stop)
+    public async Task Hear(ElectricityBreach fact, CancellationToken ct)
     {
-        var what = await Raised.From(sources, fact.EnterpriseId, "", fact.Division, stop);
+        var what = await Raised.From(sources, fact.EnterpriseId, "", fact.Division, ct);
         await entry.Enter(
             what with
             {
@@ -107,7 +107,7 @@ internal sealed class RaiseClueFromElectricity(MattersDb db, ISources sources, E
                 FactFrom = fact.From,
                 FactTo = fact.To,
             },
-            stop
+            ct
         );
     }
 }
@@ -115,10 +115,10 @@ internal sealed class RaiseClueFromElectricity(MattersDb db, ISources sources, E
 internal static class Raised
 {
     /// <summary>The target of a clue that a supervision order gave, as the registry knows it.</summary>
-    public static async Task<NewClue> From(ISources sources, string enterpriseId, string outletId, string division, CancellationToken stop)
+    public static async Task<NewClue> From(ISources sources, string enterpriseId, string outletId, string division, CancellationToken ct)
     {
-        var enterprise = await sources.Enterprise(enterpriseId, stop);
-        var outlet = await sources.Outlet(outletId, stop);
+        var enterprise = await sources.Enterprise(enterpriseId, ct);
+        var outlet = await sources.Outlet(outletId, ct);
         return new NewClue
         {
             SourceCode = "auto_monitoring",

@@ -22,19 +22,19 @@ internal static class RaiseFromVerdicts
         IExceedances exceedances,
         ImportedEvidence imported,
         EnterClue entry,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.VerdictIds.Count is 0 or > Most)
             return Refusal.OfField("verdicts-many", "verdictIds", $"请选择1至{Most}项判定。").ToProblem();
-        var cards = await exceedances.Of(request.VerdictIds, stop);
+        var cards = await exceedances.Of(request.VerdictIds, ct);
         var outlets = cards.Select(card => card.OutletId).Distinct().ToList();
         var taken = (
             await db
                 .Clues.EvenWithheld()
                 .Where(clue => outlets.Contains(clue.OutletId!) && clue.State != ClueState.Dismissed)
                 .Select(clue => clue.VerdictIds)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
             .SelectMany(ids => ids)
             .ToHashSet();
@@ -45,7 +45,7 @@ internal static class RaiseFromVerdicts
         foreach (var same in free.GroupBy(card => (card.OutletId, card.Factor)))
         {
             var gravest = same.MaxBy(card => card.Value)!;
-            var what = await Raised.From(sources, gravest.EnterpriseId, gravest.OutletId, gravest.Division, stop) with
+            var what = await Raised.From(sources, gravest.EnterpriseId, gravest.OutletId, gravest.Division, ct) with
             {
                 FoundAt = db.Now,
                 VerdictIds = [.. same.Select(card => card.Id)],
@@ -56,7 +56,7 @@ internal static class RaiseFromVerdicts
                 FactValue = gravest.Value,
                 FactLimit = gravest.Limit,
             };
-            var clue = await entry.Enter(await imported.With(what, stop), stop);
+            var clue = await entry.Enter(await imported.With(what, ct), ct);
             raised.Add(new(clue.Id, clue.Number, clue.Target));
         }
         return TypedResults.Ok(new Answer(raised, request.VerdictIds.Distinct().Count() - free.Count));

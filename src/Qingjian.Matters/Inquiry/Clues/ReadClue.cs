@@ -112,38 +112,38 @@ internal static class ReadClue
         IPatrols patrols,
         FileStore files,
         Desk<Clue> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, stop) is not { } clue)
+        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } clue)
             return Problems.NotFound();
         var thread = await db
             .Clues.AsNoTracking()
             .Where(c => c.ThreadId == clue.ThreadId && c.Id != id)
             .OrderBy(c => c.RegisteredAt)
             .Select(c => new Sibling(c.Id, c.Number, c.State, c.RegisteredAt, c.Content, c.TaskId))
-            .ToListAsync(stop);
-        var doubles = clue.State is ClueState.Registered or ClueState.Verified ? await db.DoublesOf(clue, stop) : [];
+            .ToListAsync(ct);
+        var doubles = clue.State is ClueState.Registered or ClueState.Verified ? await db.DoublesOf(clue, ct) : [];
         var theirs = doubles.Select(c => c.TaskId).OfType<string>().ToList();
         var tasks = await db
             .Tasks.AsNoTracking()
             .Where(t => t.ThreadId == clue.ThreadId || theirs.Contains(t.Id))
             .OrderBy(t => t.InitiatedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var records = await db
             .Inspections.AsNoTracking()
             .Where(r => r.ThreadId == clue.ThreadId)
             .OrderBy(r => r.StartedAt)
             .Select(r => new RecordLine(r.Id, r.Number, r.State, r.StartedAt, r.EndedAt, r.Sha256))
-            .ToListAsync(stop);
-        var kept = await files.Find(clue.FileIds, stop);
+            .ToListAsync(ct);
+        var kept = await files.Find(clue.FileIds, ct);
         var whole = new List<string> { clue.Id };
         if (clue.TaskId is not null)
             whole.Add(clue.TaskId);
         whole.AddRange(records.Select(r => r.Id));
-        var steps = await db.KnownSteps().Of(whole).ToListAsync(stop);
+        var steps = await db.KnownSteps().Of(whole).ToListAsync(ct);
         var sources = law.Sources(clue.FilingFrom);
-        var next = await desk.Next(clue, stop);
+        var next = await desk.Next(clue, ct);
         var file = new ClueFile(
             clue.Id,
             clue.Number,
@@ -204,9 +204,9 @@ internal static class ReadClue
             records,
             steps,
             [.. next.Where(each => each.Blocked is null).Select(each => each.Act == "extendFiling" ? "extend" : each.Act)],
-            await db.Papers(id, stop),
+            await db.Papers(id, ct),
             next,
-            clue.PatrolId is { } round ? await patrols.Find(round, stop) : null,
+            clue.PatrolId is { } round ? await patrols.Find(round, ct) : null,
             clue.Priority,
             clue.Weights,
             doubles.ConvertAll(c => new Sibling(c.Id, c.Number, c.State, c.RegisteredAt, c.Content, c.TaskId)),
@@ -214,14 +214,14 @@ internal static class ReadClue
             clue.Origin
         )
         {
-            Sealed = await db.HasSealed(id, stop),
+            Sealed = await db.HasSealed(id, ct),
             Transfer = db.Caller.OnlyReports ? null : ClueTransfer.Of(clue),
             OuterDueAt = clue.OuterDueAt,
             OuterChannel = clue.OuterChannel,
         };
         if (db.Caller.OnlyReports)
             return TypedResults.Ok(ForReporter(file));
-        return TypedResults.Ok(WithoutPlans(file, await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(stop)));
+        return TypedResults.Ok(WithoutPlans(file, await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(ct)));
     }
 
     // He learns how it stands and what came of it, not how the bureau goes about it.
@@ -266,9 +266,9 @@ internal static class ReadClue
         Sibling Known(Sibling other) => withheld.Contains(other.TaskId ?? "") ? other with { TaskId = null } : other;
     }
 
-    private static async Task<Results<Ok<Why>, ProblemHttpResult>> WhyDue(string id, MattersDb db, FilingClock clock, CancellationToken stop)
+    private static async Task<Results<Ok<Why>, ProblemHttpResult>> WhyDue(string id, MattersDb db, FilingClock clock, CancellationToken ct)
     {
-        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, stop) is not { } clue)
+        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } clue)
             return Problems.NotFound();
         var inputs = new List<WhyInput> { new("发现日", BeijingTime.InChinese(clue.FilingFrom)) };
         if (clue.FilingExtendedOn is { } asked)

@@ -5,12 +5,12 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>Works the time to decide on filing out again for every clue that no case has taken over.</summary>
 internal sealed class RecountFiling(MattersDb db) : IRunningDeadlines
 {
-    public async Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken stop)
+    public async Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken ct)
     {
         var filing = new FilingClock(book);
         var moved = new List<MovedDeadline>();
         foreach (
-            var clue in await db.Clues.IgnoreQueryFilters().Where(c => c.FilingDone == null && c.CaseId == null).OrderBy(c => c.RegisteredAt).ToListAsync(stop)
+            var clue in await db.Clues.IgnoreQueryFilters().Where(c => c.FilingDone == null && c.CaseId == null).OrderBy(c => c.RegisteredAt).ToListAsync(ct)
         )
         {
             var answer = filing.Answer(clue.FilingFrom, clue.FilingExtendedOn);

@@ -36,20 +36,20 @@ internal static class RegisterClue
         ClueRules rules,
         EnterClue entry,
         InformantMasks masks,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var enterprise = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, stop);
-        var outlet = string.IsNullOrEmpty(request.OutletId) ? null : await sources.Outlet(request.OutletId, stop);
-        var round = string.IsNullOrEmpty(request.PatrolId) ? null : await patrols.Find(request.PatrolId, stop);
+        var enterprise = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
+        var outlet = string.IsNullOrEmpty(request.OutletId) ? null : await sources.Outlet(request.OutletId, ct);
+        var round = string.IsNullOrEmpty(request.PatrolId) ? null : await patrols.Find(request.PatrolId, ct);
         if (!string.IsNullOrEmpty(request.PatrolId) && round is null)
             return Refusal.OfField("patrol-unknown", "patrolId", "没有找到这次巡查，请从网格巡查重新打开。").ToProblem();
 
         if (!Decide(At(request, round), enterprise, outlet, rules, db).Try(out var what, out var why))
             return why.ToProblem();
-        if ((await files.Find(what.FileIds, stop)).Count != what.FileIds.Distinct().Count())
+        if ((await files.Find(what.FileIds, ct)).Count != what.FileIds.Distinct().Count())
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。").ToProblem();
-        var clue = await entry.Enter(what with { PatrolId = round?.Id, GridId = round?.GridId }, stop);
+        var clue = await entry.Enter(what with { PatrolId = round?.Id, GridId = round?.GridId }, ct);
         await masks.SealFiles(clue, CancellationToken.None);
         return TypedResults.Created($"/api/clues/{clue.Id}", new Answer(clue.Id, clue.Number));
     }

@@ -25,11 +25,11 @@ internal static class RegisterForLabel
         ISources sources,
         ClueRules rules,
         EnterClue entry,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var bearing = await db.Segments.Where(m => m.Name == request.Label).Select(m => m.EnterpriseId).ToHashSetAsync(stop);
-        var found = (await sources.AllEnterprises(stop)).Where(e => bearing.Contains(e.Id) && e.State == EnterpriseState.Operating).ToList();
+        var bearing = await db.Segments.Where(m => m.Name == request.Label).Select(m => m.EnterpriseId).ToHashSetAsync(ct);
+        var found = (await sources.AllEnterprises(ct)).Where(e => bearing.Contains(e.Id) && e.State == EnterpriseState.Operating).ToList();
         if (found.Count is 0 or > Most)
             return Refusal
                 .OfField(
@@ -62,7 +62,7 @@ internal static class RegisterForLabel
             clues.Add(what);
         }
         foreach (var clue in clues)
-            await entry.Enter(clue, stop);
+            await entry.Enter(clue, ct);
         return TypedResults.Ok(new Answer(clues.Count));
     }
 }

@@ -37,16 +37,16 @@ internal sealed class ReportableClues(MattersDb db, ISources sources) : IReporta
     public IEnumerable<string> Fields => Table.Keys;
     public IEnumerable<string> Days => ["答复日期"];
 
-    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken ct)
     {
         var first = since ?? DateOnly.MinValue;
         var answered = db.Clues.AsNoTracking().Where(clue => clue.SourceCode == Clue.FromAbove && clue.SentNumber != null && clue.AnsweredOn >= first);
         answered = (only is null ? answered : answered.Where(clue => only.Contains(clue.Id))).OrderBy(clue => clue.AnsweredOn).ThenBy(clue => clue.Id);
         var known = await sources.Enterprises(
-            await answered.Where(clue => clue.EnterpriseId != null).Select(clue => clue.EnterpriseId!).ToListAsync(stop),
-            stop
+            await answered.Where(clue => clue.EnterpriseId != null).Select(clue => clue.EnterpriseId!).ToListAsync(ct),
+            ct
         );
-        await foreach (var clue in answered.AsAsyncEnumerable().WithCancellation(stop))
+        await foreach (var clue in answered.AsAsyncEnumerable().WithCancellation(ct))
             yield return new(new(clue.Id, clue.Division, clue.Number, $"/clues/{clue.Id}", Duty.TriageClues, []), clue.Target, name =>
                 Table[name](clue, known.GetValueOrDefault(clue.EnterpriseId ?? ""))
             )

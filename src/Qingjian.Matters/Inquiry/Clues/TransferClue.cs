@@ -29,7 +29,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {
-        if ((await units.Book(work.Stop)).Unknown("to", ask.To, thing.Division, work) is { } unknown)
+        if ((await units.Book(work.Cancellation)).Unknown("to", ask.To, thing.Division, work) is { } unknown)
             return unknown;
         thing.Tell(ask.Reply, work);
         await HandOver(thing, ask.To, ask.Reason, work);
@@ -54,10 +54,10 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         var limits = law.Steps(work.Today).Body;
         thing.TransferReceiptBy = limits.TransferReceiptDays is { } first ? work.Today.AddDays(first) : null;
         thing.TransferOutcomeBy = limits.TransferOutcomeDays is { } whole ? work.Today.AddDays(whole) : null;
-        var unit = (await units.Book(work.Stop)).Find(thing.TransferredTo, thing.Division);
+        var unit = (await units.Book(work.Cancellation)).Find(thing.TransferredTo, thing.Division);
         var to = unit?.Name ?? thing.TransferredTo!;
         var letter = await work.Issue("CLUEMOVE", head => ClueLetters.Transfer(thing, to, replaces, work.Caller.Name, head), correctsId: replaces?.Id);
-        if ((await officers.Agencies(work.Stop)).FirstOrDefault(each => each.Id == unit?.Id) is { } agency && agency.Division != thing.Division)
+        if ((await officers.Agencies(work.Cancellation)).FirstOrDefault(each => each.Id == unit?.Id) is { } agency && agency.Division != thing.Division)
             await Deliver(thing, agency, letter.Number, work);
     }
 
@@ -80,7 +80,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
                 Content = thing.Content,
                 FileIds = thing.FileIds,
             },
-            work.Stop
+            work.Cancellation
         );
         (theirs.CameFrom, thing.TransferReceivedOn) = (thing.Id, work.Today);
         (theirs.SentBy, theirs.SentNumber, theirs.SentReceivedOn) = (thing.HandlerName ?? "本局", letter, work.Today);

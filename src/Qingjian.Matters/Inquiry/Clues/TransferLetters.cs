@@ -14,7 +14,7 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
         [
             new("transfer-ended", "对方还没有反馈办理结果", "", it => it.Clue.TransferOutcome is not null, "对方已经反馈办理结果，不能再改送。"),
             new("transfer-begun", "对方还没有开始办理", "", async it =>
-                await Theirs(it.Clue).AnyAsync(each => each.State != ClueState.Registered && each.State != ClueState.Dismissed, it.Work.Stop)
+                await Theirs(it.Clue).AnyAsync(each => each.State != ClueState.Registered && each.State != ClueState.Dismissed, it.Work.Cancellation)
                     ? $"{it.Clue.TransferredTo}已经开始办理，不能改送；对管辖有争议的，请报请指定管辖。"
                     : null
             ),
@@ -24,17 +24,17 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {
-        var (book, to) = (await units.Book(work.Stop), Typed.Line(ask.To));
+        var (book, to) = (await units.Book(work.Cancellation), Typed.Line(ask.To));
         if (book.Unknown("to", to, thing.Division, work) is { } unknown)
             return unknown;
         if ((book.Find(to, thing.Division)?.Name ?? to) == (book.Find(thing.TransferredTo, thing.Division)?.Name ?? thing.TransferredTo))
             return Refusal.OfField("transfer-same", "to", "现在就是移送给这个单位的，请选择另一个。");
-        foreach (var theirs in await Theirs(thing).Where(each => each.State == ClueState.Registered).ToListAsync(work.Stop))
+        foreach (var theirs in await Theirs(thing).Where(each => each.State == ClueState.Registered).ToListAsync(work.Cancellation))
             if (await work.Along<Clue, RecallClue, RecallClue.For>(theirs, new(ask.Reason)) is { } refused)
                 return refused;
         work.Say($"更正接收单位：由{thing.TransferredTo}改为{to}");
         (thing.TransferredTo, thing.TransferReceivedOn) = (to, null);
-        await transfer.Send(thing, (await db.Papers(thing.Id, work.Stop)).LastOrDefault(paper => paper.Code == "CLUEMOVE"), work);
+        await transfer.Send(thing, (await db.Papers(thing.Id, work.Cancellation)).LastOrDefault(paper => paper.Code == "CLUEMOVE"), work);
         return null;
     }
 
@@ -116,7 +116,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
 
     public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
     {
-        var book = await units.Book(work.Stop);
+        var book = await units.Book(work.Cancellation);
         if ((book.Unknown("from", ask.From, thing.Division, work) ?? work.CheckNow(RequestRules, ask)) is { } why)
             return why;
         var from = book.Find(ask.From, thing.Division)?.Name ?? Typed.Line(ask.From);

@@ -15,12 +15,12 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
 
     public static void Map(RouteGroupBuilder clues) => clues.MapPost("/{id}/verify", Handle).Requires(Duty.TriageClues).WithSummary("核实线索，生成或并入任务");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, Desk<Clue> desk, CancellationToken stop)
+    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, Desk<Clue> desk, CancellationToken ct)
     {
-        if (!(await desk.Ask<VerifyClue, Request>(id, request, stop)).Try(out var done, out var problem))
+        if (!(await desk.Ask<VerifyClue, Request>(id, request, ct)).Try(out var done, out var problem))
             return problem;
         var sent = db.Tasks.EvenWithheld().Where(task => task.Id == done.Thing.TaskId);
-        return TypedResults.Ok(await sent.Select(task => new Answer(task.Id, task.Number)).SingleAsync(stop));
+        return TypedResults.Ok(await sent.Select(task => new Answer(task.Id, task.Number)).SingleAsync(ct));
     }
 
     public override Task<Refusal?> Not(Clue thing, Work work) => work.Check([ClueRules.NotInCase], thing);
@@ -31,8 +31,8 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
             return Refusal.OfField("opinion-missing", "opinion", "请写明处理意见，例如：情况具体，建议现场核查。");
         var joins = !string.IsNullOrEmpty(ask.JoinTaskId);
         // Whoever verifies need not be a head of the planned visit that he joins the clue to.
-        var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == ask.JoinTaskId, work.Stop) : await maker.From(thing, work.Stop);
-        var doubles = await db.DoublesOf(thing, work.Stop);
+        var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == ask.JoinTaskId, work.Cancellation) : await maker.From(thing, work.Cancellation);
+        var doubles = await db.DoublesOf(thing, work.Cancellation);
         if (task is null || (task.ThreadId != thing.ThreadId && !doubles.Exists(other => other.TaskId == task.Id)))
             return Refusal.OfField("other-thread", "joinTaskId", "只能并入同一对象的任务，请刷新后重新选择。");
         task.Heed(thing);

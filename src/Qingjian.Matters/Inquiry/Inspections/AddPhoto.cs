@@ -41,18 +41,18 @@ internal static class AddPhoto
         FileStore files,
         MarkedCopies copies,
         PhotoDecoders decoders,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Inspections.FirstOrDefaultAsync(r => r.Id == id, stop) is not { } record)
+        if (await db.Inspections.FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record)
             return Problems.NotFound();
         if ((record.Closed() ?? record.NotOfCrew(db.Caller)) is { } closed)
             return closed.ToProblem();
-        var stored = await files.Find([.. new[] { request.FileId, request.ShownFileId }.OfType<string>()], stop);
+        var stored = await files.Find([.. new[] { request.FileId, request.ShownFileId }.OfType<string>()], ct);
         var file = stored.SingleOrDefault(each => each.Id == request.FileId);
         if (Wrong(record, request, file, db.Now) is { } why)
             return why.ToProblem();
-        var photos = await db.Photos(id, stop);
+        var photos = await db.Photos(id, ct);
         if (photos.FirstOrDefault(p => p.Sha256 == file!.Sha256) is { } same)
             return Refusal.Of("photo-twice", $"同一张照片已在笔录里（{same.Subject}），不用再加。").ToProblem();
         // What does not open proves nothing, and nobody would see that before the hearing.
@@ -62,7 +62,7 @@ internal static class AddPhoto
         var shown = FileKinds.IsShown(file!.Type) ? file : stored.SingleOrDefault(each => each.Id == request.ShownFileId);
         if (shown is not null && FileKinds.IsShown(shown.Type) && !decoders.Has(shown.Type))
             shown = null;
-        if (shown is not null && !(await copies.Of(shown, Marks(request, place, db.Caller.Name, facts), record.Division, stop)).Try(out shown, out broken))
+        if (shown is not null && !(await copies.Of(shown, Marks(request, place, db.Caller.Name, facts), record.Division, ct)).Try(out shown, out broken))
             return Unreadable(broken).ToProblem();
         var photo = new InspectionPhoto
         {
@@ -95,24 +95,24 @@ internal static class AddPhoto
                 file.Size,
                 file.Sm3
             ),
-            stop
+            ct
         );
         return TypedResults.Ok(new Answer(photo.Id, record.Version, dropped));
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Remove(string id, string photo, MattersDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Remove(string id, string photo, MattersDb db, CancellationToken ct)
     {
-        if (await db.Inspections.FirstOrDefaultAsync(r => r.Id == id, stop) is not { } record)
+        if (await db.Inspections.FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record)
             return Problems.NotFound();
         if ((record.Closed() ?? record.NotOfCrew(db.Caller)) is { } closed)
             return closed.ToProblem();
-        var photos = await db.Photos(id, stop);
+        var photos = await db.Photos(id, ct);
         if (photos.FirstOrDefault(p => p.Id == photo) is not { } taken)
             return Problems.NotFound();
         db.Remove(taken);
         var dropped = DraftRecord.DropStaleSignatures(record, photos.Where(p => p != taken));
         Touch(db, record);
-        await db.Commit(new Act("inspection.photo-out", "inspection", id, $"笔录 {record.Number} 移出照片：{taken.Subject}（原件和存证保留）"), stop);
+        await db.Commit(new Act("inspection.photo-out", "inspection", id, $"笔录 {record.Number} 移出照片：{taken.Subject}（原件和存证保留）"), ct);
         return TypedResults.Ok(new Answer(photo, record.Version, dropped));
     }
 

@@ -17,10 +17,10 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
         Request request,
         MattersDb db,
         Desk<Inspection> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await desk.Ask<AmendInspection, Request>(id, request, stop)).Try(out _, out var problem))
+        if (!(await desk.Ask<AmendInspection, Request>(id, request, ct)).Try(out _, out var problem))
             return problem;
         var made = db.Set<InspectionAmendment>().Local.Single();
         return TypedResults.Ok(new Answer(made.Id, made.Ordinal, made.Sha256));
@@ -39,7 +39,7 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
         if (string.IsNullOrWhiteSpace(ask.Text))
             return Refusal.OfField("amendment-empty", "text", "请写明补正的内容：原文哪一处，改为什么。");
         var (reason, said) = (ask.Reason.Trim(), ask.Text.Trim());
-        var ordinal = await db.Set<InspectionAmendment>().CountAsync(a => a.InspectionId == thing.Id, work.Stop) + 1;
+        var ordinal = await db.Set<InspectionAmendment>().CountAsync(a => a.InspectionId == thing.Id, work.Cancellation) + 1;
         var text = JsonSerializer.Serialize(
             new
             {

@@ -22,7 +22,7 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
     );
 
     /// <summary>Why a person has to decide whether this visit counts for the task; null when it does.</summary>
-    public async Task<Refusal?> Hindrance(FieldTask task, Arrival arrival, CancellationToken stop)
+    public async Task<Refusal?> Hindrance(FieldTask task, Arrival arrival, CancellationToken ct)
     {
         if (!Expected.Contains(task.State))
             return Refusal.Of(
@@ -33,14 +33,14 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
             return Refusal.Of("task-moved-on", $"这项任务已经改派给{string.Join("、", task.Crew.Select(member => member.Name))}。");
         if (arrival.VisitOn > BeijingTime.DayOf(arrival.At) && task.VisitOn > BeijingTime.DayOf(arrival.At))
             return Refusal.Of("visit-early", $"到场早于批准的检查日期（{BeijingTime.InChinese(task.VisitOn.Value)}）。");
-        if (VisitApproval.Rules.WhyNow(await approval.Unsigned(task, stop)) is { } unsigned)
+        if (VisitApproval.Rules.WhyNow(await approval.Unsigned(task, ct)) is { } unsigned)
             return unsigned;
-        return await Unfit(task, arrival, stop);
+        return await Unfit(task, arrival, ct);
     }
 
     public override async Task<Refusal?> Do(FieldTask thing, Arrival ask, Work work)
     {
-        if (await Unfit(thing, ask, work.Stop) is { } unfit)
+        if (await Unfit(thing, ask, work.Cancellation) is { } unfit)
             return unfit;
         var record = await Begin(thing, ask, work);
         (thing.Crew, thing.LeadPersonId, thing.SecondPersonId) = ([.. ask.Crew], ask.Crew[0].PersonId, ask.Crew[1].PersonId);
@@ -59,8 +59,8 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
     }
 
     // Certificates and recusals of the day of the visit: nobody can decide these away.
-    private async Task<Refusal?> Unfit(FieldTask task, Arrival arrival, CancellationToken stop) =>
-        (await DispatchTask.Decide(officers, db, task, arrival.Crew[0].PersonId, arrival.Crew[1].PersonId, arrival.At, stop)).Try(out _, out var why)
+    private async Task<Refusal?> Unfit(FieldTask task, Arrival arrival, CancellationToken ct) =>
+        (await DispatchTask.Decide(officers, db, task, arrival.Crew[0].PersonId, arrival.Crew[1].PersonId, arrival.At, ct)).Try(out _, out var why)
             ? null
             : Refusal.Of(why.Code, string.Concat(why.Fields!.Values.SelectMany(each => each)));
 }

@@ -23,9 +23,9 @@ internal sealed class BeginInspection(
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/arrive", Handle).Requires(Duty.Inspect).WithSummary("到达现场，开始检查");
 
-    private static async Task<Results<Created<Answer>, ProblemHttpResult>> Handle(string id, Request request, Desk<FieldTask> desk, CancellationToken stop)
+    private static async Task<Results<Created<Answer>, ProblemHttpResult>> Handle(string id, Request request, Desk<FieldTask> desk, CancellationToken ct)
     {
-        if (!(await desk.Ask<BeginInspection, Request>(id, request, stop)).Try(out var done, out var problem))
+        if (!(await desk.Ask<BeginInspection, Request>(id, request, ct)).Try(out var done, out var problem))
             return problem;
         var record = done.Work.Born.OfType<Inspection>().Single();
         return TypedResults.Created($"/api/inspections/{record.Id}", new Answer(record.Id, record.Number));
@@ -35,24 +35,24 @@ internal sealed class BeginInspection(
     {
         if (thing.NotOfCrew(work.Caller) is { } stranger)
             return stranger;
-        if (await db.AwaitsCorrection(thing.Id, work.Stop))
+        if (await db.AwaitsCorrection(thing.Id, work.Cancellation))
             return Refusal.Of("correction-waiting", "这项任务有一份更正或撤回的申请在等待批准，办完以后才能开始检查。");
         if (thing.VisitOn > work.Today)
             return Refusal.Of("visit-early", $"批准的检查日期是{BeijingTime.InChinese(thing.VisitOn.Value)}。要提前检查的，请派发人改派到今天。");
-        if (await work.Check(VisitApproval.Rules, await approval.Unsigned(thing, work.Stop)) is { } unsigned)
+        if (await work.Check(VisitApproval.Rules, await approval.Unsigned(thing, work.Cancellation)) is { } unsigned)
             return unsigned with { Message = $"{unsigned.Message}签批以后才能开始检查；改在纸上签批的，请派发人在“文书签名”里点“取消网上签名”。" };
         if (!(await Fit(thing, work)).Try(out _, out var unfit))
             return unfit;
-        return await OnePlaceAtATime.Unfinished(db, thing.LeadPersonId!, thing.SecondPersonId!, work.Stop);
+        return await OnePlaceAtATime.Unfinished(db, thing.LeadPersonId!, thing.SecondPersonId!, work.Cancellation);
     }
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
         if (!(await Fit(thing, work)).Try(out var crew, out var unfit))
             return unfit;
-        var enterprise = thing.EnterpriseId is { } firm ? await sources.Enterprise(firm, work.Stop) : null;
-        var checklist = await checklists.For(thing, enterprise, work.Today, work.Stop);
-        var hearsay = await db.Set<Clue>().Where(Clue.IsHearsay).AnyAsync(clue => clue.TaskId == thing.Id, work.Stop);
+        var enterprise = thing.EnterpriseId is { } firm ? await sources.Enterprise(firm, work.Cancellation) : null;
+        var checklist = await checklists.For(thing, enterprise, work.Today, work.Cancellation);
+        var hearsay = await db.Set<Clue>().Where(Clue.IsHearsay).AnyAsync(clue => clue.TaskId == thing.Id, work.Cancellation);
         var record = await blank.For(thing, crew, checklist, Known(thing, enterprise, ask, hearsay), work);
         (thing.ArrivedAt, thing.InspectionId) = (work.Now, record.Id);
         work.Say($"到达现场：{string.Join("、", crew.Select(member => member.Name))}").Begins(record, "begin", $"开始笔录 {record.Number}");
@@ -61,7 +61,7 @@ internal sealed class BeginInspection(
 
     // The certificate must hold on the day of the act, not only on the day of dispatch.
     private Task<Outcome<IReadOnlyList<CrewMember>>> Fit(FieldTask task, Work work) =>
-        DispatchTask.Decide(officers, db, task, task.LeadPersonId!, task.SecondPersonId!, work.Now, work.Stop);
+        DispatchTask.Decide(officers, db, task, task.LeadPersonId!, task.SecondPersonId!, work.Now, work.Cancellation);
 
     // Pure: what the registry and the order already say is not asked of the officer again.
     internal static RecordContent Known(FieldTask task, SourceEnterprise? enterprise, Request request, bool hearsay = false) =>

@@ -13,12 +13,12 @@ internal sealed class BlankRecord(MattersDb db, IOfficers officers)
         Work work
     )
     {
-        var bureau = await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, work.Stop);
+        var bureau = await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, work.Cancellation);
         var (series, year) = (bureau?.Division ?? task.Division, work.Today.Year);
         return new()
         {
             Id = NewId.Make(),
-            Number = await db.NextWrittenNumber<Inspection>($"{bureau?.DocumentPrefix ?? series}现检", "inspection", series, year, work.Stop),
+            Number = await db.NextWrittenNumber<Inspection>($"{bureau?.DocumentPrefix ?? series}现检", "inspection", series, year, work.Cancellation),
             TaskId = task.Id,
             ClueId = task.ClueId,
             ThreadId = task.ThreadId,

@@ -8,10 +8,10 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 internal sealed class CombinedChecklist(ChecklistsInForce checklists, InquiryLaw law, IPermitChecklist permit)
 {
     /// <summary>What is asked on a task on a Beijing day, with its digest; null when nothing is.</summary>
-    public async Task<(FormDefinition Form, string Sha256)?> For(FieldTask task, SourceEnterprise? enterprise, DateOnly day, CancellationToken stop)
+    public async Task<(FormDefinition Form, string Sha256)?> For(FieldTask task, SourceEnterprise? enterprise, DateOnly day, CancellationToken ct)
     {
-        var checklist = enterprise is null ? null : await checklists.For(enterprise.Industry, task.Division, day, stop);
-        if (enterprise is not null && task.Matters.Contains(IPermitChecklist.Matter) && await permit.Extend(checklist?.Form, enterprise.Id, stop) is { } form)
+        var checklist = enterprise is null ? null : await checklists.For(enterprise.Industry, task.Division, day, ct);
+        if (enterprise is not null && task.Matters.Contains(IPermitChecklist.Matter) && await permit.Extend(checklist?.Form, enterprise.Id, ct) is { } form)
             checklist = (form, ChecklistDrafts.DigestOf(form));
         return Of(checklist, law.Matters(day), task.Matters);
     }

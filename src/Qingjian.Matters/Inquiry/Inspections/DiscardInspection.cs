@@ -13,7 +13,7 @@ internal sealed class DiscardInspection(MattersDb db) : ActOn<Inspection, Reason
     {
         thing.DiscardReason = work.Act.Reason;
         work.Say("作废笔录");
-        var task = await db.Tasks.SingleAsync(task => task.Id == thing.TaskId, work.Stop);
+        var task = await db.Tasks.SingleAsync(task => task.Id == thing.TaskId, work.Cancellation);
         return await work.Along<FieldTask, LeaveSite, LeaveSite.Discarded>(task, new(thing.Number, ask.Reason));
     }
 }

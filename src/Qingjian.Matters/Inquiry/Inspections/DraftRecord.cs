@@ -23,9 +23,9 @@ internal static class DraftRecord
             : Refusal.OfCaller("not-of-crew", $"这份笔录由{string.Join("、", record.Crew.Select(c => c.Name))}制作，只能由他们填写、封存和补正。");
 
     /// <summary>In the order of the catalogue, with those that the next commit adds.</summary>
-    public static async Task<List<InspectionPhoto>> Photos(this MattersDb db, string recordId, CancellationToken stop)
+    public static async Task<List<InspectionPhoto>> Photos(this MattersDb db, string recordId, CancellationToken ct)
     {
-        await db.Set<InspectionPhoto>().Where(p => p.InspectionId == recordId).LoadAsync(stop);
+        await db.Set<InspectionPhoto>().Where(p => p.InspectionId == recordId).LoadAsync(ct);
         return [.. db.Set<InspectionPhoto>().Local.Where(p => p.InspectionId == recordId).OrderBy(p => p.AddedAt).ThenBy(p => p.Id, StringComparer.Ordinal)];
     }
 

@@ -7,5 +7,5 @@ internal interface IPermitChecklist
     const string Matter = "permit";
 
     /// <summary>The checklist of the industry, if any, with those questions; null for a source without a permit on file.</summary>
-    Task<FormDefinition?> Extend(FormDefinition? industry, string enterpriseId, CancellationToken stop);
+    Task<FormDefinition?> Extend(FormDefinition? industry, string enterpriseId, CancellationToken ct);
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>What a wing above keeps beside a record; it is handed out with it.</summary>
 internal interface IBesideRecord
 {
-    Task<RecordAnnex> Of(Inspection record, CancellationToken stop);
+    Task<RecordAnnex> Of(Inspection record, CancellationToken ct);
 }
 
 /// <param name="Objects">Whose entries belong to it.</param>
@@ -22,16 +22,16 @@ internal sealed class InspectionBundle(MattersDb db, FileStore files, IEnumerabl
 {
     public string ObjectType => "inspection";
 
-    public async Task<BundleRequest?> Gather(string id, CancellationToken stop)
+    public async Task<BundleRequest?> Gather(string id, CancellationToken ct)
     {
-        if (await db.Inspections.AsNoTracking().SingleOrDefaultAsync(i => i.Id == id, stop) is not { } record)
+        if (await db.Inspections.AsNoTracking().SingleOrDefaultAsync(i => i.Id == id, ct) is not { } record)
             return null;
-        var photos = await db.Set<InspectionPhoto>().AsNoTracking().Where(p => p.InspectionId == id).ToListAsync(stop);
+        var photos = await db.Set<InspectionPhoto>().AsNoTracking().Where(p => p.InspectionId == id).ToListAsync(ct);
         List<string> own = [.. photos.Select(p => p.FileId), .. record.Signatures.Select(s => s.FileId).OfType<string>()];
         var annexes = new List<RecordAnnex>();
         foreach (var wing in beside)
-            annexes.Add(await wing.Of(record, stop));
-        var papers = (await db.IssuedPapers([id, record.TaskId], stop)).Concat(annexes.SelectMany(annex => annex.Papers));
+            annexes.Add(await wing.Of(record, ct));
+        var papers = (await db.IssuedPapers([id, record.TaskId], ct)).Concat(annexes.SelectMany(annex => annex.Papers));
         return new BundleRequest(
             new EvidenceObject(ObjectType, id),
             [new EvidenceObject("task", record.TaskId), .. annexes.SelectMany(annex => annex.Objects)],
@@ -42,7 +42,7 @@ internal sealed class InspectionBundle(MattersDb db, FileStore files, IEnumerabl
             Title = $"现场检查 {record.Number} {record.Target}",
             Notes =
             [
-                .. RecordNotes.Of(record, photos, (await files.FindNamed(own, stop)).ToDictionary(file => file.Id)),
+                .. RecordNotes.Of(record, photos, (await files.FindNamed(own, ct)).ToDictionary(file => file.Id)),
                 .. annexes.SelectMany(annex => annex.Notes),
             ],
         };

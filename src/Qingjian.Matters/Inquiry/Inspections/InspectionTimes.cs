@@ -7,7 +7,7 @@ internal sealed class InspectionTimes(MattersDb db) : IInspectionTimes
         string enterpriseId,
         DateTimeOffset from,
         DateTimeOffset until,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var times = await db
@@ -18,7 +18,7 @@ internal sealed class InspectionTimes(MattersDb db) : IInspectionTimes
             .Where(record => !db.CaseSeals.Any(seal => seal.ObjectId == record.Id))
             .OrderBy(record => record.StartedAt)
             .Select(record => new { record.StartedAt, record.EndedAt })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return times.ConvertAll(each => (each.StartedAt, each.EndedAt));
     }
 }

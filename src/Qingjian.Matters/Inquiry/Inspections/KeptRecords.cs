@@ -10,14 +10,14 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
 {
     private const string PhotoPath = "record.photos.";
 
-    public async Task Check(RowCheck check, CancellationToken stop)
+    public async Task Check(RowCheck check, CancellationToken ct)
     {
         // One by one, so that a row that cannot be read any more is named and the others are still looked at.
-        foreach (var id in await db.Inspections.Where(r => r.SealedAt != null || r.SealedText != null).Select(r => r.Id).ToListAsync(stop))
+        foreach (var id in await db.Inspections.Where(r => r.SealedAt != null || r.SealedText != null).Select(r => r.Id).ToListAsync(ct))
         {
             try
             {
-                await Sealed(check, id, stop);
+                await Sealed(check, id, ct);
             }
             catch (Exception fault) when (RowCheck.IsDamage(fault))
             {
@@ -28,8 +28,8 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
             "matters_inspection_photo",
             db.Set<InspectionPhoto>().OrderBy(photo => photo.Id),
             photo => photo.Id,
-            (photo, place) => check.Entered(place, $"inspection/{photo.InspectionId}", "照片", photo.Sha256, photo.FileId, stop),
-            stop
+            (photo, place) => check.Entered(place, $"inspection/{photo.InspectionId}", "照片", photo.Sha256, photo.FileId, ct),
+            ct
         );
         await check.Each(
             "matters_inspection_amendment",
@@ -38,19 +38,19 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
             orderby amendment.Id
             select new { Row = amendment, Paper = (string?)paper.Content },
             each => each.Row.Id,
-            (each, place) => Amended(check, each.Row, each.Paper, place, stop),
-            stop
+            (each, place) => Amended(check, each.Row, each.Paper, place, ct),
+            ct
         );
     }
 
-    private async Task Sealed(RowCheck check, string id, CancellationToken stop)
+    private async Task Sealed(RowCheck check, string id, CancellationToken ct)
     {
         var (place, subject) = ($"matters_inspection/{id}", $"inspection/{id}");
-        var record = await db.Inspections.AsNoTracking().SingleAsync(r => r.Id == id, stop);
-        await check.Entered(place, subject, "封存的笔录", record.Sha256, id, stop);
+        var record = await db.Inspections.AsNoTracking().SingleAsync(r => r.Id == id, ct);
+        await check.Entered(place, subject, "封存的笔录", record.Sha256, id, ct);
         if (!check.Digest(place, subject, "封存的笔录", Encoding.UTF8.GetBytes(record.SealedText ?? ""), record.Sha256))
             return;
-        var photos = await db.Set<InspectionPhoto>().AsNoTracking().Where(photo => photo.InspectionId == id).ToListAsync(stop);
+        var photos = await db.Set<InspectionPhoto>().AsNoTracking().Where(photo => photo.InspectionId == id).ToListAsync(ct);
         // The row is read without the informant whom it may quote.
         var entered = JsonNode.Parse(StoredQuotes.HideInJson(record.SealedText!))!;
         foreach (var path in RowCheck.Differences(entered, JsonNode.Parse(StoredQuotes.HideInJson(RecordText.Seal(record, photos)))))
@@ -64,7 +64,7 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
     }
 
     // Its digest was taken of a finer time than the row keeps, so its words are held against the paper that was issued with it.
-    private static Task Amended(RowCheck check, InspectionAmendment amendment, string? paper, string place, CancellationToken stop)
+    private static Task Amended(RowCheck check, InspectionAmendment amendment, string? paper, string place, CancellationToken ct)
     {
         var subject = $"inspection/{amendment.InspectionId}";
         if (paper is not null)
@@ -77,6 +77,6 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
             )
                 check.Add(new HouseFault(place, subject, "补正内容与补正书不同"));
         }
-        return check.Entered(place, subject, "补正", amendment.Sha256, amendment.InspectionId, stop);
+        return check.Entered(place, subject, "补正", amendment.Sha256, amendment.InspectionId, ct);
     }
 }

@@ -89,11 +89,11 @@ internal static class ListInspections
     }
 
     // Each record holds a copy of its whole checklist. An export reads one of those that have the same digest.
-    private static async Task<List<Row>> Views(IReadOnlyList<Inspection> records, MattersDb db, CancellationToken stop)
+    private static async Task<List<Row>> Views(IReadOnlyList<Inspection> records, MattersDb db, CancellationToken ct)
     {
         List<string> ids = [.. records.Where(r => r is { Checklist: null, ChecklistSha256: not null }).DistinctBy(r => r.ChecklistSha256).Select(r => r.Id)];
         var copies = db.Inspections.Where(r => ids.Contains(r.Id)).Select(r => new { r.ChecklistSha256, r.Checklist });
-        var titles = ids.Count == 0 ? [] : await copies.ToDictionaryAsync(r => r.ChecklistSha256!, r => r.Checklist?.Title, stop);
+        var titles = ids.Count == 0 ? [] : await copies.ToDictionaryAsync(r => r.ChecklistSha256!, r => r.Checklist?.Title, ct);
         return [.. records.Select(r => View(r, r.Checklist?.Title ?? titles.GetValueOrDefault(r.ChecklistSha256 ?? "")))];
     }
 

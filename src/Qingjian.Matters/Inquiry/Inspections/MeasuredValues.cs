@@ -9,19 +9,19 @@ internal sealed class MeasuredValues(MattersDb db) : IMeasuredValues
     public static void Map(RouteGroupBuilder records) =>
         records.MapGet("/unfit-values", Unfit).Requires(Duty.ReadClues).WithSummary("笔录中不能作为依据的测量值");
 
-    public Task<IReadOnlyList<MeasuredValue>> Between(DateOnly from, DateOnly to, CancellationToken stop)
+    public Task<IReadOnlyList<MeasuredValue>> Between(DateOnly from, DateOnly to, CancellationToken ct)
     {
         var (since, until) = (BeijingTime.StartOf(from), BeijingTime.EndOf(to));
-        return Of(db.Inspections.Where(record => record.StartedAt >= since && record.StartedAt <= until), stop);
+        return Of(db.Inspections.Where(record => record.StartedAt >= since && record.StartedAt <= until), ct);
     }
 
-    private static async Task<Ok<IReadOnlyList<UnfitValue>>> Unfit(string[]? ids, MattersDb db, IInstruments instruments, CancellationToken stop)
+    private static async Task<Ok<IReadOnlyList<UnfitValue>>> Unfit(string[]? ids, MattersDb db, IInstruments instruments, CancellationToken ct)
     {
         List<string> asked = [.. ids ?? []];
-        return TypedResults.Ok(await instruments.Unfit(await Of(db.Inspections.Where(record => asked.Contains(record.Id)), stop), stop));
+        return TypedResults.Ok(await instruments.Unfit(await Of(db.Inspections.Where(record => asked.Contains(record.Id)), ct), ct));
     }
 
-    private static async Task<IReadOnlyList<MeasuredValue>> Of(IQueryable<Inspection> records, CancellationToken stop) =>
+    private static async Task<IReadOnlyList<MeasuredValue>> Of(IQueryable<Inspection> records, CancellationToken ct) =>
         await (
             from record in records
                 .Where(each => each.State != InspectionState.Discarded)
@@ -46,5 +46,5 @@ internal sealed class MeasuredValues(MattersDb db) : IMeasuredValues
                 instrument,
                 m.At
             )
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
 }

@@ -4,9 +4,9 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 internal static class OnePlaceAtATime
 {
     /// <summary>A refusal when one of the two has begun a record elsewhere and not ended it.</summary>
-    public static async Task<Refusal?> Unfinished(MattersDb db, string lead, string second, CancellationToken stop)
+    public static async Task<Refusal?> Unfinished(MattersDb db, string lead, string second, CancellationToken ct)
     {
-        var open = await Of(db, lead, second).Where(r => r.State == InspectionState.Draft && r.EndedAt == null).FirstOrDefaultAsync(stop);
+        var open = await Of(db, lead, second).Where(r => r.State == InspectionState.Draft && r.EndedAt == null).FirstOrDefaultAsync(ct);
         return open is null
             ? null
             : Refusal.Of(
@@ -23,14 +23,14 @@ internal static class OnePlaceAtATime
         string second,
         DateTimeOffset from,
         DateTimeOffset to,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var other = await Of(db, lead, second)
             .Where(r => r.Id != recordId && r.State != InspectionState.Discarded)
             .Where(r => r.StartedAt < to && (r.EndedAt == null ? r.StartedAt >= from : r.EndedAt > from))
             .OrderBy(r => r.StartedAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         if (other is null)
             return null;
         var there = $"{other.Number}，{BeijingTime.ClockOf(other.StartedAt):MM-dd HH:mm} 起，{other.Target}";

@@ -22,12 +22,12 @@ internal static class PrintInspection
         string id,
         MattersDb db,
         PrintedRecord printed,
-        CancellationToken stop
-    ) => await Find(id, db, stop) is { } record ? TypedResults.Ok(ReadPaper.PaperSheet.Of(await printed.Read(record, stop))) : Problems.NotFound();
+        CancellationToken ct
+    ) => await Find(id, db, ct) is { } record ? TypedResults.Ok(ReadPaper.PaperSheet.Of(await printed.Read(record, ct))) : Problems.NotFound();
 
-    private static async Task<Inspection?> Find(string id, MattersDb db, CancellationToken stop)
+    private static async Task<Inspection?> Find(string id, MattersDb db, CancellationToken ct)
     {
-        var record = await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, stop);
+        var record = await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct);
         if (record is not null)
             record.Content = record.Content.For(db.Caller);
         return record;
@@ -38,8 +38,8 @@ internal static class PrintInspection
         MattersDb db,
         PrintedRecord printed,
         AuditTrail trail,
-        CancellationToken stop
-    ) => Download(id, db, printed, null, trail, stop);
+        CancellationToken ct
+    ) => Download(id, db, printed, null, trail, ct);
 
     private static Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(
         string id,
@@ -47,8 +47,8 @@ internal static class PrintInspection
         PrintedRecord printed,
         PdfConverter converter,
         AuditTrail trail,
-        CancellationToken stop
-    ) => Download(id, db, printed, converter, trail, stop);
+        CancellationToken ct
+    ) => Download(id, db, printed, converter, trail, ct);
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(
         string id,
@@ -56,17 +56,17 @@ internal static class PrintInspection
         PrintedRecord printed,
         PdfConverter? converter,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, stop) is not { } record)
+        if (await Find(id, db, ct) is not { } record)
             return Problems.NotFound();
         if (record.State != InspectionState.Sealed)
             return Refusal.Of("record-not-sealed", "笔录封存后才能下载文书。").ToProblem();
-        var paper = await printed.Docx(record, stop);
-        if (converter is not null && !(await converter.Convert(paper, Convert.ToHexStringLower(SHA256.HashData(paper)), stop)).Try(out paper, out var why))
+        var paper = await printed.Docx(record, ct);
+        if (converter is not null && !(await converter.Convert(paper, Convert.ToHexStringLower(SHA256.HashData(paper)), ct)).Try(out paper, out var why))
             return why.ToProblem(StatusCodes.Status503ServiceUnavailable);
-        await trail.Note(new Act("inspection.print", "inspection", id, $"下载笔录文书 {record.Number}"), stop);
+        await trail.Note(new Act("inspection.print", "inspection", id, $"下载笔录文书 {record.Number}"), ct);
         return TypedResults.File(
             paper,
             converter is null ? MediaType : "application/pdf",

@@ -7,38 +7,38 @@ internal sealed class PrintedRecord(MattersDb db, IOfficers officers, FileStore 
     private const long LargestPicture = 4 << 20;
 
     /// <summary>The text as it stands now, without the bytes of its pictures.</summary>
-    public Task<PaperContent> Read(Inspection record, CancellationToken stop) => Content(record, new Dictionary<string, byte[]>(), stop);
+    public Task<PaperContent> Read(Inspection record, CancellationToken ct) => Content(record, new Dictionary<string, byte[]>(), ct);
 
     /// <summary>The DOCX of a sealed record: the same bytes for the same record.</summary>
-    public async Task<byte[]> Docx(Inspection record, CancellationToken stop) =>
+    public async Task<byte[]> Docx(Inspection record, CancellationToken ct) =>
         PaperWriter.Write(
-            await Content(record, await Pictures(record, stop), stop),
+            await Content(record, await Pictures(record, ct), ct),
             PaperLook.Official,
             record.SealedAt!.Value,
             site.CheckAddress(record.Number, record.Sha256!)
         );
 
-    private async Task<PaperContent> Content(Inspection record, IReadOnlyDictionary<string, byte[]> pictures, CancellationToken stop)
+    private async Task<PaperContent> Content(Inspection record, IReadOnlyDictionary<string, byte[]> pictures, CancellationToken ct)
     {
-        var bureau = await officers.OrganisationFor(record.Division, OrganisationKind.Bureau, stop);
-        var amendments = await db.Set<InspectionAmendment>().AsNoTracking().Where(a => a.InspectionId == record.Id).OrderBy(a => a.Ordinal).ToListAsync(stop);
+        var bureau = await officers.OrganisationFor(record.Division, OrganisationKind.Bureau, ct);
+        var amendments = await db.Set<InspectionAmendment>().AsNoTracking().Where(a => a.InspectionId == record.Id).OrderBy(a => a.Ordinal).ToListAsync(ct);
         var title = book.PaperOn("DOC04", BeijingTime.DayOf(record.SealedAt ?? db.Now)).Name;
-        return RecordPaper.Of(record, title, bureau?.Name ?? "生态环境局", await db.Photos(record.Id, stop), amendments, pictures);
+        return RecordPaper.Of(record, title, bureau?.Name ?? "生态环境局", await db.Photos(record.Id, ct), amendments, pictures);
     }
 
     // Signatures and photos, by file. A signature that was refused has none, and a film has no sheet.
-    private async Task<Dictionary<string, byte[]>> Pictures(Inspection record, CancellationToken stop)
+    private async Task<Dictionary<string, byte[]>> Pictures(Inspection record, CancellationToken ct)
     {
-        var photos = await db.Photos(record.Id, stop);
+        var photos = await db.Photos(record.Id, ct);
         var wanted = record.Signatures.Select(s => s.FileId).OfType<string>().Concat(photos.Select(photo => photo.ShownFileId ?? photo.FileId)).Distinct();
         var found = new Dictionary<string, byte[]>();
-        foreach (var stored in await files.FindNamed([.. wanted], stop))
+        foreach (var stored in await files.FindNamed([.. wanted], ct))
         {
             if (stored.Type is not ("image/png" or "image/jpeg") || stored.Size > LargestPicture)
                 continue;
             await using var content = files.Open(stored);
             using var bytes = new MemoryStream();
-            await content.CopyToAsync(bytes, stop);
+            await content.CopyToAsync(bytes, ct);
             found[stored.Id] = bytes.ToArray();
         }
         return found;

@@ -81,27 +81,27 @@ internal static class ReadInspection
         MattersDb db,
         IDivisions divisions,
         Desk<Inspection> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, stop) is not { } r)
+        if (await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } r)
             return Problems.NotFound();
-        var photos = await db.Photos(id, stop);
+        var photos = await db.Photos(id, ct);
         var amendments = await db.Set<InspectionAmendment>()
             .AsNoTracking()
             .Where(a => a.InspectionId == id)
             .OrderBy(a => a.Ordinal)
             .Select(a => new AmendmentView(a.Ordinal, a.Reason, a.Text, a.ByName, a.At, a.Sha256, a.PaperId))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var sources = await db
             .Clues.AsNoTracking()
             .Where(c => c.TaskId == r.TaskId)
             .OrderBy(c => c.RegisteredAt)
             .Select(c => new SourceView(c.Number, c.Content, c.OrderId, c.OrderNumber))
-            .ToListAsync(stop);
-        var task = await db.Tasks.AsNoTracking().Where(t => t.Id == r.TaskId).Select(t => t.Number).FirstOrDefaultAsync(stop);
-        var steps = await db.Steps.AsNoTracking().Of([id]).ToListAsync(stop);
-        var next = await desk.Next(r, stop);
+            .ToListAsync(ct);
+        var task = await db.Tasks.AsNoTracking().Where(t => t.Id == r.TaskId).Select(t => t.Number).FirstOrDefaultAsync(ct);
+        var steps = await db.Steps.AsNoTracking().Of([id]).ToListAsync(ct);
+        var next = await desk.Next(r, ct);
         return TypedResults.Ok(
             new RecordFile(
                 r.Id,

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <inheritdoc cref="IRecordedParties"/>
 internal sealed class RecordedParties(MattersDb db) : IRecordedParties
 {
-    public async Task<IReadOnlyList<RecordedParty>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken stop)
+    public async Task<IReadOnlyList<RecordedParty>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct)
     {
         var records = await db
             .Inspections.AsNoTracking()
@@ -19,7 +19,7 @@ internal sealed class RecordedParties(MattersDb db) : IRecordedParties
                 record.Number,
                 record.Content,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return records.ConvertAll(each => new RecordedParty(
             each.EnterpriseId!,
             each.Number,

@@ -84,18 +84,18 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
     public IEnumerable<string> Fields => Table.Keys;
     public IEnumerable<string> Days => ["检查日期"];
 
-    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken ct)
     {
         var first = since is { } day ? BeijingTime.StartOf(day) : DateTimeOffset.UnixEpoch;
         var records = db.Inspections.Where(one => one.State == InspectionState.Sealed && one.StartedAt >= first);
         records = only is null ? records : records.Where(one => only.Contains(one.Id));
-        var firms = only is null ? null : await records.Where(one => one.EnterpriseId != null).Select(one => one.EnterpriseId!).ToListAsync(stop);
-        var known = (await sources.Wanted(firms, stop)).ToDictionary(source => source.Id);
+        var firms = only is null ? null : await records.Where(one => one.EnterpriseId != null).Select(one => one.EnterpriseId!).ToListAsync(ct);
+        var known = (await sources.Wanted(firms, ct)).ToDictionary(source => source.Id);
         var amended = await db.Set<InspectionAmendment>()
             .Where(one => records.Any(record => record.Id == one.InspectionId))
             .OrderBy(one => one.Ordinal)
             .Select(one => new { one.InspectionId, one.Text })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var amendments = amended.ToLookup(one => one.InspectionId, one => one.Text);
         var visits =
             from one in records
@@ -122,7 +122,7 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
                         task.JointWith
                     )
             );
-        await foreach (var read in visits.AsAsyncEnumerable().WithCancellation(stop))
+        await foreach (var read in visits.AsAsyncEnumerable().WithCancellation(ct))
         {
             var visit = read with { Source = known.GetValueOrDefault(read.EnterpriseId ?? ""), Amendments = amendments[read.Id] };
             var crew = visit.Crew.ConvertAll(member => member.PersonId);

@@ -18,13 +18,13 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
 
     public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Duty.ReadClues).WithSummary("检查笔录是否具备封存条件");
 
-    private static async Task<Results<Ok<Readiness>, ProblemHttpResult>> Check(string id, MattersDb db, CancellationToken stop) =>
-        await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, stop) is not { } record
+    private static async Task<Results<Ok<Readiness>, ProblemHttpResult>> Check(string id, MattersDb db, CancellationToken ct) =>
+        await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record
             ? Problems.NotFound()
             : TypedResults.Ok(
                 new Readiness(
                     record.State == InspectionState.Draft
-                        ? [.. SealCheck.Of(record, await db.Photos(id, stop), db.Now), .. SealCheck.LateInterviews(record)]
+                        ? [.. SealCheck.Of(record, await db.Photos(id, ct), db.Now), .. SealCheck.LateInterviews(record)]
                         : []
                 )
             );
@@ -35,16 +35,16 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
 
     /// <summary>What stands in the way whoever seals it.</summary>
     public async Task<Refusal?> Lacks(Inspection thing, Work work) =>
-        SealCheck.AsRefusal(SealCheck.Of(thing, await db.Photos(thing.Id, work.Stop), work.Now))
-        ?? await Unqualified(thing, work.Stop)
-        ?? await OnePlaceAtATime.Overlap(db, thing.Id, thing.LeadPersonId, thing.SecondPersonId, thing.StartedAt, thing.EndedAt!.Value, work.Stop);
+        SealCheck.AsRefusal(SealCheck.Of(thing, await db.Photos(thing.Id, work.Cancellation), work.Now))
+        ?? await Unqualified(thing, work.Cancellation)
+        ?? await OnePlaceAtATime.Overlap(db, thing.Id, thing.LeadPersonId, thing.SecondPersonId, thing.StartedAt, thing.EndedAt!.Value, work.Cancellation);
 
     public override async Task<Refusal?> Do(Inspection thing, Request ask, Work work) => await work.Check([Interviews], thing) ?? await Seal(thing, work);
 
     /// <summary>Seals a record that lacks nothing.</summary>
     public async Task<Refusal?> Seal(Inspection thing, Work work)
     {
-        thing.SealedText = RecordText.Seal(thing, await db.Photos(thing.Id, work.Stop));
+        thing.SealedText = RecordText.Seal(thing, await db.Photos(thing.Id, work.Cancellation));
         thing.Sha256 = RecordText.Digest(thing.SealedText);
         (thing.SealedAt, thing.SealedBy) = (work.Now, work.Caller.PersonId);
         // A head who takes in a record from a phone was not on site.
@@ -52,7 +52,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
             ? "封存现场检查笔录"
             : $"{string.Join('、', thing.Crew.Select(officer => officer.Name))}在现场签字的检查笔录入卷封存";
         work.Say(what).Fixed(thing.Sha256).Act.Enter("evidence.add", thing.Sha256, Encoding.UTF8.GetByteCount(thing.SealedText));
-        var task = await db.Tasks.SingleAsync(task => task.Id == thing.TaskId, work.Stop);
+        var task = await db.Tasks.SingleAsync(task => task.Id == thing.TaskId, work.Cancellation);
         await RegisterNotice(thing, work);
         // A record that was taken in beside the task's own tells the task nothing.
         return task.InspectionId != thing.Id
@@ -72,7 +72,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
             return;
         var day = BeijingTime.DayOf(at);
         var notices = db.Set<Paper>().Where(paper => paper.OwnerId == record.TaskId && paper.Code == "DOC03" && paper.PrintedOn <= day);
-        if (await notices.NewestFirst().FirstOrDefaultAsync(work.Stop) is not { Service: null, CancelledReason: null } notice)
+        if (await notices.NewestFirst().FirstOrDefaultAsync(work.Cancellation) is not { Service: null, CancelledReason: null } notice)
             return;
         var refusal = record.Signatures.Find(each => each is { Role: SignatureRole.Party, Refused: true });
         notice.Service = new(
@@ -95,10 +95,10 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
     }
 
     // 评查细则: a certificate that did not hold on the day of the act is a fatal defect.
-    private async Task<Refusal?> Unqualified(Inspection record, CancellationToken stop)
+    private async Task<Refusal?> Unqualified(Inspection record, CancellationToken ct)
     {
         foreach (var member in record.Crew)
-            if (!(await officers.MayEnforceAt(member.PersonId, record.StartedAt, record.Division, stop)).Try(out _, out var why))
+            if (!(await officers.MayEnforceAt(member.PersonId, record.StartedAt, record.Division, ct)).Try(out _, out var why))
                 return new Refusal("two-qualified-officers", $"{member.Name}：{why.Message}");
         return record.Crew.Select(c => c.PersonId).Distinct().Count() < 2 ? Refusal.Of("two-qualified-officers", "笔录须有两名不同的执法人员。") : null;
     }

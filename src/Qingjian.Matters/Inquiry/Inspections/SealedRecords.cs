@@ -3,17 +3,17 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>Finds a sealed record by its check code. What a phone printed has no number, and the digest of the signed sheet.</summary>
 internal sealed class SealedRecords(MattersDb db, Rulebook book, IOfficers officers) : IIssued
 {
-    public async Task<Issued?> Find(string digest, string? number, CancellationToken stop)
+    public async Task<Issued?> Find(string digest, string? number, CancellationToken ct)
     {
         // What begins with the digest lies between it and its last continuation: an index answers that.
         var (records, last) = (db.Inspections.IgnoreQueryFilters().AsNoTracking().Where(r => r.Sha256 != null), digest.PadRight(64, 'f'));
         var found = number is null
             ? records.Where(r => r.SheetSha256!.CompareTo(digest) >= 0 && r.SheetSha256.CompareTo(last) <= 0)
             : records.Where(r => r.Number == number && r.Sha256!.StartsWith(digest));
-        if (await found.FirstOrDefaultAsync(stop) is not { } record)
+        if (await found.FirstOrDefaultAsync(ct) is not { } record)
             return null;
         var day = BeijingTime.DayOf(record.SealedAt!.Value);
-        var bureau = (await officers.Agencies(stop))
+        var bureau = (await officers.Agencies(ct))
             .Where(each => each.Kind == OrganisationKind.Bureau && record.Division.StartsWith(DivisionScope.Prefix(each.Division), StringComparison.Ordinal))
             .MaxBy(each => DivisionScope.Prefix(each.Division).Length);
         return new(record.Id, book.PaperOn("DOC04", day).Name, record.Number, bureau?.Name ?? record.Crew[0].Unit, day, record.Sha256!, false, false);

@@ -30,8 +30,8 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : ActOn<Insp
 
     public override async Task<Refusal?> Do(Inspection thing, Request ask, Work work)
     {
-        var file = string.IsNullOrEmpty(ask.FileId) ? null : (await files.Find([ask.FileId], work.Stop)).SingleOrDefault();
-        var digest = RecordText.ContentDigest(thing, await db.Photos(thing.Id, work.Stop));
+        var file = string.IsNullOrEmpty(ask.FileId) ? null : (await files.Find([ask.FileId], work.Cancellation)).SingleOrDefault();
+        var digest = RecordText.ContentDigest(thing, await db.Photos(thing.Id, work.Cancellation));
         if (!Decide(thing, ask, file, digest, work.Now).Try(out var signature, out var why))
             return why;
         thing.Signatures =

@@ -9,9 +9,9 @@ internal static class WriteInspection
 
     public static void Map(RouteGroupBuilder records) => records.MapPut("/{id}", Handle).Requires(Duty.Inspect).WithSummary("填写检查笔录");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, InquiryLaw law, CancellationToken stop)
+    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, InquiryLaw law, CancellationToken ct)
     {
-        if (await db.Inspections.FirstOrDefaultAsync(r => r.Id == id, stop) is not { } record)
+        if (await db.Inspections.FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record)
             return Problems.NotFound();
         if ((record.Closed() ?? record.NotOfCrew(db.Caller)) is { } closed)
             return closed.ToProblem();
@@ -19,15 +19,15 @@ internal static class WriteInspection
             return why.ToProblem();
         if (
             request.EndedAt is { } end
-            && await OnePlaceAtATime.Overlap(db, id, record.LeadPersonId, record.SecondPersonId, request.StartedAt, end, stop) is { } twice
+            && await OnePlaceAtATime.Overlap(db, id, record.LeadPersonId, record.SecondPersonId, request.StartedAt, end, ct) is { } twice
         )
             return twice.ToProblem();
         db.Expect(record, request.Version);
         (record.StartedAt, record.EndedAt, record.Content) = (request.StartedAt, request.EndedAt, request.Content.Normalised());
-        var dropped = DraftRecord.DropStaleSignatures(record, await db.Photos(id, stop));
+        var dropped = DraftRecord.DropStaleSignatures(record, await db.Photos(id, ct));
         await db.Commit(
             new Act("inspection.write", "inspection", id, dropped > 0 ? $"修改笔录 {record.Number}，原签名 {dropped} 个失效" : $"填写笔录 {record.Number}"),
-            stop
+            ct
         );
         return TypedResults.Ok(new Answer(record.Version, dropped));
     }

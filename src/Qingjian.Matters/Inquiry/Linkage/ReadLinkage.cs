@@ -36,13 +36,13 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
     public static void Map(RouteGroupBuilder linkage)
     {
         linkage
-            .MapGet("/", async ([AsParameters] ListQuery query, ReadLinkage read, CancellationToken stop) => TypedResults.Ok(await read.Of(query, stop)))
+            .MapGet("/", async ([AsParameters] ListQuery query, ReadLinkage read, CancellationToken ct) => TypedResults.Ok(await read.Of(query, ct)))
             .Requires(Duty.ReadClues)
             .WithSummary("三监联动的统计");
         linkage.MapGet("/summary", Paper).Requires(Duty.ReadClues).WithSummary("下载三监联动的定期总结");
     }
 
-    private async Task<Summary> Of(ListQuery query, CancellationToken stop)
+    private async Task<Summary> Of(ListQuery query, CancellationToken ct)
     {
         var today = db.Today;
         var (from, until) = (query.From ?? today.AddDays(-30), query.To ?? today);
@@ -52,7 +52,7 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
             .AsNoTracking()
             .In(query.Division)
             .Where(task => task.InitiatedAt >= since && task.InitiatedAt <= end)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         db.LooksAtNone();
         var ids = tasks.ConvertAll(task => task.Id);
         var steps = (
@@ -66,11 +66,11 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
                     step.At,
                     step.ToState,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(step => step.ObjectId);
         var rule = law.Steps(until).Body;
         var times = steps.SelectMany(task => StageTimes.Of(task.Select(step => (step.At, step.ToState)))).ToLookup(stage => stage.State);
-        var clues = (await db.Clues.AsNoTracking().Where(clue => clue.OrderId != null && ids.Contains(clue.TaskId!)).ToListAsync(stop))
+        var clues = (await db.Clues.AsNoTracking().Where(clue => clue.OrderId != null && ids.Contains(clue.TaskId!)).ToListAsync(ct))
             .GroupBy(clue => clue.TaskId!)
             .ToDictionary(of => of.Key, of => of.Min(clue => clue.FactTo ?? clue.FoundAt));
         var alarms = tasks.Where(task => clues.ContainsKey(task.Id)).ToList();
@@ -134,15 +134,15 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
         IOfficers officers,
         CallerContext caller,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var sum = await read.Of(query, stop);
-        var unit = (await officers.OrganisationFor(caller.Current.DivisionCode, OrganisationKind.Bureau, stop))?.Name ?? "生态环境局";
+        var sum = await read.Of(query, ct);
+        var unit = (await officers.OrganisationFor(caller.Current.DivisionCode, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
         IReadOnlyList<Block> blocks =
         [
             new Form([
-                new([new("时间", $"{PaperWords.Of(sum.From)}至{PaperWords.Of(sum.Until)}{await db.EarlyNote(sum.From, stop)}")]),
+                new([new("时间", $"{PaperWords.Of(sum.From)}至{PaperWords.Of(sum.Until)}{await db.EarlyNote(sum.From, ct)}")]),
                 new([new("任务", $"发起{sum.Tasks}件，办结{sum.Ended}件，到现场{sum.Visited}次，查实{sum.Found}件，返工{sum.Reworked}件。")]),
                 new([
                     new(

@@ -31,15 +31,15 @@ internal static class AskForMaterial
         MattersDb db,
         ISources sources,
         Desk<MaterialRequest> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
-        if (await sources.Enterprise(request.EnterpriseId, stop) is not { } firm)
+        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
             return Refusal.OfField("material-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
         var made = Make(firm, request.What.Trim(), request.DueOn, db);
-        await desk.Commit(made, desk.Begin(made, "ask", "调取材料", stop));
+        await desk.Commit(made, desk.Begin(made, "ask", "调取材料", ct));
         return TypedResults.Ok(new Asked(made.Id));
     }
 }
@@ -51,7 +51,7 @@ internal sealed class GiveMaterial(FileStore files) : ActOn<MaterialRequest, Giv
 
     public override async Task<Refusal?> Do(MaterialRequest thing, Request ask, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Stop) is { } lacking)
+        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         (thing.Answer, thing.FileIds, thing.GivenAt) = (ask.Answer.Trim(), ask.FileIds, work.Now);
         return null;

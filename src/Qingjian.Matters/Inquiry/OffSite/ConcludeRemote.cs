@@ -15,11 +15,11 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
 
     public override async Task<Refusal?> Do(RemoteCheck thing, Request ask, Work work)
     {
-        (thing.Seen, thing.Findings, thing.DoneBy, thing.DoneAt) = (await seen.Of(thing, work.Stop), ask.Findings.Trim(), work.Caller.Name, work.Now);
+        (thing.Seen, thing.Findings, thing.DoneBy, thing.DoneAt) = (await seen.Of(thing, work.Cancellation), ask.Findings.Trim(), work.Caller.Name, work.Now);
         if (ask.Visit)
         {
             thing.State = RemoteState.Suspect;
-            var firm = await sources.Enterprise(thing.EnterpriseId, work.Stop);
+            var firm = await sources.Enterprise(thing.EnterpriseId, work.Cancellation);
             var clue = await entry.Make(
                 new()
                 {
@@ -32,12 +32,12 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
                     Element = "other",
                     Content = thing.Findings,
                 },
-                work.Stop
+                work.Cancellation
             );
             work.Begins(clue, "register", "非现场检查发现疑点，登记线索");
         }
         if (
-            await db.Tasks.FirstOrDefaultAsync(each => each.Id == thing.TaskId, work.Stop) is { } task
+            await db.Tasks.FirstOrDefaultAsync(each => each.Id == thing.TaskId, work.Cancellation) is { } task
             && await work.Along<FieldTask, TakeRemote, Visit>(task, new(ask.Visit, thing.Findings, "")) is { } why
         )
             return why;

@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Inquiry.OffSite;
 /// given.</summary>
 internal sealed class WhatCanBeSeen(MattersDb db, IPublicFigures figures, ICredit credit)
 {
-    public async Task<IReadOnlyList<string>> Of(RemoteCheck check, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> Of(RemoteCheck check, CancellationToken ct)
     {
-        var seen = await figures.Of(check.EnterpriseId, stop);
+        var seen = await figures.Of(check.EnterpriseId, ct);
         var given = await db.Set<MaterialRequest>()
             .AsNoTracking()
             .Where(each => each.EnterpriseId == check.EnterpriseId && each.GivenAt >= check.BegunAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var over = seen.Days.Where(day => day.State == "over").ToList();
         var empty = seen.Days.Count(day => day.State == "none");
         var lines = new List<string>
@@ -27,7 +27,7 @@ internal sealed class WhatCanBeSeen(MattersDb db, IPublicFigures figures, ICredi
             )
         );
         lines.AddRange(seen.Year.Select(each => $"{each.Name}年排放量{each.Tonnes:0.###}吨，许可{each.Permit:0.###}吨。"));
-        lines.AddRange((await credit.Of(check.EnterpriseId, stop)).Take(1).Select(each => $"{each.Year}年度环境信用：{each.Level}。"));
+        lines.AddRange((await credit.Of(check.EnterpriseId, ct)).Take(1).Select(each => $"{each.Year}年度环境信用：{each.Level}。"));
         lines.AddRange(given.Select(each => $"企业提交的材料（{each.What}）：{each.Answer}，{each.FileIds.Count}个文件。"));
         return lines;
     }

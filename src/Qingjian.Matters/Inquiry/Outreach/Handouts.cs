@@ -11,11 +11,11 @@ internal static class Handouts
 
     /// <summary>Puts these in the place of what was entered for the task; with the next commit.</summary>
     /// <returns>The materials in words, for the time line.</returns>
-    public static async Task<Outcome<string>> Replace(MattersDb db, string taskId, IReadOnlyList<HandedMaterial> handed, CancellationToken stop)
+    public static async Task<Outcome<string>> Replace(MattersDb db, string taskId, IReadOnlyList<HandedMaterial> handed, CancellationToken ct)
     {
         var ids = handed.Select(each => each.Id).Distinct().ToList();
-        var old = await db.Set<OutreachHandout>().Where(each => each.TaskId == taskId).ToListAsync(stop);
-        var known = await db.Set<OutreachMaterial>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, stop);
+        var old = await db.Set<OutreachHandout>().Where(each => each.TaskId == taskId).ToListAsync(ct);
+        var known = await db.Set<OutreachMaterial>().AsNoTracking().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
         if (known.Count < handed.Count || handed.Any(each => each.Copies is < 0 or > MostCopies))
             return Refusal.OfField("outreach-materials", "materials", $"请从材料库中选择材料，每种一次，份数不超过{MostCopies}。");
         if (known.Values.FirstOrDefault(each => each.State != OutreachMaterialState.InUse && !old.Exists(one => one.MaterialId == each.Id)) is { } retired)

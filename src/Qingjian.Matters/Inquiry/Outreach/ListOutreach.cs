@@ -67,7 +67,7 @@ internal static class ListOutreach
             : visits.Where(task => db.Set<OutreachHandout>().Any(each => each.TaskId == task.Id && each.MaterialId == filter.Material));
     }
 
-    private static async Task<List<Row>> Rows(List<FieldTask> tasks, MattersDb db, CancellationToken stop)
+    private static async Task<List<Row>> Rows(List<FieldTask> tasks, MattersDb db, CancellationToken ct)
     {
         var ids = tasks.ConvertAll(task => task.Id);
         var handed = await (
@@ -76,7 +76,7 @@ internal static class ListOutreach
             where ids.Contains(each.TaskId)
             orderby material.Title
             select new { each.TaskId, Used = new Used(material.Id, material.Title, each.Copies) }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         var used = handed.ToLookup(each => each.TaskId, each => each.Used);
         return tasks.ConvertAll(task => new Row(
             task.Id,
@@ -92,16 +92,16 @@ internal static class ListOutreach
         ));
     }
 
-    private static async Task<Ok<Totals>> Sum([AsParameters] ListQuery query, string? material, MattersDb db, IEnterpriseNames names, CancellationToken stop)
+    private static async Task<Ok<Totals>> Sum([AsParameters] ListQuery query, string? material, MattersDb db, IEnterpriseNames names, CancellationToken ct)
     {
-        var visits = Register.Narrowed(Visits(db, new(material)), await query.WithRenamed(names, stop));
+        var visits = Register.Narrowed(Visits(db, new(material)), await query.WithRenamed(names, ct));
         var copies = db.Set<OutreachHandout>().Where(each => visits.Any(task => task.Id == each.TaskId)).Being(each => each.MaterialId, material);
         return TypedResults.Ok(
             new Totals(
-                await visits.CountAsync(stop),
-                await visits.Select(task => task.EnterpriseId ?? task.Target).Distinct().CountAsync(stop),
-                await visits.SumAsync(task => task.OutreachPeople, stop) ?? 0,
-                await copies.SumAsync(each => each.Copies, stop)
+                await visits.CountAsync(ct),
+                await visits.Select(task => task.EnterpriseId ?? task.Target).Distinct().CountAsync(ct),
+                await visits.SumAsync(task => task.OutreachPeople, ct) ?? 0,
+                await copies.SumAsync(each => each.Copies, ct)
             )
         );
     }
@@ -111,22 +111,22 @@ internal static class ListOutreach
         Request request,
         MattersDb db,
         Desk<FieldTask> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Tasks.SingleOrDefaultAsync(each => each.Id == id && each.Outreach != null, stop) is not { } task)
+        if (await db.Tasks.SingleOrDefaultAsync(each => each.Id == id && each.Outreach != null, ct) is not { } task)
             return Problems.NotFound();
         var heads = db.Caller.May(Duty.DispatchTasks) && task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
         if ((AskedFields.Fault(request) ?? (heads ? null : task.NotOfCrew(db.Caller))) is { } fault)
             return fault.ToProblem();
         var (stays, was) = (request.People > 0, $"{task.OutreachPeople}人次，{task.Outreach}");
-        if (!(await Handouts.Replace(db, id, stays ? request.Materials ?? [] : [], stop)).Try(out var handed, out var why))
+        if (!(await Handouts.Replace(db, id, stays ? request.Materials ?? [] : [], ct)).Try(out var handed, out var why))
             return why.ToProblem();
         db.Expect(task, request.Version);
         task.Outreach = stays ? request.Matter.Trim() : null;
         task.OutreachPeople = stays ? request.People : null;
         var line = stays ? $"更正普法记录：{was} → {request.People}人次，{task.Outreach} {handed}".Trim() : $"撤回普法记录：{was}";
-        await desk.Commit(task, desk.BeginChange(task, "correct-outreach", line, stop).Because(request.Reason));
+        await desk.Commit(task, desk.BeginChange(task, "correct-outreach", line, ct).Because(request.Reason));
         return TypedResults.NoContent();
     }
 }

@@ -18,14 +18,14 @@ internal static class AddMaterial
         MattersDb db,
         FileStore files,
         Desk<OutreachMaterial> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if ((AskedFields.Fault(request) ?? await files.Lacking(request.FileIds, stop)) is { } fault)
+        if ((AskedFields.Fault(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
             return fault.ToProblem();
         var (title, area) = (request.Title.Trim(), db.Caller.DivisionCode);
-        await db.ClaimUnique(["material", area, title], stop);
-        if (await db.Set<OutreachMaterial>().AnyAsync(each => each.Title == title && each.Area == area && each.State == OutreachMaterialState.InUse, stop))
+        await db.ClaimUnique(["material", area, title], ct);
+        if (await db.Set<OutreachMaterial>().AnyAsync(each => each.Title == title && each.Area == area && each.State == OutreachMaterialState.InUse, ct))
             return Refusal.OfField("material-double", "title", "已经有这份材料；加印的请在它的页面上入库。").ToProblem();
         var material = new OutreachMaterial
         {
@@ -39,7 +39,7 @@ internal static class AddMaterial
             MadeBy = db.Caller.Name,
             MadeAt = db.Now,
         };
-        await desk.Commit(material, desk.Begin(material, "add", material.Copies > 0 ? $"登记普法材料，入库{material.Copies}份" : "登记普法材料", stop));
+        await desk.Commit(material, desk.Begin(material, "add", material.Copies > 0 ? $"登记普法材料，入库{material.Copies}份" : "登记普法材料", ct));
         return TypedResults.Ok(new Added(material.Id));
     }
 }
@@ -75,7 +75,7 @@ internal sealed class EditMaterial(FileStore files) : ActOn<OutreachMaterial, Ed
 
     public override async Task<Refusal?> Do(OutreachMaterial thing, Request ask, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Stop) is { } lacking)
+        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         var was = Words(thing);
         (thing.Title, thing.Kind, thing.Copies, thing.Summary) = (ask.Title.Trim(), ask.Kind, ask.Copies, Typed.Text(ask.Summary));

@@ -69,7 +69,7 @@ internal static class OutreachModule
     }
 
     // The stock is one for all who use it, so the visits of every area count.
-    private static async Task<List<Row>> Counted(List<OutreachMaterial> materials, MattersDb db, CancellationToken stop)
+    private static async Task<List<Row>> Counted(List<OutreachMaterial> materials, MattersDb db, CancellationToken ct)
     {
         var ids = materials.ConvertAll(material => material.Id);
         var used = await db.Set<OutreachHandout>()
@@ -81,7 +81,7 @@ internal static class OutreachModule
                 Uses = same.Count(),
                 Copies = same.Sum(each => each.Copies),
             })
-            .ToDictionaryAsync(same => same.Key, stop);
+            .ToDictionaryAsync(same => same.Key, ct);
         return materials.ConvertAll(m =>
         {
             var (uses, handed) = used.TryGetValue(m.Id, out var his) ? (his.Uses, his.Copies) : (0, 0);

@@ -5,8 +5,8 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>Tasks, for whoever invites an expert.</summary>
 internal sealed class AdvisedTasks(MattersDb db) : IAdvisable
 {
-    public async Task<AdvisedMatter?> Find(string id, CancellationToken stop) =>
-        await db.Tasks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is { } task
+    public async Task<AdvisedMatter?> Find(string id, CancellationToken ct) =>
+        await db.Tasks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } task
             ? new(
                 id,
                 task.Division,
@@ -14,7 +14,7 @@ internal sealed class AdvisedTasks(MattersDb db) : IAdvisable
                 $"/tasks/{id}",
                 task.WaitsFor is not null,
                 [.. task.Crew.Select(member => member.PersonId)],
-                [.. (await db.Recused(task.EnterpriseId, stop)).Keys]
+                [.. (await db.Recused(task.EnterpriseId, ct)).Keys]
             )
             : null;
 }

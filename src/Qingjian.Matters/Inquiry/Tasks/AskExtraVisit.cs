@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal sealed class AskExtraVisit(VisitBudget budget) : ActOn<FieldTask, Reasoned>
 {
     public override async Task<bool> Useful(FieldTask thing, Work work) =>
-        thing.ExtraReason is null && await budget.Refuse(thing, work.Today, work.Stop) is not null;
+        thing.ExtraReason is null && await budget.Refuse(thing, work.Today, work.Cancellation) is not null;
 
     private Rule<(FieldTask Task, Work Work)>[] Rules =>
         [

@@ -15,7 +15,7 @@ internal static class CarryFindings
     {
         (task.Found, task.Findings, task.Measures, task.FeedbackAt) = (visit.Found, visit.Findings, visit.Measures, work.Now);
         var findings = Of(task, visit);
-        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Stop))
+        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
         {
             var moved = visit.Found ? work.Along<Clue, ConfirmClue, Findings>(clue, findings) : work.Along<Clue, ClearClue, Findings>(clue, findings);
             if (await moved is { } why)

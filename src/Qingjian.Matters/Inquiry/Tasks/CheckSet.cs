@@ -50,10 +50,10 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
 
     protected override Expression<Func<FieldTask, bool>> Counts => task => task.InspectionId != null || concluded.Any(check => check.TaskId == task.Id);
 
-    public override async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public override async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         if (!fields.Has(nameof(Row.Penalised)))
-            return await base.Read(slice, fields, stop);
+            return await base.Read(slice, fields, ct);
         var cases = penalised.Ids;
         var ofClues = clues
             .Where(clue => clue.TaskId != null && (clue.State == ClueState.Punished || cases.Contains(clue.CaseId!)))
@@ -62,12 +62,12 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
             .In(slice.Division)
             .Where(task => ofClues.Contains(task.Id) || cases.Contains(task.CaseId!))
             .Select(task => "/tasks/" + (task.MergedInto ?? task.Id))
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         var imported = tasks.In(slice.Division).Between(slice, task => task.FeedbackAt).Where(task => task.ImportedOn != null && task.Measures != null);
-        foreach (var task in await imported.Select(task => new { task.Id, task.Measures }).ToListAsync(stop))
+        foreach (var task in await imported.Select(task => new { task.Id, task.Measures }).ToListAsync(ct))
             if (Punishes().IsMatch(task.Measures!))
                 paths.Add($"/tasks/{task.Id}");
-        var rows = await base.Read(slice, fields.And(RowFields.Named(nameof(Row.Path))), stop);
+        var rows = await base.Read(slice, fields.And(RowFields.Named(nameof(Row.Path))), ct);
         return [.. rows.Select(row => paths.Contains(row.Path) ? (Row)row with { Penalised = true } : row)];
     }
 

@@ -18,7 +18,7 @@ internal sealed class CloseTask(MattersDb db) : ActOn<FieldTask, Remarked>
     {
         thing.ClosedAt = work.Now;
         var unfounded = db.Clues.Where(clue => clue.TaskId == thing.Id && clue.State == ClueState.Unfounded && clue.FilingDone == null);
-        foreach (var clue in await unfounded.ToListAsync(work.Stop))
+        foreach (var clue in await unfounded.ToListAsync(work.Cancellation))
             if (await work.Along<Clue, EndClue, EndClue.Unfounded>(clue, new(thing.Number)) is { } why)
                 return why;
         return null;

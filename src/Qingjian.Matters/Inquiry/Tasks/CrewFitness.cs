@@ -32,10 +32,10 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
         return null;
     }
 
-    public async Task<Refusal?> Refuse(FieldTask task, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken stop)
+    public async Task<Refusal?> Refuse(FieldTask task, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken ct)
     {
         List<string> people = [.. crew.Select(member => member.PersonId)];
-        var (barred, held) = (await bars.On(day, people, stop), await skills.Held(day, people, stop));
+        var (barred, held) = (await bars.On(day, people, ct), await skills.Held(day, people, ct));
         foreach (var (field, member) in Fields.Zip(crew))
         {
             if (barred.TryGetValue(member.PersonId, out var why))
@@ -43,7 +43,7 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
             if (task.Devices.Count > 0 && !task.Devices.Any(device => held[member.PersonId].Contains(device.Code)))
                 return Refusal.OfField("device-unqualified", field, $"{member.Name}{Lacks(task.Devices)}，请另选一人。");
         }
-        if (db.CheckNow([OneWrites], (await holders.UnableToWriteRecords(stop)).IsSupersetOf(people)) is { } unable)
+        if (db.CheckNow([OneWrites], (await holders.UnableToWriteRecords(ct)).IsSupersetOf(people)) is { } unable)
             return unable;
         var unmanned = task.Devices.Where(device => !people.Exists(person => held[person].Contains(device.Code))).ToList();
         return unmanned.Count == 0 ? null : Refusal.OfField("device-unqualified", "second", $"两人都{Lacks(unmanned)}，请更换一人。");

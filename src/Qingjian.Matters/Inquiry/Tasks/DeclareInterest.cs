@@ -17,15 +17,15 @@ internal static class DeclareInterest
         Request request,
         MattersDb db,
         ISources sources,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明利害关系，例如：近亲属在该单位任职。").ToProblem();
-        if (await sources.Enterprise(request.EnterpriseId, stop) is not { } firm)
+        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请重新选择。").ToProblem();
-        await db.ClaimUnique(["recusal", db.Caller.PersonId, firm.Id], stop);
-        if (db.Caller.IsAmong((await db.Recused(firm.Id, stop)).Keys))
+        await db.ClaimUnique(["recusal", db.Caller.PersonId, firm.Id], ct);
+        if (db.Caller.IsAmong((await db.Recused(firm.Id, ct)).Keys))
             return Refusal.Of("recusal-twice", $"您已经申报过对{firm.Name}回避，不用重复申报。").ToProblem();
         var row = new Recusal
         {
@@ -41,16 +41,16 @@ internal static class DeclareInterest
         db.Recusals.Add(row);
         var act = new Act("recusal.declare", "recusal", row.Id, $"{row.PersonName}申报对{firm.Name}回避") { Reason = row.Reason };
         db.Note(act);
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
         return TypedResults.Created(
             $"/api/recusals/{row.Id}",
             new ListRecusals.Row(row.Id, row.PersonId, row.PersonName, row.EnterpriseId, row.Target, row.Reason, row.DeclaredAt, null, null, row.Version, true)
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, EndRequest request, MattersDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, EndRequest request, MattersDb db, CancellationToken ct)
     {
-        if (await db.Recusals.FirstOrDefaultAsync(r => r.Id == id, stop) is not { } row || !db.Caller.Is(row.PersonId))
+        if (await db.Recusals.FirstOrDefaultAsync(r => r.Id == id, ct) is not { } row || !db.Caller.Is(row.PersonId))
             return Problems.NotFound();
         if (row.EndedAt is not null)
             return Refusal.Of("recusal-ended", "这项回避已经解除。").ToProblem();
@@ -60,7 +60,7 @@ internal static class DeclareInterest
         (row.EndedAt, row.EndReason) = (db.Now, request.Reason.Trim());
         var act = new Act("recusal.end", "recusal", row.Id, $"{row.PersonName}解除对{row.Target}的回避") { Reason = row.EndReason };
         db.Note(act);
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
         return TypedResults.NoContent();
     }
 }

@@ -9,10 +9,10 @@ internal sealed class DismissTask(MattersDb db) : ActOn<FieldTask, Reasoned>
     {
         thing.ClosedAt = work.Now;
         work.Say("撤销任务");
-        var notices = await db.Set<Paper>().Where(paper => paper.OwnerId == thing.Id && paper.Code == "DOC03").ToListAsync(work.Stop);
+        var notices = await db.Set<Paper>().Where(paper => paper.OwnerId == thing.Id && paper.Code == "DOC03").ToListAsync(work.Cancellation);
         foreach (var notice in notices.Where(paper => paper is { CancelledReason: null, Service: null }))
-            await db.Cancel(notice, "任务已撤销", work.Stop);
-        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == thing.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Stop))
+            await db.Cancel(notice, "任务已撤销", work.Cancellation);
+        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == thing.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
             if (await work.Along<Clue, DropTask, DropTask.Dropped>(clue, new(thing.Number, ask.Reason)) is { } why)
                 return why;
         return null;

@@ -39,7 +39,7 @@ internal sealed class DispatchTask(
 
     private Rule<(FieldTask Task, Work Work)>[] Rules =>
         [
-            rules.NotExempt.For<(FieldTask Task, Work Work)>(it => (it.Task.FollowsUp ? null : it.Task.EnterpriseId, it.Task.Target, it.Work.Stop)),
+            rules.NotExempt.For<(FieldTask Task, Work Work)>(it => (it.Task.FollowsUp ? null : it.Task.EnterpriseId, it.Task.Target, it.Work.Cancellation)),
             .. TaskRules.Step,
         ];
 
@@ -95,8 +95,8 @@ internal sealed class DispatchTask(
         var day = visitOn ?? work.Today;
         if ((work.CheckNow([rules.VisitAhead], visitOn) ?? await Follow(thing, work)) is { } unfit)
             return unfit;
-        var chosen = await Decide(officers, db, thing, lead, second, Instant(day, work.Now), work.Stop);
-        if (await work.Check(VisitRules, new(thing, day, chosen, work.Stop)) is { } why)
+        var chosen = await Decide(officers, db, thing, lead, second, Instant(day, work.Now), work.Cancellation);
+        if (await work.Check(VisitRules, new(thing, day, chosen, work.Cancellation)) is { } why)
             return why;
         var crew = chosen.Result();
         (thing.Crew, thing.LeadPersonId, thing.SecondPersonId, thing.VisitOn) = ([.. crew], crew[0].PersonId, crew[1].PersonId, day);
@@ -115,7 +115,7 @@ internal sealed class DispatchTask(
     {
         if (task.FollowsUp || task.EnterpriseId is not { } id)
             return null;
-        if (await sources.Enterprise(id, work.Stop) is not { } source)
+        if (await sources.Enterprise(id, work.Cancellation) is not { } source)
             return Refusal.Of("source-moved", $"{task.Target}已经迁出您的辖区。请撤销这项任务，或者请上级机关派发。");
         if (source.Division != task.Division)
             (task.Division, task.Place) = (source.Division, Raised.Place(source, null));
@@ -134,12 +134,12 @@ internal sealed class DispatchTask(
     // 行政检查审批表 (DOC02).
     private async Task<Refusal?> Approve(FieldTask task, Work work)
     {
-        var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == task.Id).OrderBy(c => c.RegisteredAt).Select(c => c.Number).ToListAsync(work.Stop);
+        var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == task.Id).OrderBy(c => c.RegisteredAt).Select(c => c.Number).ToListAsync(work.Cancellation);
         // With one that the same commit brings into the task.
         clues = [.. clues.Union(db.Clues.Local.Where(c => c.TaskId == task.Id).Select(c => c.Number))];
         var power = VisitNotice.Power(book, task.VisitOn!.Value);
         var basis = clues.Count == 0 ? $"任务安排；{power}" : $"案件线索{string.Join("、", clues)}；{power}、《中华人民共和国行政处罚法》第五十四条";
-        var frequency = await Frequency(task, work.Stop);
+        var frequency = await Frequency(task, work.Cancellation);
         var refused = await work.Issue(
             "DOC02",
             [
@@ -190,8 +190,8 @@ internal sealed class DispatchTask(
         return null;
     }
 
-    private async Task<string> Frequency(FieldTask task, CancellationToken stop) =>
-        await budget.Of(task, task.VisitOn!.Value, stop) is not { } visits ? "不计入"
+    private async Task<string> Frequency(FieldTask task, CancellationToken ct) =>
+        await budget.Of(task, task.VisitOn!.Value, ct) is not { } visits ? "不计入"
         : task.ExtraApprovedBy is null ? $"本年度第{visits.Made + 1}次，上限{visits.Cap}次"
         : $"本年度第{visits.Made + 1}次，超过上限{visits.Cap}次。理由：{task.ExtraReason}（{task.ExtraApprovedBy}批准）";
 
@@ -203,12 +203,12 @@ internal sealed class DispatchTask(
         string lead,
         string second,
         DateTimeOffset at,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         Decide(
-            await officers.MayEnforceAt(lead, at, task.Division, stop),
-            await officers.MayEnforceAt(second, at, task.Division, stop),
-            await db.Recused(task.EnterpriseId, stop)
+            await officers.MayEnforceAt(lead, at, task.Division, ct),
+            await officers.MayEnforceAt(second, at, task.Division, ct),
+            await db.Recused(task.EnterpriseId, ct)
         );
 
     // Pure: what the registry says of both people and who has declared an interest, in; the crew or the refusal out.

@@ -4,14 +4,14 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 [Job("任务超时提醒")]
 internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Desk<FieldTask> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var (now, last) = (db.Now, law.LastEscalation);
         var open = await db
             .Tasks.AsNoTracking()
             .Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State) && task.Escalated < last)
-            .ToListAsync(stop);
-        await desk.Each<EscalateTask, EscalateTask.Late>(open.Where(task => Late(task) is not null).Select(task => task.Id), Late, stop);
+            .ToListAsync(ct);
+        await desk.Each<EscalateTask, EscalateTask.Late>(open.Where(task => Late(task) is not null).Select(task => task.Id), Late, ct);
 
         EscalateTask.Late? Late(FieldTask task) => Reached(task, law.Steps(BeijingTime.DayOf(task.StepSince)).Body, now) is { } percent ? new(percent) : null;
     }

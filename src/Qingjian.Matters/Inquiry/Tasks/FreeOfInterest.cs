@@ -4,10 +4,10 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal static class FreeOfInterest
 {
     /// <summary>Person id and reason of every recusal that stands for the enterprise.</summary>
-    public static async Task<IReadOnlyDictionary<string, string>> Recused(this MattersDb db, string? enterpriseId, CancellationToken stop) =>
+    public static async Task<IReadOnlyDictionary<string, string>> Recused(this MattersDb db, string? enterpriseId, CancellationToken ct) =>
         enterpriseId is null
             ? new Dictionary<string, string>()
-            : (await db.StandingRecusals(enterpriseId, stop)).GroupBy(r => r.PersonId).ToDictionary(g => g.Key, g => g.First().Row.Reason);
+            : (await db.StandingRecusals(enterpriseId, ct)).GroupBy(r => r.PersonId).ToDictionary(g => g.Key, g => g.First().Row.Reason);
 
     /// <summary>The name of a task's officer who has to keep away, and when he declared it; null for none.</summary>
     public static (string Name, DateTimeOffset DeclaredAt)? Against(this List<(string PersonId, Recusal Row)> standing, FieldTask task)

@@ -5,13 +5,13 @@ internal sealed class FreestOfficers(MattersDb db, IOfficers officers, IPostHold
 {
     /// <summary>First those who write records; not whoever is to review their work; those of the county's own unit; then those with least to do.</summary>
     /// <returns>Each with the number of visits that he still has to make on the day.</returns>
-    public async Task<List<(Officer Officer, int Busy)>> Rank(IReadOnlyList<Officer> free, string division, DateOnly day, CancellationToken stop)
+    public async Task<List<(Officer Officer, int Busy)>> Rank(IReadOnlyList<Officer> free, string division, DateOnly day, CancellationToken ct)
     {
-        var inspecting = await holders.HoldingIn(Duty.Inspect, division, stop);
+        var inspecting = await holders.HoldingIn(Duty.Inspect, division, ct);
         var county = division.Length > 6 ? division[..6] : division;
         var near = new Dictionary<string, bool>();
         foreach (var unit in free.Select(each => each.OrganisationId).Distinct())
-            near[unit] = (await officers.Organisation(unit, stop))?.Division == county;
+            near[unit] = (await officers.Organisation(unit, ct))?.Division == county;
         var open = await db
             .Tasks.Where(task => task.State == TaskState.Dispatched || task.State == TaskState.Accepted || task.State == TaskState.OnSite)
             .Select(task => new
@@ -20,7 +20,7 @@ internal sealed class FreestOfficers(MattersDb db, IOfficers officers, IPostHold
                 task.SecondPersonId,
                 task.VisitOn,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. from each in free
@@ -37,13 +37,13 @@ internal sealed class FreestOfficers(MattersDb db, IOfficers officers, IPostHold
         IReadOnlyList<Officer> free,
         DateOnly day,
         Func<string, string, bool> fit,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var earlier = new List<string>();
-        foreach (var (officer, _) in (await Rank(free, task.Division, day, stop)).OrderByDescending(each => each.Officer.OrganisationId == task.OrganisationId))
+        foreach (var (officer, _) in (await Rank(free, task.Division, day, ct)).OrderByDescending(each => each.Officer.OrganisationId == task.OrganisationId))
         {
-            if (await db.IsSealedFrom(task.Id, officer.PersonId, stop))
+            if (await db.IsSealedFrom(task.Id, officer.PersonId, ct))
                 continue;
             if (earlier.Find(other => fit(other, officer.PersonId)) is { } lead)
                 return [lead, officer.PersonId];

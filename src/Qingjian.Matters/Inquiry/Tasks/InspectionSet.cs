@@ -71,12 +71,12 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
     /// <summary>The tasks that count, among those that have reported back.</summary>
     protected virtual Expression<Func<FieldTask, bool>> Counts => task => task.InspectionId != null;
 
-    public virtual async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public virtual async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var words = law.Sources(db.Today);
         // The same pairs go out all year, so each crew is read once.
         var crews = new Dictionary<string, List<Member>>();
-        var units = (await workplaces.OfPeople(stop)).ToDictionary(each => each.Key, each => new Member(each.Value.Id, each.Value.Name));
+        var units = (await workplaces.OfPeople(ct)).ToDictionary(each => each.Key, each => new Member(each.Value.Id, each.Value.Name));
         Func<string, List<Member>> crewOf = stored => crews.GetValueOrDefault(stored) ?? (crews[stored] = Members(stored));
         Func<string, Member> unitOf = stored => crewOf(stored) is [var first, ..] ? units.GetValueOrDefault(first.Key, Member.None) : Member.None;
         return await db
@@ -139,7 +139,7 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
                     Joint = task.Known ? task.Joint : null,
                     Coded = task.Known ? task.Coded : null,
                 },
-                stop
+                ct
             );
     }
 

@@ -10,18 +10,18 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : ActOn<Fie
     public static void Map(RouteGroupBuilder tasks) =>
         tasks.MapGet("/{id}/colleagues", Offer).Requires(Duty.DispatchTasks).WithSummary("可以邀请参加任务的人员");
 
-    private static async Task<Results<Ok<List<Colleague>>, ProblemHttpResult>> Offer(string id, MattersDb db, InviteToTask invite, CancellationToken stop) =>
-        await db.Tasks.AsNoTracking().In(db.Caller.DivisionCode).SingleOrDefaultAsync(each => each.Id == id, stop) is { } task
+    private static async Task<Results<Ok<List<Colleague>>, ProblemHttpResult>> Offer(string id, MattersDb db, InviteToTask invite, CancellationToken ct) =>
+        await db.Tasks.AsNoTracking().In(db.Caller.DivisionCode).SingleOrDefaultAsync(each => each.Id == id, ct) is { } task
             ? TypedResults.Ok(
-                (await invite.Free(task, stop)).ConvertAll(each => new Colleague(each.PersonId, each.Name, each.Organisation.ShortName, each.JobTitle))
+                (await invite.Free(task, ct)).ConvertAll(each => new Colleague(each.PersonId, each.Name, each.Organisation.ShortName, each.JobTitle))
             )
             : Problems.NotFound();
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
-        if ((await Free(thing, work.Stop)).Find(each => each.PersonId == ask.PersonId) is not { } person)
+        if ((await Free(thing, work.Cancellation)).Find(each => each.PersonId == ask.PersonId) is not { } person)
             return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、没有申报回避、还不在这项任务里的人员。");
-        if (await db.IsSealedFrom(thing.Id, person.PersonId, work.Stop))
+        if (await db.IsSealedFrom(thing.Id, person.PersonId, work.Cancellation))
             return Refusal.OfField("not-member", "personId", $"这项任务属于保密的专案，请先把{person.Name}加入专案组。");
         thing.Companions = [.. thing.Companions, new(person.PersonId, person.Name, person.Organisation.ShortName, person.Organisation.Division, ask.Joining)];
         thing.Guests = NameList.Of(thing.Companions.Where(each => !each.FromElsewhere).Select(each => each.PersonId));
@@ -29,14 +29,14 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : ActOn<Fie
         return null;
     }
 
-    private async Task<List<PersonCard>> Free(FieldTask task, CancellationToken stop)
+    private async Task<List<PersonCard>> Free(FieldTask task, CancellationToken ct)
     {
         HashSet<string> taken =
         [
-            .. (await db.Recused(task.EnterpriseId, stop)).Keys,
+            .. (await db.Recused(task.EnterpriseId, ct)).Keys,
             .. task.Crew.Select(each => each.PersonId),
             .. task.Companions.Select(each => each.PersonId),
         ];
-        return [.. (await officers.Colleagues(task.Division, stop)).Where(each => !taken.Contains(each.PersonId))];
+        return [.. (await officers.Colleagues(task.Division, ct)).Where(each => !taken.Contains(each.PersonId))];
     }
 }

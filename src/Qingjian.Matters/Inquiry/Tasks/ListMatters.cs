@@ -25,10 +25,10 @@ internal static class ListMatters
         ISources sources,
         IDivisions divisions,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var source = enterpriseId is null ? null : await sources.Enterprise(enterpriseId, stop);
+        var source = enterpriseId is null ? null : await sources.Enterprise(enterpriseId, ct);
         return TypedResults.Ok(
             law.Matters(BeijingTime.DayOf(clock.GetUtcNow()))
                 .Body.Matters.Select(each => new Row(

@@ -122,11 +122,11 @@ internal static class ListTasks
         [AsParameters] Filter filter,
         MattersDb db,
         IEnterpriseNames names,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var rows = Rows(db, filter with { Result = null }, query with { State = null });
-        return TypedResults.Ok(await TaskStages.Count(Register.Narrowed(rows, await query.WithRenamed(names, stop)), db.Now, stop));
+        return TypedResults.Ok(await TaskStages.Count(Register.Narrowed(rows, await query.WithRenamed(names, ct)), db.Now, ct));
     }
 
     private static IQueryable<FieldTask> Rows(MattersDb db, Filter filter, ListQuery query)
@@ -173,7 +173,7 @@ internal static class ListTasks
         return rows;
     }
 
-    private static async Task<List<Row>> Views(IReadOnlyList<FieldTask> tasks, MattersDb db, InquiryLaw law, IDivisions divisions, CancellationToken stop)
+    private static async Task<List<Row>> Views(IReadOnlyList<FieldTask> tasks, MattersDb db, InquiryLaw law, IDivisions divisions, CancellationToken ct)
     {
         // A grid worker reads no records.
         var official = !db.Caller.OnlyReports;
@@ -182,7 +182,7 @@ internal static class ListTasks
             await db.Set<InspectionPhoto>()
                 .Where(photo => records.Contains(photo.InspectionId))
                 .Select(photo => new { photo.InspectionId, Located = photo.Longitude != null })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(photo => photo.InspectionId, photo => photo.Located);
         return
         [

@@ -46,16 +46,16 @@ internal static class ListVisits
         MattersDb db,
         VisitBudget budget,
         ISources sources,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = db.Today;
         var year = Math.Clamp(filter.Year ?? today.Year, 2000, 2100);
         var tasks = db.Tasks.Where(task => task.EnterpriseId != null).Saying(query, task => task.Target).In(query.Division);
-        var sent = await Read(VisitBudget.In(tasks, year), isDone: false, stop);
-        var done = await Read(VisitBudget.Done(tasks, year), isDone: true, stop);
+        var sent = await Read(VisitBudget.In(tasks, year), isDone: false, ct);
+        var done = await Read(VisitBudget.Done(tasks, year), isDone: true, ct);
         db.LooksAt(sent.Select(visit => visit.Id));
-        var keyUnits = await sources.KeyUnits(stop);
+        var keyUnits = await sources.KeyUnits(ct);
         return
         [
             .. sent.Concat(done)
@@ -81,7 +81,7 @@ internal static class ListVisits
         public bool IsDone { get; init; }
     }
 
-    private static async Task<List<Line>> Read(IQueryable<FieldTask> tasks, bool isDone, CancellationToken stop) =>
+    private static async Task<List<Line>> Read(IQueryable<FieldTask> tasks, bool isDone, CancellationToken ct) =>
         (
             await tasks
                 .Select(task => new Line(
@@ -93,6 +93,6 @@ internal static class ListVisits
                     task.VisitOn,
                     task.ArrivedAt ?? task.FeedbackAt
                 ))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ConvertAll(line => line with { IsDone = isDone });
 }

@@ -7,21 +7,21 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law, AlertsInForce alerts)
 {
     /// <summary>To look into a clue.</summary>
-    public Task<FieldTask> From(Clue clue, CancellationToken stop) =>
-        From(clue, $"{clue.Target}：线索现场核查（{law.Sources(clue.FilingFrom).Element(clue.Element)}）", stop);
+    public Task<FieldTask> From(Clue clue, CancellationToken ct) =>
+        From(clue, $"{clue.Target}：线索现场核查（{law.Sources(clue.FilingFrom).Element(clue.Element)}）", ct);
 
     /// <summary>For a visit that two officers have made without one. It waits for their record.</summary>
-    public async Task<FieldTask> Afterwards(Clue clue, string id, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken stop)
+    public async Task<FieldTask> Afterwards(Clue clue, string id, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken ct)
     {
-        var task = await From(clue, $"{clue.Target}：现场发现，当场检查", stop, id);
+        var task = await From(clue, $"{clue.Target}：现场发现，当场检查", ct, id);
         (task.State, task.TriagedBy, task.VisitOn) = (TaskState.Accepted, db.Caller.PersonId, day);
         (task.Crew, task.LeadPersonId, task.SecondPersonId) = ([.. crew], crew[0].PersonId, crew[1].PersonId);
         return task;
     }
 
-    private async Task<FieldTask> From(Clue clue, string title, CancellationToken stop, string? id = null)
+    private async Task<FieldTask> From(Clue clue, string title, CancellationToken ct, string? id = null)
     {
-        var (number, unit) = await Begun(clue.Division, stop);
+        var (number, unit) = await Begun(clue.Division, ct);
         return new FieldTask
         {
             Id = id ?? NewId.Make(),
@@ -42,7 +42,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             InitiatedByName = db.Caller.Name,
             InitiatedUnit = unit,
             InitiatedAt = db.Now,
-            Alert = await alerts.Holds(clue.Division, clue.EnterpriseId, clue.Element, stop),
+            Alert = await alerts.Holds(clue.Division, clue.EnterpriseId, clue.Element, ct),
         };
     }
 
@@ -52,9 +52,9 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
     internal sealed record Drawn(string DrawId, IReadOnlyList<string> Crew, DateOnly By);
 
     /// <summary>To look at a source without a clue. Whoever begins it has weighed it, or a draw chose it, so it waits for officers.</summary>
-    public async Task<FieldTask> At(SourceEnterprise source, string element, string matter, CancellationToken stop, Drawn? drawn = null)
+    public async Task<FieldTask> At(SourceEnterprise source, string element, string matter, CancellationToken ct, Drawn? drawn = null)
     {
-        var (number, unit) = await Begun(source.Division, stop);
+        var (number, unit) = await Begun(source.Division, ct);
         var id = NewId.Make();
         return new FieldTask
         {
@@ -77,15 +77,15 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             InitiatedByName = db.Caller.Name,
             InitiatedUnit = unit,
             InitiatedAt = db.Now,
-            Alert = await alerts.Holds(source.Division, source.Id, element, stop),
+            Alert = await alerts.Holds(source.Division, source.Id, element, ct),
             TriagedBy = db.Caller.PersonId,
         };
     }
 
     /// <summary>For what a draw chose and no file of the area stands for: a service body, or a source that has moved away.</summary>
-    public async Task<FieldTask> Unfiled(string name, string division, string matter, Drawn drawn, CancellationToken stop)
+    public async Task<FieldTask> Unfiled(string name, string division, string matter, Drawn drawn, CancellationToken ct)
     {
-        var (number, unit) = await Begun(division, stop);
+        var (number, unit) = await Begun(division, ct);
         var id = NewId.Make();
         return new FieldTask
         {
@@ -121,13 +121,13 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
     }
 
     /// <summary>To look at a source for a purpose. Whoever begins it has weighed it, so it waits for officers.</summary>
-    public Task<FieldTask> For(SourceEnterprise source, Purpose purpose, CancellationToken stop) =>
-        For(source.Id, source.Name, source.Division, Raised.Place(source, null), purpose, stop);
+    public Task<FieldTask> For(SourceEnterprise source, Purpose purpose, CancellationToken ct) =>
+        For(source.Id, source.Name, source.Division, Raised.Place(source, null), purpose, ct);
 
     /// <summary>The same at a place, which need not have a file.</summary>
-    public async Task<FieldTask> For(string? enterpriseId, string name, string division, string place, Purpose purpose, CancellationToken stop)
+    public async Task<FieldTask> For(string? enterpriseId, string name, string division, string place, Purpose purpose, CancellationToken ct)
     {
-        var (number, unit) = await Begun(division, stop);
+        var (number, unit) = await Begun(division, ct);
         var id = NewId.Make();
         return new FieldTask
         {
@@ -149,26 +149,26 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
             InitiatedByName = db.Caller.Name,
             InitiatedUnit = unit,
             InitiatedAt = db.Now,
-            Alert = await alerts.Holds(division, enterpriseId, "other", stop),
+            Alert = await alerts.Holds(division, enterpriseId, "other", ct),
             TriagedBy = db.Caller.PersonId,
         };
     }
 
     /// <summary>To look again where the clue of a case led. Its officers have weighed it, so it waits for a crew.</summary>
-    public async Task<FieldTask> Again(Clue clue, string caseId, Purpose purpose, CancellationToken stop)
+    public async Task<FieldTask> Again(Clue clue, string caseId, Purpose purpose, CancellationToken ct)
     {
-        var task = await From(clue, $"{clue.Target}：{purpose.Word}", stop);
+        var task = await From(clue, $"{clue.Target}：{purpose.Word}", ct);
         (task.State, task.CaseId, task.Facts, task.TriagedBy) = (TaskState.Triaged, caseId, purpose.Matter, db.Caller.PersonId);
         return task;
     }
 
-    private async Task<(string Number, string Unit)> Begun(string division, CancellationToken stop)
+    private async Task<(string Number, string Unit)> Begun(string division, CancellationToken ct)
     {
-        var bureau = await officers.OrganisationFor(division, OrganisationKind.Bureau, stop);
-        var unit = db.Caller.OrganisationId is { } mine ? await officers.Organisation(mine, stop) : null;
+        var bureau = await officers.OrganisationFor(division, OrganisationKind.Bureau, ct);
+        var unit = db.Caller.OrganisationId is { } mine ? await officers.Organisation(mine, ct) : null;
         var year = db.Today.Year;
         var series = bureau?.Division ?? division;
-        var number = await db.NextWrittenNumber<FieldTask>($"{bureau?.DocumentPrefix ?? series}任务", "task", series, year, stop);
+        var number = await db.NextWrittenNumber<FieldTask>($"{bureau?.DocumentPrefix ?? series}任务", "task", series, year, ct);
         return (number, unit?.Name ?? db.Caller.PostTitle);
     }
 }

@@ -7,16 +7,16 @@ internal sealed class MergeTask(MattersDb db) : ActOn<FieldTask, MergeTask.Reque
 {
     internal sealed record Request(long Version, [Asks("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IAsk;
 
-    public override Task<bool> Useful(FieldTask thing, Work work) => Others(thing).AnyAsync(work.Stop);
+    public override Task<bool> Useful(FieldTask thing, Work work) => Others(thing).AnyAsync(work.Cancellation);
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
         var number = DocumentNumber.Read(ask.Number);
-        if (await Others(thing).FirstOrDefaultAsync(each => each.Number == number, work.Stop) is not { } other)
+        if (await Others(thing).FirstOrDefaultAsync(each => each.Number == number, work.Cancellation) is not { } other)
             return Refusal.OfField("merge-unknown", "number", "没有这个任务：只能并入同一家企业、还没有派发的任务。");
         if (await work.Along<FieldTask, JoinVisit, JoinVisit.With>(other, new(thing)) is { } why)
             return why;
-        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == other.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Stop))
+        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == other.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
             clue.TaskId = thing.Id;
         thing.Matters = [.. thing.Matters.Union(other.Matters)];
         thing.Facts = $"{thing.Facts}\n{other.Facts}";

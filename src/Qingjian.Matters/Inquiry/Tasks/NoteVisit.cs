@@ -18,10 +18,10 @@ internal sealed class NoteVisit(MattersDb db) : ActOn<FieldTask, NoteVisit.Reque
         if ((code, joint) == (thing.OfficialCode, thing.JointWith))
             return Refusal.Of("visit-same", "没有改动任何一项。");
         if (code is not null)
-            await db.ClaimUnique(["visit code", code], work.Stop);
+            await db.ClaimUnique(["visit code", code], work.Cancellation);
         if (
             code is not null
-            && await db.Tasks.Where(other => other.OfficialCode == code && other.Id != thing.Id).Select(other => other.Number).FirstOrDefaultAsync(work.Stop)
+            && await db.Tasks.Where(other => other.OfficialCode == code && other.Id != thing.Id).Select(other => other.Number).FirstOrDefaultAsync(work.Cancellation)
                 is { } twin
         )
             return Refusal.OfField("visit-code-used", "officialCode", $"这个检查码已经登记在{twin}上，请核对。");

@@ -49,26 +49,26 @@ internal static class OfferOfficers
         VisitBudget budget,
         IDeviceSkills skills,
         FreestOfficers freest,
-        CancellationToken stop,
+        CancellationToken ct,
         DateOnly? on = null,
         string? devices = null
     )
     {
-        if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, stop) is not { } task)
+        if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, ct) is not { } task)
             return Problems.NotFound();
         var day = on ?? db.Today;
         var at = DispatchTask.Instant(day, db.Now);
-        var qualified = await officers.Qualified(task.Division, at, stop);
-        var recused = await db.Recused(task.EnterpriseId, stop);
+        var qualified = await officers.Qualified(task.Division, at, ct);
+        var recused = await db.Recused(task.EnterpriseId, ct);
         var free = qualified.Where(o => !recused.ContainsKey(o.PersonId)).ToList();
-        var held = await skills.Held(day, free.ConvertAll(o => o.PersonId), stop);
+        var held = await skills.Held(day, free.ConvertAll(o => o.PersonId), ct);
         var needed = devices is null ? task.Devices : [.. skills.Kinds.IntersectBy(devices.Split(','), kind => kind.Code)];
         var able = free.ToLookup(o => needed.Count == 0 || needed.Any(device => held[o.PersonId].Contains(device.Code)));
         var planned = await db
             .Tasks.AsNoTracking()
             .Where(t => t.VisitOn == day && t.Id != id && !TaskLife.Ended.Contains(t.State))
             .Select(t => new { t.LeadPersonId, t.SecondPersonId })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         bool WorkAllDevices(string lead, string second) => needed.All(device => held[lead].Contains(device.Code) || held[second].Contains(device.Code));
         return TypedResults.Ok(
             new Offers(
@@ -88,17 +88,17 @@ internal static class OfferOfficers
                 ],
                 [
                     .. qualified.Where(o => recused.ContainsKey(o.PersonId)).Select(o => new Exclusion(o.Name, $"已申报回避：{recused[o.PersonId]}")),
-                    .. (await officers.Unfit(task.Division, at, stop)).Where(one => one.Barred).Select(one => new Exclusion(one.Name, one.Reason)),
+                    .. (await officers.Unfit(task.Division, at, ct)).Where(one => one.Barred).Select(one => new Exclusion(one.Name, one.Reason)),
                     .. able[false].Select(o => new Exclusion(o.Name, CrewFitness.Lacks(needed))),
                 ],
                 task.DrawnCrew,
-                await budget.Of(task, day, stop),
+                await budget.Of(task, day, ct),
                 [
                     .. skills
                         .Kinds.Select(kind => new Device(kind.Code, kind.Name, held.Count(his => his.Contains(kind.Code))))
                         .OrderBy(kind => kind.Officers == 0),
                 ],
-                task.DrawnCrew.Count > 0 ? [] : await freest.Pair(task, [.. able[true]], day, WorkAllDevices, stop)
+                task.DrawnCrew.Count > 0 ? [] : await freest.Pair(task, [.. able[true]], day, WorkAllDevices, ct)
             )
         );
     }

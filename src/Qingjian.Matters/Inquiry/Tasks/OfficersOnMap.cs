@@ -6,10 +6,10 @@ internal sealed class OfficersOnMap(MattersDb db) : IMapLayer
     public string Key => "officers";
     public Duty Duty => Duty.ReadCases;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
+    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {
         var today = db.Today;
-        var visits = await db.Tasks.AsNoTracking().Where(Crew.IsOutOn(today)).ToListAsync(stop);
+        var visits = await db.Tasks.AsNoTracking().Where(Crew.IsOutOn(today)).ToListAsync(ct);
         return visits.ConvertAll(t => new MapMark(
             t.EnterpriseId,
             $"{string.Join('、', t.Crew.Select(member => member.Name))}：{t.Target}",

@@ -22,7 +22,7 @@ internal static class PlanCheck
 
     private sealed record Plan(SourceEnterprise Source, Request Ask);
 
-    private static Rule<Plan>[] Rules(TaskRules rules, ClueSources known, CancellationToken stop) =>
+    private static Rule<Plan>[] Rules(TaskRules rules, ClueSources known, CancellationToken ct) =>
         [
             TaskRules.Operating.For<Plan>(it => it.Source),
             new("check-element", "有环境要素", "", it => known.Elements.All(each => each.Code != it.Ask.Element), "请选择环境要素。") { Field = "element" },
@@ -31,7 +31,7 @@ internal static class PlanCheck
             {
                 Field = "matter",
             },
-            rules.NotExempt.For<Plan>(it => (it.Ask.OffSite ? null : it.Source.Id, it.Source.Name, stop)),
+            rules.NotExempt.For<Plan>(it => (it.Ask.OffSite ? null : it.Source.Id, it.Source.Name, ct)),
         ];
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/", Handle).Requires(Duty.DispatchTasks).WithSummary("安排检查任务");
@@ -46,23 +46,23 @@ internal static class PlanCheck
         TaskClock clock,
         CheckRemotely remotely,
         Desk<FieldTask> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Enterprise(request.EnterpriseId, stop) is not { } source)
+        if (await sources.Enterprise(request.EnterpriseId, ct) is not { } source)
             return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。").ToProblem();
         var chosen = law.Matters(db.Today).Body.Of(request.Matters ?? []).ToList();
         var matter = Typed.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosen.Select(each => each.Name));
-        if (await db.Check(Rules(rules, law.Sources(db.Today), stop), new(source, request with { Matter = matter })) is { } why)
+        if (await db.Check(Rules(rules, law.Sources(db.Today), ct), new(source, request with { Matter = matter })) is { } why)
             return why.ToProblem();
-        var task = await maker.At(source, request.Element, matter, stop);
+        var task = await maker.At(source, request.Element, matter, ct);
         task.Matters = chosen.ConvertAll(each => each.Code);
         if (request.OffSite)
         {
             task.State = TaskState.Remote;
             clock.Start(task, db.Now);
         }
-        var work = desk.Begin(task, "plan", "发起日常检查", stop);
+        var work = desk.Begin(task, "plan", "发起日常检查", ct);
         if (request.OffSite)
             await remotely.Do(task, new(task.Version), work);
         await desk.Commit(task, work);

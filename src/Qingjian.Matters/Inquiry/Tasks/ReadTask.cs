@@ -125,25 +125,25 @@ internal static class ReadTask
         Desk<FieldTask> desk,
         MergeTask merge,
         VisitApproval approval,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, stop) is not { } t)
+        if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, ct) is not { } t)
             return Problems.NotFound();
         var sources = law.Sources(BeijingTime.DayOf(t.InitiatedAt));
-        var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == id).OrderBy(c => c.RegisteredAt).ToListAsync(stop);
+        var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == id).OrderBy(c => c.RegisteredAt).ToListAsync(ct);
         var official = !db.Caller.OnlyReports;
         var records = await db
             .Inspections.AsNoTracking()
             .Where(r => r.TaskId == id && official)
             .OrderBy(r => r.StartedAt)
             .Select(r => new RecordLine(r.Id, r.Number, r.State, r.StartedAt, r.EndedAt, r.Sha256))
-            .ToListAsync(stop);
-        var steps = await db.Steps.AsNoTracking().Of([id, .. clues.Select(c => c.Id), .. records.Select(r => r.Id)]).ToListAsync(stop);
-        var next = await desk.Next(t, stop);
+            .ToListAsync(ct);
+        var steps = await db.Steps.AsNoTracking().Of([id, .. clues.Select(c => c.Id), .. records.Select(r => r.Id)]).ToListAsync(ct);
+        var next = await desk.Next(t, ct);
         var drawn = new List<DrawnInspector>();
         foreach (var each in t.DrawnCrew)
-            if (await officers.Person(each, stop) is { } person)
+            if (await officers.Person(each, ct) is { } person)
                 drawn.Add(new(each, person.Name, person.Organisation.ShortName));
         return TypedResults.Ok(
             new TaskFile(
@@ -202,7 +202,7 @@ internal static class ReadTask
                 records,
                 steps,
                 [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
-                official ? await db.Papers(id, stop) : [],
+                official ? await db.Papers(id, ct) : [],
                 next,
                 StageTimes.Of(steps.Where(step => step.ObjectId == id).Reverse().Select(step => (step.At, step.ToState))),
                 t.Partners,
@@ -213,7 +213,7 @@ internal static class ReadTask
                 t.RatingRemark,
                 t.VisitCode is not null && db.Caller.May(Duty.HandleTasks) && t.NotOfCrew(db.Caller) is null,
                 t.State is TaskState.Triaged or TaskState.Returned
-                    ? await merge.Others(t).OrderBy(each => each.InitiatedAt).Select(each => new OtherTask(each.Id, each.Number, each.Title)).ToListAsync(stop)
+                    ? await merge.Others(t).OrderBy(each => each.InitiatedAt).Select(each => new OtherTask(each.Id, each.Number, each.Title)).ToListAsync(ct)
                     : [],
                 [.. law.Matters(BeijingTime.DayOf(t.InitiatedAt)).Body.Of(t.Matters).Select(each => each.Name)],
                 t.Companions,
@@ -228,18 +228,18 @@ internal static class ReadTask
                 CheckClass = CheckClasses.Of(t.CampaignId, t.ClueId, t.ProblemId, t.CaseId),
                 OfficialCode = t.OfficialCode,
                 JointWith = t.JointWith,
-                Unsigned = official ? await approval.Awaited(t, stop) : null,
+                Unsigned = official ? await approval.Awaited(t, ct) : null,
                 OuterDueAt = t.OuterDueAt,
                 OuterChannel = t.OuterChannel,
                 FeedbackBy = t.FeedbackBy,
-                Looks = db.Caller.HeadsVisits && t.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? await db.LooksOf(id, stop) : null,
+                Looks = db.Caller.HeadsVisits && t.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? await db.LooksOf(id, ct) : null,
             }
         );
     }
 
-    private static async Task<Results<Ok<Why>, ProblemHttpResult>> WhyDue(string id, MattersDb db, InquiryLaw law, CancellationToken stop)
+    private static async Task<Results<Ok<Why>, ProblemHttpResult>> WhyDue(string id, MattersDb db, InquiryLaw law, CancellationToken ct)
     {
-        if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, stop) is not { } task)
+        if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, ct) is not { } task)
             return Problems.NotFound();
         var rule = law.Steps(BeijingTime.DayOf(task.StepSince));
         var limit = rule.Body.Steps.FirstOrDefault(s => string.Equals(s.State, task.State.ToString(), StringComparison.OrdinalIgnoreCase));

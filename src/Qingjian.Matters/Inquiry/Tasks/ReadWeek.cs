@@ -50,7 +50,7 @@ internal static class ReadWeek
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/week", Handle).Requires(Duty.ReadCases).WithSummary("一周的排班日历");
 
-    private static async Task<Ok<Week>> Handle(DateOnly? on, string? division, MattersDb db, IOfficers officers, IPostHolders holders, CancellationToken stop)
+    private static async Task<Ok<Week>> Handle(DateOnly? on, string? division, MattersDb db, IOfficers officers, IPostHolders holders, CancellationToken ct)
     {
         var day = on is { Year: >= 2000 and <= 2100 } asked ? asked : db.Today;
         var monday = day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
@@ -61,7 +61,7 @@ internal static class ReadWeek
             .Out(tasks)
             .Where(task => task.VisitOn >= monday && task.VisitOn <= sunday)
             .Select(task => new Brief(task.Id, task.Target, task.State, task.Priority.Raised(task.Alert), task.VisitOn, task.StepDue, task.Crew))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var (start, end) = (BeijingTime.StartOf(monday), BeijingTime.StartOf(sunday.AddDays(1)));
         var made = await (
             from task in VisitBudget.Out(tasks)
@@ -74,20 +74,20 @@ internal static class ReadWeek
                 record.StartedAt,
                 record.EndedAt,
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         db.LooksAt(planned.Concat(made.Select(each => each.Task)).Select(task => task.Id));
         var waiting = tasks.Where(task => task.State == TaskState.Triaged || task.State == TaskState.Returned);
         var running = await VisitBudget
             .Out(db.Tasks)
             .Where(task => task.State != TaskState.Closed)
             .Select(task => new { task.LeadPersonId, task.SecondPersonId })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var load = running.SelectMany(task => new[] { task.LeadPersonId!, task.SecondPersonId! }).CountBy(person => person).ToDictionary();
 
-        var inspecting = await holders.Holding(Duty.Inspect, stop);
+        var inspecting = await holders.Holding(Duty.Inspect, ct);
         var fit = new Dictionary<DateOnly, IReadOnlyList<Officer>>();
         foreach (var each in days)
-            fit[each] = await db.Shared($"officers of {area} on {each:O}", () => officers.Qualified(area, BeijingTime.StartOf(each), stop), stop);
+            fit[each] = await db.Shared($"officers of {area} on {each:O}", () => officers.Qualified(area, BeijingTime.StartOf(each), ct), ct);
         // Officers of a county stand in the city's week too once they have a visit in it; their days off are their county's to know.
         var people = fit
             .Values.SelectMany(some => some)
@@ -112,8 +112,8 @@ internal static class ReadWeek
                 days,
                 [.. people],
                 planned.ConvertAll(View),
-                (await waiting.OrderBy(task => task.StepDue).Take(MostWaiting).ToListAsync(stop)).ConvertAll(View),
-                await waiting.CountAsync(stop),
+                (await waiting.OrderBy(task => task.StepDue).Take(MostWaiting).ToListAsync(ct)).ConvertAll(View),
+                await waiting.CountAsync(ct),
                 made.ConvertAll(each => new Hours(View(each.Task), each.StartedAt, each.EndedAt))
             )
         );

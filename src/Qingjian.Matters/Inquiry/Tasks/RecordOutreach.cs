@@ -16,7 +16,7 @@ internal sealed class RecordOutreach(MattersDb db) : ActOn<FieldTask, RecordOutr
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
-        if (!(await Handouts.Replace(db, thing.Id, ask.Materials ?? [], work.Stop)).Try(out var handed, out var why))
+        if (!(await Handouts.Replace(db, thing.Id, ask.Materials ?? [], work.Cancellation)).Try(out var handed, out var why))
             return why;
         (thing.Outreach, thing.OutreachPeople) = (ask.Matter.Trim(), ask.People);
         work.Say($"普法{ask.People}人次：{thing.Outreach}{(handed.Length > 0 ? $"；材料：{handed}" : "")}");

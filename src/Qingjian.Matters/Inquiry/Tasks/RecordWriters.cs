@@ -6,6 +6,6 @@ internal static class RecordWriters
     public const string Lacking = "没有“执法人员”岗位，不能制作笔录";
 
     /// <summary>Ids of those who have posts, and none that may inspect. Whoever has no account yet is not among them.</summary>
-    public static async Task<HashSet<string>> UnableToWriteRecords(this IPostHolders holders, CancellationToken stop) =>
-        [.. (await holders.Holding(Duty.ReadPeople, stop)).Keys.Except((await holders.Holding(Duty.Inspect, stop)).Keys)];
+    public static async Task<HashSet<string>> UnableToWriteRecords(this IPostHolders holders, CancellationToken ct) =>
+        [.. (await holders.Holding(Duty.ReadPeople, ct)).Keys.Except((await holders.Holding(Duty.Inspect, ct)).Keys)];
 }

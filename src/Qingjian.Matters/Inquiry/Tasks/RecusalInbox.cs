@@ -10,9 +10,9 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks) || await db.StandingRecusals(enterpriseId: null, stop) is not { Count: > 0 } standing)
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks) || await db.StandingRecusals(enterpriseId: null, ct) is not { Count: > 0 } standing)
             return InboxSlice.Empty;
         var (firms, people) = (standing.ConvertAll(each => each.Row.EnterpriseId), standing.ConvertAll(each => each.PersonId));
         var tasks = await db
@@ -20,7 +20,7 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
             .Where(task => firms.Contains(task.EnterpriseId!) && task.DrawId == null)
             .Where(task => people.Contains(task.LeadPersonId!) || people.Contains(task.SecondPersonId!))
             .Where(task => task.State == TaskState.Dispatched || task.State == TaskState.Accepted)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         List<InboxItem> lines =
         [
             .. from task in tasks

@@ -22,7 +22,7 @@ internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask 
             work.Say($"更正后重新派发：{string.Join("、", thing.Crew.Select(member => member.Name))}");
             return null;
         }
-        var crew = await DispatchTask.Decide(officers, db, thing, ask.Lead, ask.Second, DispatchTask.Instant(ask.Day, work.Now), work.Stop);
+        var crew = await DispatchTask.Decide(officers, db, thing, ask.Lead, ask.Second, DispatchTask.Instant(ask.Day, work.Now), work.Cancellation);
         if (!crew.Try(out var members, out var why))
             return why;
         (thing.Crew, thing.LeadPersonId, thing.SecondPersonId, thing.VisitOn) = ([.. members], ask.Lead, ask.Second, ask.Day);

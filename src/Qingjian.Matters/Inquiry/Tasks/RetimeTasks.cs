@@ -3,14 +3,14 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>Earlier builds timed a visit that was planned ahead, and each step of a drawn task, from the moment the step began.</summary>
 internal sealed class RetimeTasks(MattersDb db, TaskClock clock, Desk<FieldTask> desk) : IDataMigration
 {
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
         var copies = await db
             .Tasks.AsNoTracking()
             .Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State) && (task.VisitOn != null || task.DrawId != null))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var early = copies.Where(IsEarly).ToDictionary(task => task.Id, task => task.Version);
-        return await desk.Each<RetimeTask, Plain>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, stop) == early.Count;
+        return await desk.Each<RetimeTask, Plain>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, ct) == early.Count;
     }
 
     private bool IsEarly(FieldTask copy)

@@ -11,7 +11,7 @@ internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, Reasoned>
         [
             TaskRules.NotOwn,
             new("task-in-case", "检查还没有作为案件的依据", "", async it =>
-                await db.Clues.AnyAsync(clue => clue.TaskId == it.Task.Id && clue.CaseId != null, it.Work.Stop)
+                await db.Clues.AnyAsync(clue => clue.TaskId == it.Task.Id && clue.CaseId != null, it.Work.Cancellation)
                     ? "本次检查已经作为案件的依据，不能退回返工；需要补充的，请在案件中补充调查。"
                     : null
             ),
@@ -24,7 +24,7 @@ internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, Reasoned>
         thing.Reworks++;
         thing.ReturnReason = work.Act.Reason;
         work.Say("任务退回返工");
-        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == thing.Id && Judged.Contains(clue.State)).ToListAsync(work.Stop))
+        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == thing.Id && Judged.Contains(clue.State)).ToListAsync(work.Cancellation))
             if (await work.Along<Clue, ReinspectClue, ReinspectClue.SentBack>(clue, new(thing.Number, ask.Reason)) is { } why)
                 return why;
         return null;

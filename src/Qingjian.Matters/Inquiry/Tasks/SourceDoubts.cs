@@ -8,7 +8,7 @@ internal sealed record SourceDoubt(string Title, string Text, string Path);
 /// <summary>Knows doubts of one kind. Those of the kind that was registered first are shown first.</summary>
 internal interface ISourceDoubts
 {
-    Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken stop);
+    Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken ct);
 }
 
 /// <summary>The open doubts of a source, the same on its file, on a task and on the phone.</summary>
@@ -17,11 +17,11 @@ internal sealed class SourceDoubts(IEnumerable<ISourceDoubts> kinds)
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapGet("/api/source-doubts/{id}", Read).Requires(Duty.ReadClues).WithTags("tasks").WithSummary("一家企业还没有查清的数据疑点");
 
-    public async Task<List<SourceDoubt>> Of(string enterpriseId, CancellationToken stop)
+    public async Task<List<SourceDoubt>> Of(string enterpriseId, CancellationToken ct)
     {
         var all = new List<SourceDoubt>();
         foreach (var kind in kinds)
-            all.AddRange(await kind.Of(enterpriseId, stop));
+            all.AddRange(await kind.Of(enterpriseId, ct));
         return all;
     }
 
@@ -29,6 +29,6 @@ internal sealed class SourceDoubts(IEnumerable<ISourceDoubts> kinds)
         string id,
         ISources sources,
         SourceDoubts doubts,
-        CancellationToken stop
-    ) => await sources.Enterprise(id, stop) is null ? Problems.NotFound() : TypedResults.Ok(await doubts.Of(id, stop));
+        CancellationToken ct
+    ) => await sources.Enterprise(id, ct) is null ? Problems.NotFound() : TypedResults.Ok(await doubts.Of(id, ct));
 }

@@ -38,5 +38,5 @@ internal sealed class SupplementFeedback(MattersDb db) : ActOn<FieldTask, Supple
             .Inspections.AsNoTracking()
             .Where(record => record.TaskId == task.Id && record.State == InspectionState.Sealed)
             .OrderByDescending(record => record.SealedAt)
-            .FirstOrDefaultAsync(work.Stop);
+            .FirstOrDefaultAsync(work.Cancellation);
 }

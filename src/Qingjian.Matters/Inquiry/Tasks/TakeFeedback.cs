@@ -17,10 +17,10 @@ internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IA
         work.Say($"反馈：{(ask.Found ? "查实" : "未发现违法行为")}");
         if (await CarryFindings.Back(db, thing, ask, work) is { } why)
             return why;
-        if (ask.Found && thing.ClueId is null && !await db.Clues.AnyAsync(clue => clue.TaskId == thing.Id, work.Stop))
+        if (ask.Found && thing.ClueId is null && !await db.Clues.AnyAsync(clue => clue.TaskId == thing.Id, work.Cancellation))
             await Raise(thing, ask, work);
         // What was done on the same visit hears the same.
-        var together = await db.Tasks.Where(task => task.MergedInto == thing.Id).ToListAsync(work.Stop);
+        var together = await db.Tasks.Where(task => task.MergedInto == thing.Id).ToListAsync(work.Cancellation);
         foreach (var task in together.Prepend(thing))
         foreach (var follower in after)
             if (await follower.After(task, ask, work) is { } fault)
@@ -44,7 +44,7 @@ internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IA
                 Element = task.Element,
                 Content = visit.Findings,
             },
-            work.Stop
+            work.Cancellation
         );
         (clue.State, clue.ThreadId, clue.TaskId) = (ClueState.Confirmed, task.ThreadId, task.Id);
         CarryFindings.Of(task, visit).Enter(clue, visit.Found, work);

@@ -9,17 +9,17 @@ internal static class TaskCounts
     internal sealed record Group(TaskState State, bool? Found, int Count, int Late, DateTimeOffset? Since, DateOnly? LastVisit);
 
     /// <summary>One state and result may come in several groups.</summary>
-    public static async Task<List<Group>> Of(IQueryable<FieldTask> rows, DateTimeOffset now, CancellationToken stop)
+    public static async Task<List<Group>> Of(IQueryable<FieldTask> rows, DateTimeOffset now, CancellationToken ct)
     {
         if (SharedAnswers.Asker is not { Division: var area })
-            return await Grouped(rows, now).ToListAsync(stop);
+            return await Grouped(rows, now).ToListAsync(ct);
         var closed = rows.EvenWithheld().Where(t => t.State == TaskState.Closed && t.StepDue == null && t.MergedInto == null && t.Division.StartsWith(area));
         var rest = rows.Where(t => Others.Contains(t.State) || t.StepDue != null || t.MergedInto != null || (t.Guests != "" && !t.Division.StartsWith(area)));
-        return [.. await Grouped(closed, DateTimeOffset.UnixEpoch).SharedInOwnArea(TaskState.Closed, stop), .. await Grouped(rest, now).ToListAsync(stop)];
+        return [.. await Grouped(closed, DateTimeOffset.UnixEpoch).SharedInOwnArea(TaskState.Closed, ct), .. await Grouped(rest, now).ToListAsync(ct)];
     }
 
-    public static async Task<IReadOnlyDictionary<TaskState, int>> ByState(IQueryable<FieldTask> rows, CancellationToken stop) =>
-        (await Of(rows, DateTimeOffset.UnixEpoch, stop)).AggregateBy(group => group.State, 0, (sum, group) => sum + group.Count).ToDictionary();
+    public static async Task<IReadOnlyDictionary<TaskState, int>> ByState(IQueryable<FieldTask> rows, CancellationToken ct) =>
+        (await Of(rows, DateTimeOffset.UnixEpoch, ct)).AggregateBy(group => group.State, 0, (sum, group) => sum + group.Count).ToDictionary();
 
     private static IQueryable<Group> Grouped(IQueryable<FieldTask> rows, DateTimeOffset now) =>
         rows.GroupBy(t => new { t.State, t.Found })

@@ -38,9 +38,9 @@ internal static class TaskStages
     public static IQueryable<FieldTask> InStage(this IQueryable<FieldTask> rows, string? key) =>
         Array.Find(All, stage => stage.Key == key).States is { } states ? rows.Where(t => states.Contains(t.State)) : rows;
 
-    public static async Task<List<Stage>> Count(IQueryable<FieldTask> rows, DateTimeOffset now, CancellationToken stop)
+    public static async Task<List<Stage>> Count(IQueryable<FieldTask> rows, DateTimeOffset now, CancellationToken ct)
     {
-        var groups = await TaskCounts.Of(rows, now, stop);
+        var groups = await TaskCounts.Of(rows, now, ct);
         return
         [
             .. from stage in All

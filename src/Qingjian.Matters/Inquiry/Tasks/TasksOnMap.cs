@@ -7,7 +7,7 @@ internal sealed class TasksOnMap(MattersDb db) : IMapLayer
 
     public Duty Duty => Duty.ReadOwnReports;
 
-    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
+    public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {
         var open = await db
             .Tasks.AsNoTracking()
@@ -21,7 +21,7 @@ internal sealed class TasksOnMap(MattersDb db) : IMapLayer
                 t.EnterpriseId,
                 t.State,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         db.LooksAt(open.Select(t => t.Id));
         return [.. open.Select(t => new MapMark(t.EnterpriseId, $"{t.Number} {t.Target}", "任务", t.State.InChinese(), t.State.ToneOf(), $"/tasks/{t.Id}"))];
     }

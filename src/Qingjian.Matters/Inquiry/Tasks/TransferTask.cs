@@ -26,7 +26,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<
 
     public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
     {
-        if (await officers.Organisation(ask.OrganisationId, work.Stop) is not { } unit)
+        if (await officers.Organisation(ask.OrganisationId, work.Cancellation) is not { } unit)
             return Refusal.OfField("unit-unknown", "organisationId", "没有找到这个单位，请重新选择。");
         if (work.CheckNow(Rules, (thing, unit)) is { } why)
             return why;

@@ -9,9 +9,9 @@ internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBrie
     private const int RepeatedWithinDays = 30;
     private const int PastMonths = 12;
 
-    public async Task<SigningBrief> Complete(SigningBrief brief, Paper paper, CancellationToken stop)
+    public async Task<SigningBrief> Complete(SigningBrief brief, Paper paper, CancellationToken ct)
     {
-        if (paper.Code != "DOC02" || await db.Tasks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == paper.OwnerId, stop) is not { } task)
+        if (paper.Code != "DOC02" || await db.Tasks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == paper.OwnerId, ct) is not { } task)
             return brief;
         brief = brief with
         {
@@ -20,7 +20,7 @@ internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBrie
             Tag = task.OuterChannel ?? TaskHeadline.Tag(task),
             Routine = new("sign", "批准", paper.Title, "签后执法人员可以入企检查") { Back = "decline" },
         };
-        var replaced = await db.Set<Paper>().AnyAsync(each => each.OwnerId == task.Id && each.Code == paper.Code && each.IssuedAt > paper.IssuedAt, stop);
+        var replaced = await db.Set<Paper>().AnyAsync(each => each.OwnerId == task.Id && each.Code == paper.Code && each.IssuedAt > paper.IssuedAt, ct);
         if (replaced || task is not { State: TaskState.Dispatched or TaskState.Accepted, VisitOn: { } day })
             return brief with
             {
@@ -33,7 +33,7 @@ internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBrie
                 Rest = "。已经在纸上签过，或者不必再签的，请打开后取消网上签名。",
             };
         brief = brief with { Group = WorkGroup.Depart, NeededBy = BeijingTime.EndOf(day), Waiting = string.Join("、", task.Crew.Select(each => each.Name)) };
-        var (earlier, visits) = (await Earlier(task, stop), await budget.Of(task, day, stop));
+        var (earlier, visits) = (await Earlier(task, ct), await budget.Of(task, day, ct));
         var last = earlier is [var latest, ..] ? $"最近一次在{PaperWords.Of(latest.On)}，{(latest.Found ? "发现了问题" : "未发现问题")}" : null;
         var past =
             task.EnterpriseId is null ? "检查对象还没有污染源档案。"
@@ -58,7 +58,7 @@ internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBrie
     }
 
     // The latest first.
-    private async Task<List<(DateOnly On, bool Found)>> Earlier(FieldTask task, CancellationToken stop)
+    private async Task<List<(DateOnly On, bool Found)>> Earlier(FieldTask task, CancellationToken ct)
     {
         if (task.EnterpriseId is not { } firm)
             return [];
@@ -66,7 +66,7 @@ internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBrie
         var made = await db
             .Tasks.Where(each => each.EnterpriseId == firm && each.InspectionId != null && each.MergedInto == null && each.FeedbackAt >= since)
             .Select(each => new { At = each.ArrivedAt ?? each.FeedbackAt, each.Found })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. made.OrderByDescending(each => each.At).Select(each => (BeijingTime.DayOf(each.At!.Value), each.Found == true))];
     }
 }

@@ -19,14 +19,14 @@ internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law
     internal sealed record Visits(int Made, int Cap);
 
     /// <summary>The visits of the enterprise that a task leads to, in the year of a Beijing day; null when the task does not count.</summary>
-    public async Task<Visits?> Of(FieldTask task, DateOnly day, CancellationToken stop)
+    public async Task<Visits?> Of(FieldTask task, DateOnly day, CancellationToken ct)
     {
         if (task.FollowsUp || task.EnterpriseId is not { } firm)
             return null;
         // Whoever made them: the cap is the enterprise's.
         var made = await In(db.Tasks.IgnoreQueryFilters(), day.Year)
-            .CountAsync(each => each.EnterpriseId == firm && each.ClueId == null && each.ProblemId == null && each.Id != task.Id, stop);
-        return new(made, CapOf(await sources.IsKeyUnit(firm, stop), day));
+            .CountAsync(each => each.EnterpriseId == firm && each.ClueId == null && each.ProblemId == null && each.Id != task.Id, ct);
+        return new(made, CapOf(await sources.IsKeyUnit(firm, ct), day));
     }
 
     /// <summary>The cap of an enterprise on a day.</summary>
@@ -55,11 +55,11 @@ internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law
         tasks.AsNoTracking().Where(task => Sent.Contains(task.State) && task.VisitOn != null);
 
     /// <summary>Why officers cannot be sent on a Beijing day; null when they can. A visit that counts in that year already may change its officers.</summary>
-    public async Task<Refusal?> Refuse(FieldTask task, DateOnly day, CancellationToken stop)
+    public async Task<Refusal?> Refuse(FieldTask task, DateOnly day, CancellationToken ct)
     {
         if (task.ExtraApprovedBy is not null || (Sent.Contains(task.State) && task.VisitOn?.Year == day.Year))
             return null;
-        return await Of(task, day, stop) is { } visits && visits.Made >= visits.Cap
+        return await Of(task, day, ct) is { } visits && visits.Made >= visits.Cap
             ? Refusal.OfField(
                 "visit-cap",
                 "visitOn",

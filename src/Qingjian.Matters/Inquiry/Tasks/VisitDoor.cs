@@ -39,9 +39,9 @@ internal static class VisitDoor
     }
 
     // Only who goes there shows it.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Code(string id, MattersDb db, PublicSite site, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Code(string id, MattersDb db, PublicSite site, CancellationToken ct)
     {
-        if (await db.Tasks.AsNoTracking().SingleOrDefaultAsync(task => task.Id == id, stop) is not { VisitCode: { } code } task)
+        if (await db.Tasks.AsNoTracking().SingleOrDefaultAsync(task => task.Id == id, ct) is not { VisitCode: { } code } task)
             return Problems.NotFound();
         if (task.NotOfCrew(db.Caller) is { } why)
             return why.ToProblem();
@@ -49,24 +49,24 @@ internal static class VisitDoor
         return TypedResults.File(PublicSite.Picture(address), "image/png");
     }
 
-    private static Task<FieldTask?> Find(IServiceProvider house, string code, CancellationToken stop)
+    private static Task<FieldTask?> Find(IServiceProvider house, string code, CancellationToken ct)
     {
         var typed = CodeText.Normalise(code, out _);
-        return house.GetRequiredService<MattersDb>().Tasks.SingleOrDefaultAsync(task => task.VisitCode == typed && task.VisitCode != null, stop);
+        return house.GetRequiredService<MattersDb>().Tasks.SingleOrDefaultAsync(task => task.VisitCode == typed && task.VisitCode != null, ct);
     }
 
-    private static async Task<Results<Ok<Door>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken stop)
+    private static async Task<Results<Ok<Door>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var house = scope.ServiceProvider;
-        if (await Find(house, code, stop) is not { } task)
+        if (await Find(house, code, ct) is not { } task)
             return Problems.NotFound();
-        if (task.ScannedAt is null && await house.GetRequiredService<Desk<FieldTask>>().Take<ScanVisit, ScanVisit.Seen>(task, new(), stop) is { } early)
+        if (task.ScannedAt is null && await house.GetRequiredService<Desk<FieldTask>>().Take<ScanVisit, ScanVisit.Seen>(task, new(), ct) is { } early)
             return early.ToProblem();
-        var approval = (await house.GetRequiredService<MattersDb>().Papers(task.Id, stop)).LastOrDefault(paper => paper.Code == "DOC02");
+        var approval = (await house.GetRequiredService<MattersDb>().Papers(task.Id, ct)).LastOrDefault(paper => paper.Code == "DOC02");
         return TypedResults.Ok(
             new Door(
-                (await house.GetRequiredService<IOfficers>().OrganisationFor(task.Division, OrganisationKind.Bureau, stop))?.Name ?? task.Crew[0].Unit,
+                (await house.GetRequiredService<IOfficers>().OrganisationFor(task.Division, OrganisationKind.Bureau, ct))?.Name ?? task.Crew[0].Unit,
                 task.Target,
                 task.ClueId is null && task.ProblemId is null ? "按计划检查遵守生态环境法律法规的情况" : "按线索核实生态环境问题",
                 task.VisitOn!.Value,
@@ -82,15 +82,15 @@ internal static class VisitDoor
         string code,
         RateVisit.Request request,
         IServiceScopeFactory scopes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         await using var scope = scopes.AsHouse();
-        if (await Find(scope.ServiceProvider, code, stop) is not { } task)
+        if (await Find(scope.ServiceProvider, code, ct) is not { } task)
             return Problems.NotFound();
-        return await scope.ServiceProvider.GetRequiredService<Desk<FieldTask>>().Take<RateVisit, RateVisit.Request>(task, request, stop) is { } refused
+        return await scope.ServiceProvider.GetRequiredService<Desk<FieldTask>>().Take<RateVisit, RateVisit.Request>(task, request, ct) is { } refused
             ? refused.ToProblem()
             : TypedResults.NoContent();
     }

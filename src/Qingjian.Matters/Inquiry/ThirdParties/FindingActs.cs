@@ -22,12 +22,12 @@ internal static class ReportThirdPartyFinding
         IDivisions divisions,
         FileStore files,
         Desk<ThirdPartyFinding> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if ((AskedFields.Fault(request) ?? await files.Lacking(request.FileIds, stop)) is { } fault)
+        if ((AskedFields.Fault(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
             return fault.ToProblem();
-        if (db.Caller.OrganisationId is not { } body || !(await bodies.NamesById(stop)).TryGetValue(body, out var name))
+        if (db.Caller.OrganisationId is not { } body || !(await bodies.NamesById(ct)).TryGetValue(body, out var name))
             return Refusal.Of("third-party-barred", "贵机构不在册或者处于禁入期，不能上报，请联系生态环境局。").ToProblem();
         if (divisions.Find(request.Division) is null || !request.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("finding-division", "division", "请选择服务范围内的区县。").ToProblem();
@@ -35,9 +35,9 @@ internal static class ReportThirdPartyFinding
             return Refusal.OfField("finding-time", "foundAt", "发现时间应在一年以内，不能晚于现在。").ToProblem();
         var (target, content) = (Typed.Line(request.Target), request.Content.Trim());
         var since = request.FoundAt.AddDays(-1);
-        await db.ClaimUnique(["third party finding", target, content], stop);
+        await db.ClaimUnique(["third party finding", target, content], ct);
         var standing = db.Set<ThirdPartyFinding>().Where(each => each.State == ThirdPartyFindingState.Reported);
-        if (await standing.AnyAsync(each => each.Target == target && each.Content == content && each.FoundAt > since, stop))
+        if (await standing.AnyAsync(each => each.Target == target && each.Content == content && each.FoundAt > since, ct))
             return Refusal.OfField("finding-double", "content", "这个问题已经上报过；要补充的，请打开它更正。").ToProblem();
         var finding = new ThirdPartyFinding
         {
@@ -54,7 +54,7 @@ internal static class ReportThirdPartyFinding
             ReportedBy = db.Caller.Name,
             ReportedAt = db.Now,
         };
-        await desk.Commit(finding, desk.Begin(finding, "report", "上报问题", stop).Tell(new ThirdPartyReported(finding.Id, null, null)));
+        await desk.Commit(finding, desk.Begin(finding, "report", "上报问题", ct).Tell(new ThirdPartyReported(finding.Id, null, null)));
         return TypedResults.Ok(new Reported(finding.Id));
     }
 }

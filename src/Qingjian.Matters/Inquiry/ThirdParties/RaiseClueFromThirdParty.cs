@@ -12,23 +12,23 @@ internal sealed record ThirdPartyReported(string FindingId, string? Further, str
 internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, EnterClue entry, Desk<ThirdPartyFinding> findings, Desk<Clue> clues)
     : IHear<ThirdPartyReported>
 {
-    public async Task Hear(ThirdPartyReported fact, CancellationToken stop)
+    public async Task Hear(ThirdPartyReported fact, CancellationToken ct)
     {
-        var finding = await db.Set<ThirdPartyFinding>().SingleAsync(each => each.Id == fact.FindingId, stop);
+        var finding = await db.Set<ThirdPartyFinding>().SingleAsync(each => each.Id == fact.FindingId, ct);
         if (finding.ClueId is null)
-            await Raise(finding, stop);
-        if (fact.Further is not { } said || await db.Clues.FirstOrDefaultAsync(each => each.Id == finding.ClueId, stop) is not { } clue)
+            await Raise(finding, ct);
+        if (fact.Further is not { } said || await db.Clues.FirstOrDefaultAsync(each => each.Id == finding.ClueId, ct) is not { } clue)
             return;
         // Whoever has yet to review the clue reads it with the matter.
         if (clue.State is ClueState.Registered or ClueState.Verified)
             clue.Content += $"\n{finding.BodyName}{said}。";
-        await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + said, stop).Because(fact.Reason));
+        await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + said, ct).Because(fact.Reason));
     }
 
-    private async Task Raise(ThirdPartyFinding finding, CancellationToken stop)
+    private async Task Raise(ThirdPartyFinding finding, CancellationToken ct)
     {
         var key = Typed.NameKey(finding.Target);
-        var named = (await sources.AllEnterprises(stop))
+        var named = (await sources.AllEnterprises(ct))
             .Where(each => each.Division.StartsWith(finding.Division, StringComparison.Ordinal) && Typed.NameKey(each.Name) == key)
             .ToList();
         var firm = named is [var only] ? only : null;
@@ -46,10 +46,10 @@ internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, En
                 Content = $"{finding.BodyName}上报：{finding.Content}",
                 FileIds = finding.FileIds,
             },
-            stop
+            ct
         );
         finding.ClueId = clue.Id;
-        var work = findings.BeginChange(finding, "register", "已登记为线索，由执法人员核实", stop);
+        var work = findings.BeginChange(finding, "register", "已登记为线索，由执法人员核实", ct);
         await findings.Commit(finding, work.Begins(clue, "register", $"登记线索，来源：第三方机构{finding.BodyName}"));
     }
 }

@@ -102,11 +102,11 @@ internal static class ThirdPartyFindingsModule
         findings.MapLife(ThirdPartyFindingLife.Table);
     }
 
-    private static async Task<List<Row>> Rows(List<ThirdPartyFinding> findings, MattersDb db, CancellationToken stop)
+    private static async Task<List<Row>> Rows(List<ThirdPartyFinding> findings, MattersDb db, CancellationToken ct)
     {
         var ids = findings.Select(finding => finding.ClueId).OfType<string>().ToList();
-        var clues = await db.OnRecord<Clue>().Where(clue => ids.Contains(clue.Id)).ToDictionaryAsync(clue => clue.Id, stop);
-        var gone = await db.Withdrawals.Where(each => ids.Contains(each.Id)).Select(each => each.Id).ToHashSetAsync(stop);
+        var clues = await db.OnRecord<Clue>().Where(clue => ids.Contains(clue.Id)).ToDictionaryAsync(clue => clue.Id, ct);
+        var gone = await db.Withdrawals.Where(each => ids.Contains(each.Id)).Select(each => each.Id).ToHashSetAsync(ct);
         return findings.ConvertAll(f =>
         {
             var clue = clues.GetValueOrDefault(f.ClueId ?? "");

@@ -9,7 +9,7 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// </summary>
 internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByPhone arriving) : ActOn<Notebook, Reasoned>
 {
-    public override async Task<Refusal?> Not(Notebook thing, Work work) => thing.Writes ? FileNotebook.Unsigned(await Noted.Of(db, thing, work.Stop)) : null;
+    public override async Task<Refusal?> Not(Notebook thing, Work work) => thing.Writes ? FileNotebook.Unsigned(await Noted.Of(db, thing, work.Cancellation)) : null;
 
     public override Task<Refusal?> Do(Notebook thing, Reasoned ask, Work work) => db.DoneBy(thing.Writer(), () => TakeIn(thing, work));
 
@@ -18,12 +18,12 @@ internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByP
         thing.Obstacle = null;
         if (!thing.Writes)
             return null;
-        var noted = await Noted.Of(db, thing, work.Stop);
-        if (noted.AsArrival() is not { } arrival || await db.Tasks.FirstOrDefaultAsync(task => task.Id == thing.TaskId, work.Stop) is not { } task)
+        var noted = await Noted.Of(db, thing, work.Cancellation);
+        if (noted.AsArrival() is not { } arrival || await db.Tasks.FirstOrDefaultAsync(task => task.Id == thing.TaskId, work.Cancellation) is not { } task)
             return Refusal.Of("task-moved-on", "记录里没有到场记录，或者任务不在您的辖区，不能入卷。请留存，或者请上级机关处理。");
         var record = await db.Inspections.FirstOrDefaultAsync(
             each => each.Id == task.InspectionId && each.OnPhone && each.State == InspectionState.Draft,
-            work.Stop
+            work.Cancellation
         );
         if (
             record is not null

@@ -10,8 +10,8 @@ internal sealed class CloseNotebook(MattersDb db, Intake intake) : ActOn<Noteboo
     public override async Task<Refusal?> Do(Notebook thing, Closing ask, Work work)
     {
         thing.Closed = true;
-        var noted = await Noted.Of(db, thing, work.Stop);
-        if (await intake.RecordOf(thing, work.Stop) is { OnPhone: true } record)
+        var noted = await Noted.Of(db, thing, work.Cancellation);
+        if (await intake.RecordOf(thing, work.Cancellation) is { OnPhone: true } record)
             record.EndedAt = noted.Sheet?.EndedAt ?? work.Now;
         work.Say($"现场结束，共 {thing.Count} 条记录").Fixed(thing.Head);
         // Whoever only carries the notebook cannot discard the record: that waits until it is whole, and then for a person.
@@ -20,7 +20,7 @@ internal sealed class CloseNotebook(MattersDb db, Intake intake) : ActOn<Noteboo
 
     /// <summary>Discards the record of a visit that was given up, so that its task waits for the visit again.</summary>
     public async Task<Refusal?> Discard(Noted noted, Work work) =>
-        await intake.RecordOf(noted.Book, work.Stop) is { State: InspectionState.Draft, OnPhone: true } record
+        await intake.RecordOf(noted.Book, work.Cancellation) is { State: InspectionState.Draft, OnPhone: true } record
             ? await work.Along<Inspection, DiscardInspection, Reasoned>(record, new(record.Version, noted.Abandoned!))
             : null;
 }

@@ -14,7 +14,7 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
 
     private async Task<Refusal?> TakeIn(Notebook thing, Whole ask, Work work)
     {
-        var noted = await Noted.Of(db, thing, work.Stop);
+        var noted = await Noted.Of(db, thing, work.Cancellation);
         (thing.Closed, thing.CompleteAt) = (true, work.Now);
         work.Say($"记录和证据传完，共 {thing.Count} 条记录").Fixed(thing.Head);
         if (noted.Abandoned is { } reason)
@@ -23,7 +23,7 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
             work.Because(reason).Say("记录人作废了这次记录");
             return await closing.Discard(noted, work);
         }
-        if (thing.IsSighting() && (await sightings.Of(thing, work.Stop))?.State is var state and not SightingState.Approved)
+        if (thing.IsSighting() && (await sightings.Of(thing, work.Cancellation))?.State is var state and not SightingState.Approved)
         {
             thing.State = state switch
             {
@@ -33,11 +33,11 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
             };
             return null;
         }
-        if ((ask.Hindrance ?? await intake.Lost(thing, work.Stop)) is { } why)
+        if ((ask.Hindrance ?? await intake.Lost(thing, work.Cancellation)) is { } why)
             return why;
         if (!thing.Writes)
             return null;
-        return await intake.RecordOf(thing, work.Stop) switch
+        return await intake.RecordOf(thing, work.Cancellation) switch
         {
             { State: InspectionState.Draft, OnPhone: true } record => await Seal(noted, record, work),
             { State: InspectionState.Discarded } record => Refusal.Of("record-discarded", $"笔录 {record.Number} 已作废。"),
@@ -52,11 +52,11 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
         if (Unsigned(noted) is { } open)
             return open;
         var sheet = noted.Sheet!;
-        if ((Tampered(noted, sheet) ?? await Skipped(noted, sheet, work.Stop)) is { } why)
+        if ((Tampered(noted, sheet) ?? await Skipped(noted, sheet, work.Cancellation)) is { } why)
             return Refusal.Of("notebook-steps", why);
         var signatures = new List<Signature>();
         foreach (var note in noted.Signatures)
-            if (await SignatureOf(noted, note, work.Stop) is { } signature)
+            if (await SignatureOf(noted, note, work.Cancellation) is { } signature)
                 signatures.Add(signature);
         var written = new PhoneRecord(sheet.StartedAt, sheet.EndedAt, sheet.Content, noted.Photos(record, sheet.Exhibits, work.Now));
         return await work.Along<Inspection, SealFromPhone, SealFromPhone.Signed>(record, new(written, noted.SheetText!, signatures));
@@ -77,24 +77,24 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
         : null;
 
     // 处罚法 art 42 and 43, 办法30 art 23: beside what every record has to show.
-    private async Task<string?> Skipped(Noted noted, SignedSheet sheet, CancellationToken stop)
+    private async Task<string?> Skipped(Noted noted, SignedSheet sheet, CancellationToken ct)
     {
         var second = noted.Book.Sent.Crew.First(member => member.PersonId != noted.Book.PersonId);
         var present = noted.Notes.LastOrDefault(note => note.Colleague is not null)?.Colleague switch
         {
-            { Code: { } code } => await PhoneCode.Holds(db, holders, code, noted.Book.Id, second.PersonId, stop),
+            { Code: { } code } => await PhoneCode.Holds(db, holders, code, noted.Book.Id, second.PersonId, ct),
             { FileId: { } photo } => sheet.Exhibits.Any(each => each.FileId == photo),
             _ => false,
         };
         return !present ? $"没有{second.Name}到场的有效记录（扫码或者亮证照片）。"
-            : sheet.Colleague is { } tally && !await PhoneCode.Holds(db, holders, tally, noted.Book.Id, second.PersonId, stop)
+            : sheet.Colleague is { } tally && !await PhoneCode.Holds(db, holders, tally, noted.Book.Id, second.PersonId, ct)
                 ? $"并入笔录的码不是{second.Name}的手机出具的。"
             : sheet.Content.WithdrawalOfferedAt is null ? "没有记录询问当事人是否申请回避。"
             : null;
     }
 
     // Null for one that does not hold; the seal then says whose is missing.
-    private async Task<Signature?> SignatureOf(Noted noted, FieldNote note, CancellationToken stop)
+    private async Task<Signature?> SignatureOf(Noted noted, FieldNote note, CancellationToken ct)
     {
         var signed = note.Signed!;
         var signature = new Signature(signed.Role, null, signed.Name, null, false, null, null, note.At, signed.Sheet);
@@ -116,11 +116,11 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
                 return null;
             signature = signature with { PersonId = officer.PersonId, Name = officer.Name };
             if (signed.Code is { } code)
-                return await PhoneCode.Holds(db, holders, code, signed.Sheet, officer.PersonId, stop)
+                return await PhoneCode.Holds(db, holders, code, signed.Sheet, officer.PersonId, ct)
                     ? signature with
                     {
                         Code = code,
-                        FileId = await Drawn(PhoneCode.Of(code)!, stop),
+                        FileId = await Drawn(PhoneCode.Of(code)!, ct),
                     }
                     : null;
         }
@@ -128,14 +128,14 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
     }
 
     // The picture lies on the second phone; where that has not sent it yet, the code stands alone.
-    private async Task<string?> Drawn(PhoneCode code, CancellationToken stop)
+    private async Task<string?> Drawn(PhoneCode code, CancellationToken ct)
     {
         if (
-            await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(book => book.Id == code.NotebookId && book.PersonId == code.PersonId, stop)
+            await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(book => book.Id == code.NotebookId && book.PersonId == code.PersonId, ct)
             is not { } other
         )
             return null;
-        var noted = await Noted.Of(db, other, stop);
+        var noted = await Noted.Of(db, other, ct);
         return noted.Files.GetValueOrDefault(noted.Notes.LastOrDefault(note => note.Signed?.Sheet == code.About)?.Signed!.FileId ?? "")?.StoredId;
     }
 }

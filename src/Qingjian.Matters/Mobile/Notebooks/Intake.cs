@@ -28,74 +28,74 @@ internal sealed class Intake(MattersDb db, HouseKeys keys, ArriveByPhone arrivin
     /// <summary>Its own officer sends it; whoever dispatches may bring it in from an export.</summary>
     public static bool MayCarry(Caller caller, string personId) => caller.Is(personId) || caller.May(Duty.DispatchTasks);
 
-    public async Task<Notebook?> Find(string id, CancellationToken stop) =>
-        await db.Set<Notebook>().FirstOrDefaultAsync(book => book.Id == id, stop) is { } found
-        && (MayCarry(db.Caller, found.PersonId) || await IsOwnPhone(found.PhoneId, stop))
+    public async Task<Notebook?> Find(string id, CancellationToken ct) =>
+        await db.Set<Notebook>().FirstOrDefaultAsync(book => book.Id == id, ct) is { } found
+        && (MayCarry(db.Caller, found.PersonId) || await IsOwnPhone(found.PhoneId, ct))
         && (found.IsSighting() || db.Caller.May(Duty.HandleTasks))
             ? found
             : null;
 
     // A notebook that began to arrive while his account was joined to the wrong person names that person.
-    private async Task<bool> IsOwnPhone(string id, CancellationToken stop) =>
-        db.Caller.Is(await db.Set<Phone>().Where(phone => phone.Id == id).Select(phone => phone.PersonId).FirstOrDefaultAsync(stop));
+    private async Task<bool> IsOwnPhone(string id, CancellationToken ct) =>
+        db.Caller.Is(await db.Set<Phone>().Where(phone => phone.Id == id).Select(phone => phone.PersonId).FirstOrDefaultAsync(ct));
 
-    public async Task<AesGcm> KeyOf(Notebook book, CancellationToken stop) =>
-        new((await keys.Get(stop)).Unwrap(Convert.FromBase64String(book.WrappedKey))!, PhoneSeal.Tag);
+    public async Task<AesGcm> KeyOf(Notebook book, CancellationToken ct) =>
+        new((await keys.Get(ct)).Unwrap(Convert.FromBase64String(book.WrappedKey))!, PhoneSeal.Tag);
 
     /// <summary>Begins the record of a notebook that writes one and has none yet. Asked at each call: what stood in the way may have gone.</summary>
     /// <returns>What stands in the way.</returns>
-    public async Task<Refusal?> Arrive(Notebook book, CancellationToken stop, bool ended = false)
+    public async Task<Refusal?> Arrive(Notebook book, CancellationToken ct, bool ended = false)
     {
         if (!book.Writes || book is { CompleteAt: not null, State: not NotebookState.Unapproved })
             return null;
-        if (book.IsSighting() && await sightings.Follow(book, ended, stop) is not { State: SightingState.Approved })
+        if (book.IsSighting() && await sightings.Follow(book, ended, ct) is not { State: SightingState.Approved })
             return null;
-        if (book.Sent.Crew.Count == 0 || await RecordOf(book, stop) is not null)
+        if (book.Sent.Crew.Count == 0 || await RecordOf(book, ct) is not null)
             return null;
-        var first = await db.Set<NotebookNote>().AsNoTracking().Where(note => note.NotebookId == book.Id && note.N == 1).ToListAsync(stop);
+        var first = await db.Set<NotebookNote>().AsNoTracking().Where(note => note.NotebookId == book.Id && note.N == 1).ToListAsync(ct);
         if (new Noted(book, first, []).AsArrival() is not { } arrival)
             return null;
-        if (await db.Tasks.EvenWithheld().FirstOrDefaultAsync(task => task.Id == book.TaskId, stop) is not { } task)
+        if (await db.Tasks.EvenWithheld().FirstOrDefaultAsync(task => task.Id == book.TaskId, ct) is not { } task)
             return Refusal.Of("task-moved-on", "这项任务已经转到别的辖区。");
-        return await Lost(book, stop)
-            ?? await arriving.Hindrance(task, arrival, stop)
-            ?? await db.DoneBy(book.Writer(), () => tasks.Take<ArriveByPhone, ArriveByPhone.Arrival>(task, arrival, stop));
+        return await Lost(book, ct)
+            ?? await arriving.Hindrance(task, arrival, ct)
+            ?? await db.DoneBy(book.Writer(), () => tasks.Take<ArriveByPhone, ArriveByPhone.Arrival>(task, arrival, ct));
     }
 
-    public async Task<Refusal?> Lost(Notebook book, CancellationToken stop) =>
-        await db.Set<Phone>().IgnoreQueryFilters().AnyAsync(phone => phone.Id == book.PhoneId && phone.State == PhoneState.Lost, stop)
+    public async Task<Refusal?> Lost(Notebook book, CancellationToken ct) =>
+        await db.Set<Phone>().IgnoreQueryFilters().AnyAsync(phone => phone.Id == book.PhoneId && phone.State == PhoneState.Lost, ct)
             ? Refusal.Of("phone-lost", "这部手机已经报失，它传来的记录须由负责人核实。")
             : null;
 
-    public Task<Inspection?> RecordOf(Notebook book, CancellationToken stop) =>
+    public Task<Inspection?> RecordOf(Notebook book, CancellationToken ct) =>
         db
             .Inspections.Where(record => record.NotebookId == book.Id)
             .OrderBy(record => record.State == InspectionState.Discarded)
             .ThenByDescending(record => record.CreatedAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
 
-    public async Task<Standing> Of(Notebook book, Refusal? hindrance, CancellationToken stop) =>
+    public async Task<Standing> Of(Notebook book, Refusal? hindrance, CancellationToken ct) =>
         new(
             book.State,
             book.Count,
             await db.Set<NotebookFile>()
                 .AsNoTracking()
                 .Where(file => file.NotebookId == book.Id && file.StoredId != null)
-                .ToDictionaryAsync(file => file.FileId, file => file.Sha256, stop),
-            (await RecordOf(book, stop))?.Number,
+                .ToDictionaryAsync(file => file.FileId, file => file.Sha256, ct),
+            (await RecordOf(book, ct))?.Number,
             book.Obstacle ?? hindrance?.Message,
-            book.IsSighting() ? await SightingOf(book, stop) : null
+            book.IsSighting() ? await SightingOf(book, ct) : null
         );
 
-    private async Task<Reported?> SightingOf(Notebook book, CancellationToken stop) =>
-        await sightings.Of(book, stop) is { } it
+    private async Task<Reported?> SightingOf(Notebook book, CancellationToken ct) =>
+        await sightings.Of(book, ct) is { } it
             ? new(
                 it.Id,
                 it.State,
-                await db.Withdrawals.AnyAsync(mark => mark.Id == it.Id, stop),
+                await db.Withdrawals.AnyAsync(mark => mark.Id == it.Id, ct),
                 it.RefusedFor,
                 it.ClueId,
-                await db.Clues.Where(clue => clue.Id == it.ClueId).Select(clue => clue.Number).FirstOrDefaultAsync(stop)
+                await db.Clues.Where(clue => clue.Id == it.ClueId).Select(clue => clue.Number).FirstOrDefaultAsync(ct)
             )
             : null;
 }

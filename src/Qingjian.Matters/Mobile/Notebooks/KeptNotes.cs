@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// <summary>Each note of a phone has the text that was entered.</summary>
 internal sealed class KeptNotes(MattersDb db) : IKeptEvidence
 {
-    public Task Check(RowCheck check, CancellationToken stop) =>
+    public Task Check(RowCheck check, CancellationToken ct) =>
         check.Each(
             "matters_notebook_note",
             db.Set<NotebookNote>().OrderBy(note => note.NotebookId).ThenBy(note => note.N),
@@ -14,8 +14,8 @@ internal sealed class KeptNotes(MattersDb db) : IKeptEvidence
             {
                 var subject = $"notebook/{note.NotebookId}";
                 check.Digest(place, subject, "手机记录", Encoding.UTF8.GetBytes(note.Text), note.Sha256);
-                return check.Entered(place, subject, "手机记录", note.Sha256, note.NotebookId, stop);
+                return check.Entered(place, subject, "手机记录", note.Sha256, note.NotebookId, ct);
             },
-            stop
+            ct
         );
 }

@@ -40,13 +40,13 @@ internal static class ListNotebooks
     // Numbers of people stand in it unmasked: for those who carry the matter on.
     public static void Map(RouteGroupBuilder books) => books.MapGet("/{id}/notes", Read).Requires(Duty.HandleTasks).WithSummary("现场记录的全部内容");
 
-    private static async Task<Results<Ok<Contents>, ProblemHttpResult>> Read(string id, MattersDb db, Intake intake, CancellationToken stop)
+    private static async Task<Results<Ok<Contents>, ProblemHttpResult>> Read(string id, MattersDb db, Intake intake, CancellationToken ct)
     {
-        if (await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(book => book.Id == id, stop) is not { } found)
+        if (await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(book => book.Id == id, ct) is not { } found)
             return Problems.NotFound();
-        var (noted, record) = (await Noted.Of(db, found, stop), await intake.RecordOf(found, stop));
+        var (noted, record) = (await Noted.Of(db, found, ct), await intake.RecordOf(found, ct));
         var brief = noted.Notes.Select(note => note with { Arrival = note.Arrival is null ? null : new(null), Read = note.Read is null ? null : "" });
-        var sighting = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == id, stop);
+        var sighting = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == id, ct);
         // The words of a report may tell of an informant. They are read in its clue, which hides him.
         if (found.IsSighting() && sighting?.SecondId is null)
             brief = brief.Where(note => note.Sighted is null && note.Write is null);

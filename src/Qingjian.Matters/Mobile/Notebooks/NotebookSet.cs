@@ -19,7 +19,7 @@ internal sealed class NotebookSet(MattersDb db) : IStoredDataset
     public static IQueryable<Notebook> Filed(MattersDb db, ListQuery days) =>
         db.Set<Notebook>().AsNoTracking().Where(book => book.State == NotebookState.Filed && book.CompleteAt != null).Between(days, book => book.CompleteAt);
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) =>
         Filed(db, slice)
             .In(slice.Division)
             .Select(book => new
@@ -38,6 +38,6 @@ internal sealed class NotebookSet(MattersDb db) : IStoredDataset
                 {
                     Officers = new Member[] { new(book.PersonId, book.PersonName) },
                 },
-                stop
+                ct
             );
 }

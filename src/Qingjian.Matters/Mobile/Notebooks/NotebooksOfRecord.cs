@@ -6,22 +6,22 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// <summary>With a record go all notes and files of the phones that were on its visit, also those that it does not list.</summary>
 internal sealed class NotebooksOfRecord(MattersDb db, ReadProgress progress) : IBesideRecord
 {
-    public async Task<RecordAnnex> Of(Inspection record, CancellationToken stop)
+    public async Task<RecordAnnex> Of(Inspection record, CancellationToken ct)
     {
         var books = await db.Set<Notebook>()
             .AsNoTracking()
             .Where(book => book.TaskId == record.TaskId)
-            .ToDictionaryAsync(book => book.Id, book => book.PersonName, stop);
+            .ToDictionaryAsync(book => book.Id, book => book.PersonName, ct);
         var ids = books.Keys.ToList();
         var notes = await db.Set<NotebookNote>()
             .AsNoTracking()
             .Where(note => ids.Contains(note.NotebookId))
             .OrderBy(note => note.NotebookId)
             .ThenBy(note => note.N)
-            .ToListAsync(stop);
-        var files = await db.Set<NotebookFile>().AsNoTracking().Where(file => ids.Contains(file.NotebookId)).ToListAsync(stop);
-        var task = books.Count == 0 ? null : await db.Tasks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == record.TaskId, stop);
-        var exhibits = task is null ? [] : (await progress.Of(task, stop)).Exhibits;
+            .ToListAsync(ct);
+        var files = await db.Set<NotebookFile>().AsNoTracking().Where(file => ids.Contains(file.NotebookId)).ToListAsync(ct);
+        var task = books.Count == 0 ? null : await db.Tasks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == record.TaskId, ct);
+        var exhibits = task is null ? [] : (await progress.Of(task, ct)).Exhibits;
         return new(
             [.. ids.Select(id => new EvidenceObject("notebook", id))],
             [.. files.SelectMany(file => new[] { file.StoredId, file.ShownId }).OfType<string>()],

@@ -108,11 +108,11 @@ internal sealed class Noted
                 ),
         ];
 
-    public static async Task<Noted> Of(MattersDb db, Notebook book, CancellationToken stop) =>
+    public static async Task<Noted> Of(MattersDb db, Notebook book, CancellationToken ct) =>
         new(
             book,
-            await db.Set<NotebookNote>().AsNoTracking().Where(note => note.NotebookId == book.Id).OrderBy(note => note.N).ToListAsync(stop),
-            await db.Set<NotebookFile>().AsNoTracking().Where(file => file.NotebookId == book.Id).ToListAsync(stop)
+            await db.Set<NotebookNote>().AsNoTracking().Where(note => note.NotebookId == book.Id).OrderBy(note => note.N).ToListAsync(ct),
+            await db.Set<NotebookFile>().AsNoTracking().Where(file => file.NotebookId == book.Id).ToListAsync(ct)
         );
 
     private static T? Readable<T>(Func<T?> read)

@@ -31,25 +31,25 @@ internal static class OpenNotebook
         HouseKeys keys,
         IPostHolders holders,
         Desk<Notebook> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await intake.Find(id, stop) is { } known)
-            return known.WrappedKey == cover.Key ? TypedResults.Ok(await intake.Of(known, await intake.Arrive(known, stop), stop)) : Unfit();
-        var phone = await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == cover.PhoneId, stop);
-        if (phone is null || !Intake.MayCarry(db.Caller, phone.PersonId) || await db.Set<Notebook>().IgnoreQueryFilters().AnyAsync(book => book.Id == id, stop))
+        if (await intake.Find(id, ct) is { } known)
+            return known.WrappedKey == cover.Key ? TypedResults.Ok(await intake.Of(known, await intake.Arrive(known, ct), ct)) : Unfit();
+        var phone = await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == cover.PhoneId, ct);
+        if (phone is null || !Intake.MayCarry(db.Caller, phone.PersonId) || await db.Set<Notebook>().IgnoreQueryFilters().AnyAsync(book => book.Id == id, ct))
             return Refusal
                 .Of("phone-unknown", "这份记录不是您登记的手机记的。请用本人的账号登录，或者导出后交给派发任务的负责人。")
                 .ToProblem(StatusCodes.Status404NotFound);
-        var (owner, name) = await phone.Owner(holders, stop);
-        var house = await keys.Get(stop);
+        var (owner, name) = await phone.Owner(holders, ct);
+        var house = await keys.Get(ct);
         var wrapped = new byte[cover.Key.Length];
         if (
             !IsId(id)
             || !phone.Signed($"{id}\n{(cover.Writes ? "writes" : "assists")}\n{cover.OrderSeal}\n{cover.Key}", cover.Signature)
             || !Convert.TryFromBase64String(cover.Key, wrapped, out var length)
             || house.Unwrap(wrapped[..length]) is not { Length: 32 }
-            || await (cover.OrderSeal == $"{Found}{cover.Order}" ? Unsent(id, cover, phone, owner, db, stop) : Sent(cover, owner, house, db, stop))
+            || await (cover.OrderSeal == $"{Found}{cover.Order}" ? Unsent(id, cover, phone, owner, db, ct) : Sent(cover, owner, house, db, ct))
                 is not { } sent
         )
             return Unfit();
@@ -71,27 +71,27 @@ internal static class OpenNotebook
             Head = id,
         };
         var line = db.Caller.Is(phone.PersonId) ? $"{name}的手机开始传来记录" : $"从导出文件收入{name}手机上的记录";
-        await desk.Commit(book, desk.Begin(book, "open", line, stop).Keep(cover));
-        return TypedResults.Ok(await intake.Of(book, null, stop));
+        await desk.Commit(book, desk.Begin(book, "open", line, ct).Keep(cover));
+        return TypedResults.Ok(await intake.Of(book, null, ct));
     }
 
     // The house signed that he was sent there, wherever the task has gone since.
-    private static async Task<Purpose?> Sent(Cover cover, string owner, HouseKeys.Pair house, MattersDb db, CancellationToken stop) =>
+    private static async Task<Purpose?> Sent(Cover cover, string owner, HouseKeys.Pair house, MattersDb db, CancellationToken ct) =>
         db.Caller.May(Duty.HandleTasks)
         && house.Signed(cover.Order, cover.OrderSeal)
         && cover.Order.StartsWith('{')
         && JsonSerializer.Deserialize<FieldOrder>(cover.Order, SignedSheet.Reading) is { } order
         && order.Crew.Any(member => member.PersonId == owner)
-        && await db.Tasks.IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(task => task.Id == order.TaskId, stop) is { } sent
+        && await db.Tasks.IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(task => task.Id == order.TaskId, ct) is { } sent
             ? new(order, sent.Division, sent.Target)
             : null;
 
     // The second phone may be the first to find a network. It knows the id of the other's notebook only from that phone's screen.
-    private static async Task<Purpose?> Unsent(string id, Cover cover, Phone phone, string owner, MattersDb db, CancellationToken stop)
+    private static async Task<Purpose?> Unsent(string id, Cover cover, Phone phone, string owner, MattersDb db, CancellationToken ct)
     {
         if (!IsId(cover.Order) || cover.Writes != (cover.Order == id))
             return null;
-        var known = await db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == cover.Order, stop);
+        var known = await db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == cover.Order, ct);
         return cover.Writes || (db.Caller.May(Duty.HandleTasks) && (known is null || known.SecondId == owner))
             ? new(new(Notebook.TaskIdAfter(cover.Order), [], db.Today, null, null), known?.Division ?? phone.Division, known?.Target ?? "现场发现")
             : null;

@@ -9,8 +9,8 @@ internal sealed class ParkNotebook(MattersDb db, Intake intake) : ActOn<Notebook
     {
         (thing.Closed, thing.CompleteAt, thing.Obstacle) = (true, thing.CompleteAt ?? work.Now, ask.Reason);
         // Without an end the record would keep both officers from beginning another.
-        if (await intake.RecordOf(thing, work.Stop) is { OnPhone: true, EndedAt: null } record)
-            record.EndedAt = (await Noted.Of(db, thing, work.Stop)).Notes[^1].At is var last && last > record.StartedAt && last < work.Now ? last : work.Now;
+        if (await intake.RecordOf(thing, work.Cancellation) is { OnPhone: true, EndedAt: null } record)
+            record.EndedAt = (await Noted.Of(db, thing, work.Cancellation)).Notes[^1].At is var last && last > record.StartedAt && last < work.Now ? last : work.Now;
         work.Fixed(thing.Head);
         return null;
     }

@@ -15,13 +15,13 @@ internal sealed record PhoneCode(string About, string PersonId, string NotebookI
             : null;
 
     /// <summary>Whether an enrolled phone of this person signed the text, about this.</summary>
-    public static async Task<bool> Holds(MattersDb db, IPostHolders holders, string text, string about, string personId, CancellationToken stop)
+    public static async Task<bool> Holds(MattersDb db, IPostHolders holders, string text, string about, string personId, CancellationToken ct)
     {
         if (Of(text) is not { } code || code.About != about || code.PersonId != personId)
             return false;
         // He may belong to another office than whoever brings the notebook.
-        var phone = await db.Set<Phone>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == code.PhoneId, stop);
+        var phone = await db.Set<Phone>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == code.PhoneId, ct);
         var cut = text.LastIndexOf(':');
-        return phone?.Signed(text[..cut], text[(cut + 1)..]) == true && (await phone.Owner(holders, stop)).PersonId == personId;
+        return phone?.Signed(text[..cut], text[(cut + 1)..]) == true && (await phone.Owner(holders, ct)).PersonId == personId;
     }
 }

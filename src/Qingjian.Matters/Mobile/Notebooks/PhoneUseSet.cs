@@ -15,16 +15,16 @@ internal sealed class PhoneUseSet(MattersDb db, IPersonnel personnel, IOfficerRo
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var (writers, area) = (
-            await NotebookSet.Filed(db, slice).Select(book => book.PersonId).Distinct().ToHashSetAsync(stop),
+            await NotebookSet.Filed(db, slice).Select(book => book.PersonId).Distinct().ToHashSetAsync(ct),
             DivisionScope.Prefix(slice.Division ?? "")
         );
-        var certified = (await roll.On(db.Today, stop)).Select(officer => officer.PersonId).ToHashSet();
+        var certified = (await roll.On(db.Today, ct)).Select(officer => officer.PersonId).ToHashSet();
         return
         [
-            .. from unit in (await personnel.Present(stop)).GroupBy(person => (person.OrganisationId, person.Organisation, person.Division))
+            .. from unit in (await personnel.Present(ct)).GroupBy(person => (person.OrganisationId, person.Organisation, person.Division))
             where unit.Key.Division.StartsWith(area, StringComparison.Ordinal) && unit.Any(person => certified.Contains(person.Id))
             select new Row(
                 unit.Key.Organisation,

@@ -67,16 +67,16 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
 
     public static void Map(RouteGroupBuilder field) =>
         field
-            .MapGet("/tasks/{taskId}/progress", (string taskId, ReadProgress progress, CancellationToken stop) => progress.Handle(taskId, stop))
+            .MapGet("/tasks/{taskId}/progress", (string taskId, ReadProgress progress, CancellationToken ct) => progress.Handle(taskId, ct))
             .Requires(Duty.ReadClues)
             .WithSummary("任务的现场进展");
 
-    private async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string taskId, CancellationToken stop) =>
-        await db.Tasks.AsNoTracking().FirstOrDefaultAsync(task => task.Id == taskId, stop) is { } found
-            ? TypedResults.Ok(await Of(found, stop))
+    private async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string taskId, CancellationToken ct) =>
+        await db.Tasks.AsNoTracking().FirstOrDefaultAsync(task => task.Id == taskId, ct) is { } found
+            ? TypedResults.Ok(await Of(found, ct))
             : Problems.NotFound();
 
-    public async Task<Progress> Of(FieldTask task, CancellationToken stop)
+    public async Task<Progress> Of(FieldTask task, CancellationToken ct)
     {
         var all = new List<Noted>();
         foreach (
@@ -85,16 +85,16 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
                 .Where(book => book.TaskId == task.Id)
                 .OrderByDescending(book => book.Writes)
                 .ThenBy(book => book.FirstHeardAt)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
-            all.Add(await Noted.Of(db, book, stop));
-        var firm = all.Count > 0 && task.EnterpriseId is { } id ? await sources.Enterprise(id, stop) : null;
+            all.Add(await Noted.Of(db, book, ct));
+        var firm = all.Count > 0 && task.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
         Coordinates? site = firm is { Longitude: { } east, Latitude: { } north } ? new(east, north) : null;
         var sheets = all.Where(noted => noted.Signatures.Any()).Select(noted => noted.Sheet).OfType<SignedSheet>().ToList();
         var (books, exhibits, readings) = (new List<Book>(), new List<Exhibit>(), new List<Gauged>());
         foreach (var noted in all)
         {
-            var card = (await officers.MayEnforceAt(noted.Book.PersonId, noted.Arrival?.At ?? db.Now, noted.Book.Division, stop)).Try(out _, out _)
+            var card = (await officers.MayEnforceAt(noted.Book.PersonId, noted.Arrival?.At ?? db.Now, noted.Book.Division, ct)).Try(out _, out _)
                 ? null
                 : "记录人当日没有有效的执法证";
             var taken = sheets
@@ -116,13 +116,13 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
                     site,
                     card,
                     note => note.N <= taken || sheets.Exists(sheet => sheet.Exhibits.Any(each => each.FileId == note.Exhibit!.FileId)),
-                    stop
+                    ct
                 )
             );
             foreach (var each in noted.Content().Measurements)
             {
                 var monitor =
-                    each.Gauging is { OutletId: { } outlet, Factor: { } factor } && await sources.Outlet(outlet, stop) is not null
+                    each.Gauging is { OutletId: { } outlet, Factor: { } factor } && await sources.Outlet(outlet, ct) is not null
                         ? data.At(outlet, factor, each.At)
                         : null;
                 readings.Add(new(each, monitor, [.. new[] { each.Gauging?.Unfit(each.At), card }.OfType<string>()]));
@@ -156,9 +156,9 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
         );
     }
 
-    private async Task<List<Exhibit>> Exhibits(Noted noted, Coordinates? site, string? card, Func<FieldNote, bool> covered, CancellationToken stop)
+    private async Task<List<Exhibit>> Exhibits(Noted noted, Coordinates? site, string? card, Func<FieldNote, bool> covered, CancellationToken ct)
     {
-        var stored = (await files.Find([.. noted.Files.Values.Select(file => file.StoredId).OfType<string>()], stop)).ToDictionary(file => file.Id);
+        var stored = (await files.Find([.. noted.Files.Values.Select(file => file.StoredId).OfType<string>()], ct)).ToDictionary(file => file.Id);
         var form = noted.Form;
         return
         [

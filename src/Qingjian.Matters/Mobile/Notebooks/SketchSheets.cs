@@ -11,18 +11,18 @@ internal sealed class SketchSheets(MattersDb db, FileStore files) : IRecordSketc
     private const string Title = "现场勘查示意图";
     private const long Largest = 4 << 20;
 
-    public async Task<IReadOnlyList<RecordSheet>> Of(Inspection record, string agency, CancellationToken stop)
+    public async Task<IReadOnlyList<RecordSheet>> Of(Inspection record, string agency, CancellationToken ct)
     {
-        if (record.Sheet is null || await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == record.NotebookId, stop) is not { } book)
+        if (record.Sheet is null || await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == record.NotebookId, ct) is not { } book)
             return [];
-        var (noted, signed, sheets) = (await Noted.Of(db, book, stop), SignedSheet.Read(record.Sheet).Exhibits, new List<RecordSheet>());
+        var (noted, signed, sheets) = (await Noted.Of(db, book, ct), SignedSheet.Read(record.Sheet).Exhibits, new List<RecordSheet>());
         foreach (var note in noted.Exhibits.Where(each => each.Exhibit!.ItemId == Item && signed.Any(listed => listed.FileId == each.Exhibit.FileId)))
         {
-            if (await files.FindNamed([noted.Files[note.Exhibit!.FileId].StoredId ?? ""], stop) is not [{ Type: "image/png", Size: <= Largest } stored])
+            if (await files.FindNamed([noted.Files[note.Exhibit!.FileId].StoredId ?? ""], ct) is not [{ Type: "image/png", Size: <= Largest } stored])
                 continue;
             var picture = new byte[stored.Size];
             await using (var content = files.Open(stored))
-                await content.ReadExactlyAsync(picture, stop);
+                await content.ReadExactlyAsync(picture, ct);
             var signers = record
                 .Signatures.Where(each => each.Role != SignatureRole.Interviewee)
                 .Select(each => each.Name + (each.Refused ? "（拒绝签名）" : ""));

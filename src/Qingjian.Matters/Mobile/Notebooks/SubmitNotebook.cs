@@ -29,10 +29,10 @@ internal static class SubmitNotebook
         SettleSighting settling,
         LogPlaces log,
         HouseKeys keys,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await intake.Find(id, stop) is not { } book)
+        if (await intake.Find(id, ct) is not { } book)
             return Problems.NotFound();
         if (request.Notes != book.Count || request.Last != book.Head || book.Count == 0)
             return Refusal
@@ -45,26 +45,26 @@ internal static class SubmitNotebook
         var missing = await db.Set<NotebookFile>()
             .Where(file => file.NotebookId == id && file.StoredId == null && file.Remnant == null)
             .Select(file => file.FileId)
-            .ToListAsync(stop);
-        var hindrance = await intake.Arrive(book, stop, ended: true);
+            .ToListAsync(ct);
+        var hindrance = await intake.Arrive(book, ct, ended: true);
         if (missing.Count > 0 && !book.Closed)
-            await desk.Take<CloseNotebook, CloseNotebook.Closing>(book, new(), stop);
-        if (missing.Count == 0 && book.CompleteAt is null && await desk.Take<FileNotebook, FileNotebook.Whole>(book, new(hindrance), stop) is { } why)
+            await desk.Take<CloseNotebook, CloseNotebook.Closing>(book, new(), ct);
+        if (missing.Count == 0 && book.CompleteAt is null && await desk.Take<FileNotebook, FileNotebook.Whole>(book, new(hindrance), ct) is { } why)
         {
-            book = (await intake.Find(id, stop))!;
-            await desk.Take<ParkNotebook, ParkNotebook.Unfit>(book, new(why.Message), stop);
+            book = (await intake.Find(id, ct))!;
+            await desk.Take<ParkNotebook, ParkNotebook.Unfit>(book, new(why.Message), ct);
         }
 
         if (book.State == NotebookState.Unapproved)
         {
             // A head may have decided while this call ran.
             db.ChangeTracker.Clear();
-            await settling.Hear(new(id), stop);
-            book = (await intake.Find(id, stop))!;
+            await settling.Hear(new(id), ct);
+            book = (await intake.Find(id, ct))!;
         }
 
         Receipt? receipt = null;
-        if (book.CompleteAt is { } complete && await log.Of(id, book.Head, stop) is { } index)
+        if (book.CompleteAt is { } complete && await log.Of(id, book.Head, ct) is { } index)
         {
             var at = complete.ToUnixTimeMilliseconds();
             receipt = new(
@@ -72,9 +72,9 @@ internal static class SubmitNotebook
                 book.Head,
                 index,
                 DateTimeOffset.FromUnixTimeMilliseconds(at),
-                (await keys.Get(stop)).Sign($"qingjian-receipt\n{id}\n{book.Head}\n{index}\n{at}")
+                (await keys.Get(ct)).Sign($"qingjian-receipt\n{id}\n{book.Head}\n{index}\n{at}")
             );
         }
-        return TypedResults.Ok(new Answer(await intake.Of(book, book.CompleteAt is null ? hindrance : null, stop), missing, receipt));
+        return TypedResults.Ok(new Answer(await intake.Of(book, book.CompleteAt is null ? hindrance : null, ct), missing, receipt));
     }
 }

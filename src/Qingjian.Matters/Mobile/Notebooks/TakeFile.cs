@@ -18,9 +18,9 @@ internal static class TakeFile
         books.MapPut("/{id}/files/{file}", Join).Requires(Duty.RegisterClues).WithSummary("手机登记现场记录的文件并查询上传进度");
     }
 
-    private static async Task<(Notebook Book, NotebookFile File)?> Find(string id, string file, MattersDb db, Intake intake, CancellationToken stop) =>
-        await intake.Find(id, stop) is { } book
-        && await db.Set<NotebookFile>().FirstOrDefaultAsync(each => each.NotebookId == id && each.FileId == file, stop) is { } row
+    private static async Task<(Notebook Book, NotebookFile File)?> Find(string id, string file, MattersDb db, Intake intake, CancellationToken ct) =>
+        await intake.Find(id, ct) is { } book
+        && await db.Set<NotebookFile>().FirstOrDefaultAsync(each => each.NotebookId == id && each.FileId == file, ct) is { } row
             ? (book, row)
             : null;
 
@@ -32,19 +32,19 @@ internal static class TakeFile
         MattersDb db,
         Intake intake,
         FileParts parts,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, file, db, intake, stop) is not var (book, row) || index < 0 || index >= row.Parts)
+        if (await Find(id, file, db, intake, ct) is not var (book, row) || index < 0 || index >= row.Parts)
             return Problems.NotFound();
         if (row.StoredId is not null)
             return TypedResults.NoContent();
         var locked = new byte[Math.Min(request.ContentLength ?? long.MaxValue, PartSize + PhoneSeal.Overhead)];
-        var length = await request.Body.ReadAtLeastAsync(locked, locked.Length, throwOnEndOfStream: false, stop);
-        using var key = await intake.KeyOf(book, stop);
+        var length = await request.Body.ReadAtLeastAsync(locked, locked.Length, throwOnEndOfStream: false, ct);
+        using var key = await intake.KeyOf(book, ct);
         if (PhoneSeal.Open(key, locked.AsSpan(0, length), $"{id}:{file}:{index}") is not { } bytes)
             return Refusal.Of("part-damaged", "文件的这一段在手机里或者途中损坏了，请再传一次。").ToProblem();
-        await parts.Put(id + file, index, bytes, stop);
+        await parts.Put(id + file, index, bytes, ct);
         return TypedResults.NoContent();
     }
 
@@ -60,22 +60,22 @@ internal static class TakeFile
         LiveSignals live
     )
     {
-        var stop = CancellationToken.None;
-        if (await Find(id, file, db, intake, stop) is not var (book, row))
+        var ct = CancellationToken.None;
+        if (await Find(id, file, db, intake, ct) is not var (book, row))
             return Problems.NotFound();
         if (row.StoredId is not null)
             return TypedResults.Ok(new Progress([], row.Sha256));
         if (parts.Have(id + file) is var have && have.Count < row.Parts)
             return TypedResults.Ok(new Progress(have, null));
 
-        var notes = await db.Set<NotebookNote>().Where(each => each.NotebookId == id).OrderBy(each => each.N).Select(each => each.Text).ToListAsync(stop);
+        var notes = await db.Set<NotebookNote>().Where(each => each.NotebookId == id).OrderBy(each => each.N).Select(each => each.Text).ToListAsync(ct);
         var note = row.Remnant is null
             ? notes.Where(text => text.Contains(file, StringComparison.Ordinal)).Select(FieldNote.Of).First(each => each?.Exhibit?.FileId == file)
             : null;
         var (name, medium) = note?.Exhibit is { } taken ? (taken.Name, taken.Medium) : (row.Remnant!.Name, row.Remnant.Medium);
         Outcome<StoredFile> kept;
         await using (var content = parts.Open(id + file, row.Parts))
-            kept = await store.Keep(content, name, book.Division, note?.Exhibit!.Sha256, stop);
+            kept = await store.Keep(content, name, book.Division, note?.Exhibit!.Sha256, ct);
         if (!kept.Try(out var stored, out var why))
         {
             if (why.Code == "file-digest")
@@ -85,9 +85,9 @@ internal static class TakeFile
         (row.StoredId, row.Sha256, row.ReceivedAt) = (stored.Id, note is null ? stored.Sha256 : row.Sha256, db.Now);
         if (!store.Examine(stored).Try(out _, out var closed))
             row.Fault = closed.Message;
-        else if (note is not null && medium == Carrier.Photo && (await copies.Of(stored, Marks(book, note), stored.Division, stop)).Try(out var copy, out _))
+        else if (note is not null && medium == Carrier.Photo && (await copies.Of(stored, Marks(book, note), stored.Division, ct)).Try(out var copy, out _))
             row.ShownId = copy.Id;
-        await db.Commit(new Act("notebook.file", "notebook", id, $"{book.Standing().Title} 传来{medium.InChinese()} {stored.Name}"), stop);
+        await db.Commit(new Act("notebook.file", "notebook", id, $"{book.Standing().Title} 传来{medium.InChinese()} {stored.Name}"), ct);
         parts.Forget(id + file);
         live.Raise("notebooks");
         return TypedResults.Ok(new Progress([], stored.Sha256));

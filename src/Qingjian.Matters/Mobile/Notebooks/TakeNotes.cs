@@ -41,28 +41,28 @@ internal static class TakeNotes
         MattersDb db,
         Intake intake,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await intake.Find(id, stop) is not { } book)
+        if (await intake.Find(id, ct) is not { } book)
             return Problems.NotFound();
         if (request.Notes.Count > MostAtOnce)
             return Refusal.OfField("notes-many", "notes", $"一次最多传 {MostAtOnce} 条记录，请分批。").ToProblem();
-        using var key = await intake.KeyOf(book, stop);
+        using var key = await intake.KeyOf(book, ct);
         var numbers = request.Notes.Select(note => note.N).ToList();
         var here = await db.Set<NotebookNote>()
             .Where(note => note.NotebookId == id && numbers.Contains(note.N))
-            .ToDictionaryAsync(note => note.N, note => note.Sha256, stop);
-        var files = await db.Set<NotebookFile>().Where(file => file.NotebookId == id).Select(file => file.FileId).ToHashSetAsync(stop);
+            .ToDictionaryAsync(note => note.N, note => note.Sha256, ct);
+        var files = await db.Set<NotebookFile>().Where(file => file.NotebookId == id).Select(file => file.FileId).ToHashSetAsync(ct);
         var (before, act) = (book.Count, new Act("notebook.notes", "notebook", id, ""));
         var replies = request.Notes.Select(Take).ToList();
         if (book.Count > before)
         {
             book.HeardAt = db.Now;
-            await db.Commit(act with { Title = $"{book.Standing().Title} 传来第 {before + 1} 至 {book.Count} 条记录" }, stop);
+            await db.Commit(act with { Title = $"{book.Standing().Title} 传来第 {before + 1} 至 {book.Count} 条记录" }, ct);
             live.Raise("notebooks");
         }
-        return TypedResults.Ok(new Answer(replies, await intake.Of(book, await intake.Arrive(book, stop), stop)));
+        return TypedResults.Ok(new Answer(replies, await intake.Of(book, await intake.Arrive(book, ct), ct)));
 
         Reply Take(Sent sent)
         {

@@ -12,7 +12,7 @@ internal sealed class TakeOverNotebook(MattersDb db, Intake intake) : ActOn<Note
 
     public override async Task<Refusal?> Do(Notebook thing, Reasoned ask, Work work)
     {
-        var (record, noted) = ((await Held(thing, work))!, await Noted.Of(db, thing, work.Stop));
+        var (record, noted) = ((await Held(thing, work))!, await Noted.Of(db, thing, work.Cancellation));
         var content = noted.Content();
         var listed =
             from note in noted.Exhibits
@@ -32,5 +32,5 @@ internal sealed class TakeOverNotebook(MattersDb db, Intake intake) : ActOn<Note
     }
 
     private async Task<Inspection?> Held(Notebook book, Work work) =>
-        await intake.RecordOf(book, work.Stop) is { State: InspectionState.Draft, OnPhone: true } record ? record : null;
+        await intake.RecordOf(book, work.Cancellation) is { State: InspectionState.Draft, OnPhone: true } record ? record : null;
 }

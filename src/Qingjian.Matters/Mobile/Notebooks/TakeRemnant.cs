@@ -22,17 +22,17 @@ internal static class TakeRemnant
         Request request,
         MattersDb db,
         Intake intake,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await intake.Find(id, stop) is not { } book || !OpenNotebook.IsId(file))
+        if (await intake.Find(id, ct) is not { } book || !OpenNotebook.IsId(file))
             return Problems.NotFound();
-        var noted = await Noted.Of(db, book, stop);
+        var noted = await Noted.Of(db, book, ct);
         if (noted.Files.ContainsKey(file))
             return TypedResults.NoContent();
         if (noted.Notes is [.., { Closed: true }] || noted.Files.Count >= MostFiles)
             return Refusal.Of("notebook-closed", "这份记录已经结束，不能再加文件。请保留手机里的数据，并联系系统管理员。").ToProblem();
-        using var key = await intake.KeyOf(book, stop);
+        using var key = await intake.KeyOf(book, ct);
         if (
             request.Parts is < 1 or > TakeNotes.MostParts
             || PhoneSeal.Open(key, request.About, $"{id}:{file}:about") is not { Length: <= LongestAbout } about
@@ -49,7 +49,7 @@ internal static class TakeRemnant
                 Remnant = remnant,
             }
         );
-        await db.Commit(new Act("notebook.remnant", "notebook", id, $"{book.Standing().Title} 报来存到一半的{remnant.Medium.InChinese()}"), stop);
+        await db.Commit(new Act("notebook.remnant", "notebook", id, $"{book.Standing().Title} 报来存到一半的{remnant.Medium.InChinese()}"), ct);
         return TypedResults.NoContent();
     }
 }

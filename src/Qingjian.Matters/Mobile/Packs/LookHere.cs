@@ -34,13 +34,13 @@ internal sealed class LookHere(MattersDb db, IPublicFigures figures, IEntries en
     /// <param name="Where">E.g. 东南方向 1 公里内; null where the complaint names the enterprise and no place.</param>
     internal sealed record Grievance(DateTimeOffset At, string Kind, string? Where);
 
-    public async Task<Sights> At(SourceEnterprise firm, CancellationToken stop)
+    public async Task<Sights> At(SourceEnterprise firm, CancellationToken ct)
     {
         var problems = await db.Set<Problem>()
             .AsNoTracking()
             .Where(each => each.EnterpriseId == firm.Id && each.State != ProblemState.Closed && each.State != ProblemState.Withdrawn)
             .OrderBy(each => each.ListedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var visits = await db
             .Inspections.AsNoTracking()
             .Where(each => each.EnterpriseId == firm.Id && each.State == InspectionState.Sealed)
@@ -52,14 +52,14 @@ internal sealed class LookHere(MattersDb db, IPublicFigures figures, IEntries en
                 each.Content,
             })
             .Take(3)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // An imported visit has no record here; its task says what was found.
         var imported = await db
             .Tasks.Where(each => each.EnterpriseId == firm.Id && each.ImportedOn != null && each.Found != null)
             .OrderByDescending(each => each.InitiatedAt)
             .Select(each => new LastVisit(each.Number, each.InitiatedAt, each.Found == true, each.Findings ?? "", each.Measures ?? ""))
             .Take(3)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var recorded = visits.Select(each => new LastVisit(
             each.Number,
             each.StartedAt,
@@ -68,19 +68,19 @@ internal sealed class LookHere(MattersDb db, IPublicFigures figures, IEntries en
             each.Content.Measures
         ));
         return new(
-            [.. (await figures.Of(firm.Id, stop)).Days.TakeLast(Days).Where(day => day.State == "over")],
+            [.. (await figures.Of(firm.Id, ct)).Days.TakeLast(Days).Where(day => day.State == "over")],
             problems.ConvertAll(each => new ToMend(each.Matter, each.Demand, each.MendBy, each.State.InChinese())),
             [.. recorded.Concat(imported).OrderByDescending(each => each.At).Take(3)],
-            await Complaints(firm, stop),
-            await Steps(firm.Id, stop),
-            await doubts.Of(firm.Id, stop)
+            await Complaints(firm, ct),
+            await Steps(firm.Id, ct),
+            await doubts.Of(firm.Id, ct)
         );
     }
 
-    private async Task<List<ProcessStep>> Steps(string firm, CancellationToken stop)
+    private async Task<List<ProcessStep>> Steps(string firm, CancellationToken ct)
     {
-        var steps = await entries.Of("process-step", null, firm, db.Today, stop);
-        var plants = steps.Count == 0 ? [] : await entries.Of("treatment", null, firm, db.Today, stop);
+        var steps = await entries.Of("process-step", null, firm, db.Today, ct);
+        var plants = steps.Count == 0 ? [] : await entries.Of("treatment", null, firm, db.Today, ct);
         return
         [
             .. from step in steps
@@ -102,7 +102,7 @@ internal sealed class LookHere(MattersDb db, IPublicFigures figures, IEntries en
         static string Said(HeldEntry entry, string field) => entry.Answers.GetValueOrDefault(field, "");
     }
 
-    private async Task<List<Grievance>> Complaints(SourceEnterprise firm, CancellationToken stop)
+    private async Task<List<Grievance>> Complaints(SourceEnterprise firm, CancellationToken ct)
     {
         var rules = law.At(db.Now);
         var since = db.Now.AddDays(-rules.ComplaintDays);
@@ -119,7 +119,7 @@ internal sealed class LookHere(MattersDb db, IPublicFigures figures, IEntries en
                 each.Longitude,
                 each.Latitude,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var near = new List<Grievance>();
         foreach (var each in found)
         {

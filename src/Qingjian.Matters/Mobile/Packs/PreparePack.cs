@@ -100,7 +100,7 @@ internal sealed class PreparePack(
     public static void Map(RouteGroupBuilder field)
     {
         field
-            .MapGet("/pack", async (PreparePack pack, CancellationToken stop) => TypedResults.Ok(await pack.Make(stop)))
+            .MapGet("/pack", async (PreparePack pack, CancellationToken ct) => TypedResults.Ok(await pack.Make(ct)))
             .Requires(Duty.Inspect)
             .WithSummary("手机离线办理任务所需的全部资料");
         // Open: a phone whose sign-in has expired still has to know whether it is online, and how wrong its clock is.
@@ -114,14 +114,14 @@ internal sealed class PreparePack(
         return TypedResults.Ok(new Clock(clock.GetUtcNow()));
     }
 
-    private async Task<Pack> Make(CancellationToken stop)
+    private async Task<Pack> Make(CancellationToken ct)
     {
         var (me, today) = (db.Caller.PersonId, db.Today);
         TaskState[] open = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite, TaskState.Rework];
         var mine = db.Tasks.AsNoTracking().Where(task => (task.LeadPersonId == me || task.SecondPersonId == me) && open.Contains(task.State));
-        var tasks = await mine.OrderBy(task => task.VisitOn).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MostTasks).ToListAsync(stop);
+        var tasks = await mine.OrderBy(task => task.VisitOn).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MostTasks).ToListAsync(ct);
         var ids = tasks.ConvertAll(task => task.Id);
-        var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], stop);
+        var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], ct);
         // A patch has a place and no file. The place of a complaint may be the home of its informant.
         var patches = (
             await db
@@ -132,27 +132,27 @@ internal sealed class PreparePack(
                     clue.Longitude,
                     clue.Latitude,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(clue => clue.TaskId);
-        var hearsay = await db.Clues.Where(Clue.IsHearsay).Where(clue => ids.Contains(clue.TaskId!)).Select(clue => clue.TaskId).ToListAsync(stop);
-        var responses = (await db.Clues.AsNoTracking().Where(clue => clue.Origin != null && ids.Contains(clue.TaskId!)).ToListAsync(stop)).ToLookup(clue =>
+        var hearsay = await db.Clues.Where(Clue.IsHearsay).Where(clue => ids.Contains(clue.TaskId!)).Select(clue => clue.TaskId).ToListAsync(ct);
+        var responses = (await db.Clues.AsNoTracking().Where(clue => clue.Origin != null && ids.Contains(clue.TaskId!)).ToListAsync(ct)).ToLookup(clue =>
             clue.TaskId
         );
-        var recusals = await db.StandingRecusals(enterpriseId: null, stop);
+        var recusals = await db.StandingRecusals(enterpriseId: null, ct);
         var drafts = await db
             .Inspections.Where(record => ids.Contains(record.TaskId) && record.State == InspectionState.Draft)
-            .ToDictionaryAsync(record => record.Id, record => record.Number, stop);
-        var (house, forms, agencies, jobs) = (await keys.Get(stop), new Dictionary<string, string>(), new Dictionary<string, string>(), new List<Job>());
+            .ToDictionaryAsync(record => record.Id, record => record.Number, ct);
+        var (house, forms, agencies, jobs) = (await keys.Get(ct), new Dictionary<string, string>(), new Dictionary<string, string>(), new List<Job>());
         foreach (var task in tasks)
         {
             var firm = firms.GetValueOrDefault(task.EnterpriseId ?? "");
-            var checklist = await checklists.For(task, firm, task.VisitOn > today ? task.VisitOn.Value : today, stop);
+            var checklist = await checklists.For(task, firm, task.VisitOn > today ? task.VisitOn.Value : today, ct);
             var text = checklist is var (form, _) ? JsonSerializer.Serialize(form, HouseJson.Options) : null;
             var digest = text is null ? null : RecordText.Digest(text);
             if (digest is not null)
                 forms[digest] = text!;
             if (!agencies.TryGetValue(task.Division, out var agency))
-                agencies[task.Division] = agency = (await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, stop))?.Name ?? "生态环境局";
+                agencies[task.Division] = agency = (await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
             var order = JsonSerializer.Serialize(new FieldOrder(task.Id, task.Crew, task.VisitOn!.Value, checklist?.Sha256, digest), HouseJson.Options);
             var near = jobs.Count < WithData;
             jobs.Add(
@@ -179,14 +179,14 @@ internal sealed class PreparePack(
                     BeginInspection.Known(task, firm, new(0, null, null, null), hearsay.Contains(task.Id)),
                     drafts.GetValueOrDefault(task.InspectionId ?? ""),
                     task.VisitCode is { } code ? site.AddressOnScreen($"/public/visit/{code}") : null,
-                    near && firm is not null ? await look.At(firm, stop) : null,
-                    near && firm is not null ? await data.Of(firm.Id, db.Now, stop) : [],
-                    task.ClueId is null ? null : await CauseOf(responses[task.Id].FirstOrDefault(), stop),
+                    near && firm is not null ? await look.At(firm, ct) : null,
+                    near && firm is not null ? await data.Of(firm.Id, db.Now, ct) : [],
+                    task.ClueId is null ? null : await CauseOf(responses[task.Id].FirstOrDefault(), ct),
                     OuterLimit.Words(task.OuterChannel, task.OuterDueAt),
                     recusals.Against(task)?.Name
                 )
                 {
-                    Unsigned = near ? await approval.Awaited(task, stop) : null,
+                    Unsigned = near ? await approval.Awaited(task, ct) : null,
                 }
             );
         }
@@ -196,30 +196,30 @@ internal sealed class PreparePack(
             site.Address("") ?? "",
             book.PaperOn("DOC04", today).Name,
             law.At(db.Now),
-            await Cards(tasks, stop),
+            await Cards(tasks, ct),
             forms,
             jobs,
-            tasks.Count < MostTasks ? 0 : await mine.CountAsync(stop) - MostTasks
+            tasks.Count < MostTasks ? 0 : await mine.CountAsync(ct) - MostTasks
         );
     }
 
     // The party may see the phone, so what an informant wrote makes no headline.
-    private async Task<Cause> CauseOf(Clue? response, CancellationToken stop) =>
+    private async Task<Cause> CauseOf(Clue? response, CancellationToken ct) =>
         response is null
             ? new("有线索要核查", [])
             : new(
                 response.Content.Split('。')[0],
-                [.. (await files.Find(response.FileIds, stop)).Where(file => file.Type is "image/png" or "image/jpeg" or "image/webp").Select(file => file.Id)]
+                [.. (await files.Find(response.FileIds, ct)).Where(file => file.Type is "image/png" or "image/jpeg" or "image/webp").Select(file => file.Id)]
             );
 
     // Whoever is away today is not among the qualified, and may be on a crew tomorrow.
-    private async Task<List<Card>> Cards(List<FieldTask> tasks, CancellationToken stop)
+    private async Task<List<Card>> Cards(List<FieldTask> tasks, CancellationToken ct)
     {
-        var all = (await officers.Qualified(db.Caller.DivisionCode, db.Now, stop)).ToDictionary(officer => officer.PersonId);
+        var all = (await officers.Qualified(db.Caller.DivisionCode, db.Now, ct)).ToDictionary(officer => officer.PersonId);
         foreach (var (person, division) in tasks.SelectMany(task => task.Crew.Select(member => (member.PersonId, task.Division))).Distinct())
-            if (!all.ContainsKey(person) && (await officers.MayEnforceAt(person, db.Now, division, stop)).Try(out var officer, out _))
+            if (!all.ContainsKey(person) && (await officers.MayEnforceAt(person, db.Now, division, ct)).Try(out var officer, out _))
                 all[person] = officer;
-        var untrained = await bars.Untrained(db.Today, all.Keys, stop);
+        var untrained = await bars.Untrained(db.Today, all.Keys, ct);
         return
         [
             .. all.Values.Select(each => new Card(

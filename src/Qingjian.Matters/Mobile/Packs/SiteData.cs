@@ -37,13 +37,13 @@ internal sealed class SiteData(ISources sources, ISourceRules rules, IStations s
         DateTimeOffset at,
         ISources sources,
         SiteData data,
-        CancellationToken stop
-    ) => await sources.Outlet(id, stop) is null ? Problems.NotFound() : TypedResults.Ok(new Beside(data.At(id, factor, at)));
+        CancellationToken ct
+    ) => await sources.Outlet(id, ct) is null ? Problems.NotFound() : TypedResults.Ok(new Beside(data.At(id, factor, at)));
 
-    public async Task<IReadOnlyList<Outfall>> Of(string enterpriseId, DateTimeOffset now, CancellationToken stop)
+    public async Task<IReadOnlyList<Outfall>> Of(string enterpriseId, DateTimeOffset now, CancellationToken ct)
     {
-        var outlets = (await sources.OutletsOf(enterpriseId, stop)).Where(outlet => !outlet.Closed).ToList();
-        var duties = await sources.DutiesOf([.. outlets.Select(outlet => outlet.Id)], BeijingTime.DayOf(now), stop);
+        var outlets = (await sources.OutletsOf(enterpriseId, ct)).Where(outlet => !outlet.Closed).ToList();
+        var duties = await sources.DutiesOf([.. outlets.Select(outlet => outlet.Id)], BeijingTime.DayOf(now), ct);
         var from = DateTimeOffset.FromUnixTimeSeconds(now.ToUnixTimeSeconds() / 3600 * 3600).AddHours(-Hours);
         return [.. outlets.Where(outlet => duties.ContainsKey(outlet.Id)).Select(outlet => Of(duties[outlet.Id], from))];
     }

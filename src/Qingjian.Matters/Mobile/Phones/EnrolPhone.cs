@@ -17,7 +17,7 @@ internal static class EnrolPhone
         MattersDb db,
         HouseKeys keys,
         Desk<Phone> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!db.Caller.May(Duty.Inspect) && !db.Caller.OnlyReports)
@@ -27,7 +27,7 @@ internal static class EnrolPhone
         using var key = Phone.KeyOf(request.PublicKey);
         if (key is null)
             return Refusal.OfField("phone-key", "publicKey", "手机生成的密钥无法识别，请换用系统自带的浏览器再登记。").ToProblem();
-        var house = await keys.Get(stop);
+        var house = await keys.Get(ct);
         var phone = new Phone
         {
             Id = NewId.Make(),
@@ -38,7 +38,7 @@ internal static class EnrolPhone
             PublicKey = request.PublicKey,
             EnrolledAt = db.Now,
         };
-        await desk.Commit(phone, desk.Begin(phone, "enrol", "登记手机", stop).Keep(new { phone.PublicKey }));
+        await desk.Commit(phone, desk.Begin(phone, "enrol", "登记手机", ct).Keep(new { phone.PublicKey }));
         return TypedResults.Ok(new Enrolled(phone.Id, phone.PersonId, phone.PersonName, house.ForSealing, house.ForChecking));
     }
 }

@@ -24,17 +24,17 @@ internal sealed class HouseKeys(IServiceScopeFactory scopes, SecretBox box)
     private const int Bits = 3072;
     private Pair? read;
 
-    public async Task<Pair> Get(CancellationToken stop)
+    public async Task<Pair> Get(CancellationToken ct)
     {
         if (read is { } known)
             return known;
         await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
-        var row = await db.Set<FieldKey>().SingleOrDefaultAsync(stop) ?? await Make(db, stop);
+        var row = await db.Set<FieldKey>().SingleOrDefaultAsync(ct) ?? await Make(db, ct);
         return read = new(Read(row.Opening), Read(row.Signing));
     }
 
-    private async Task<FieldKey> Make(MattersDb db, CancellationToken stop)
+    private async Task<FieldKey> Make(MattersDb db, CancellationToken ct)
     {
         db.Add(
             new FieldKey
@@ -46,14 +46,14 @@ internal sealed class HouseKeys(IServiceScopeFactory scopes, SecretBox box)
         );
         try
         {
-            await db.Commit(new Act("phone.keys", "phone", Only, "生成移动执法密钥"), stop);
+            await db.Commit(new Act("phone.keys", "phone", Only, "生成移动执法密钥"), ct);
         }
         catch (DbUpdateException)
         {
             // Another process was first; its keys count.
             await db.Forget();
         }
-        return await db.Set<FieldKey>().SingleAsync(stop);
+        return await db.Set<FieldKey>().SingleAsync(ct);
     }
 
     private string New()

@@ -32,8 +32,8 @@ internal sealed class Phone : ILiving<PhoneState>
     public long Version { get; set; }
 
     /// <summary>Who enrolled it, or the person to whom his account has since been joined.</summary>
-    public async Task<(string PersonId, string Name)> Owner(IPostHolders holders, CancellationToken stop) =>
-        (await holders.Joined(stop)).GetValueOrDefault(PersonId, (PersonId, PersonName));
+    public async Task<(string PersonId, string Name)> Owner(IPostHolders holders, CancellationToken ct) =>
+        (await holders.Joined(ct)).GetValueOrDefault(PersonId, (PersonId, PersonName));
 
     public Standing Standing() => new("phone", "执法手机", $"{PersonName}的{Name}", PersonName, State.InChinese(), $"/phones/{Id}");
 

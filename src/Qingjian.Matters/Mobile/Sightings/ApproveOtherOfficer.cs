@@ -18,8 +18,8 @@ internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval
     {
         var taskId = Notebook.TaskIdAfter(thing.NotebookId);
         if (
-            await db.Tasks.FirstOrDefaultAsync(each => each.Id == taskId, work.Stop) is not { } task
-            || await db.Clues.FirstOrDefaultAsync(each => each.Id == thing.ClueId, work.Stop) is not { } clue
+            await db.Tasks.FirstOrDefaultAsync(each => each.Id == taskId, work.Cancellation) is not { } task
+            || await db.Clues.FirstOrDefaultAsync(each => each.Id == thing.ClueId, work.Cancellation) is not { } clue
         )
             return Refusal.Of("task-moved-on", "这项任务已经转到别的辖区，请由上级机关的局领导批准。");
         thing.SecondChanged = false;

@@ -15,21 +15,21 @@ internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, Sigh
     {
         if (thing.NotToDecide(work.Caller) is { } stranger)
             return stranger;
-        if (thing.ClueId is { } id && !await db.Clues.AnyAsync(clue => clue.Id == id && clue.State == ClueState.Registered, work.Stop))
+        if (thing.ClueId is { } id && !await db.Clues.AnyAsync(clue => clue.Id == id && clue.State == ClueState.Registered, work.Cancellation))
             return Refusal.Of("sighting-moved-on", "线索已经另行办理，不能再补办这次检查的审批。");
-        return (await sightings.Crew(thing, work.Stop)).Try(out _, out var why)
+        return (await sightings.Crew(thing, work.Cancellation)).Try(out _, out var why)
             ? null
             : Refusal.Of(why.Code, $"{string.Concat(why.Fields!.Values.SelectMany(each => each))}这次检查不能批准，可以不予批准后另派人员核查。");
     }
 
     public override async Task<Refusal?> Do(Sighting thing, Plain ask, Work work)
     {
-        if (!(await sightings.Crew(thing, work.Stop)).Try(out var crew, out var unfit))
+        if (!(await sightings.Crew(thing, work.Cancellation)).Try(out var crew, out var unfit))
             return unfit;
-        var book = await db.Set<Notebook>().IgnoreQueryFilters().SingleAsync(each => each.Id == thing.NotebookId, work.Stop);
-        var known = await db.Clues.FirstOrDefaultAsync(each => each.Id == thing.ClueId, work.Stop);
-        var clue = known ?? await clues.Make(thing, work.Stop);
-        var task = await maker.Afterwards(clue, book.TaskId, crew, BeijingTime.DayOf(thing.BegunAt!.Value), work.Stop);
+        var book = await db.Set<Notebook>().IgnoreQueryFilters().SingleAsync(each => each.Id == thing.NotebookId, work.Cancellation);
+        var known = await db.Clues.FirstOrDefaultAsync(each => each.Id == thing.ClueId, work.Cancellation);
+        var clue = known ?? await clues.Make(thing, work.Cancellation);
+        var task = await maker.Afterwards(clue, book.TaskId, crew, BeijingTime.DayOf(thing.BegunAt!.Value), work.Cancellation);
         book.Sent = book.Sent with { Crew = crew };
         (thing.DecidedAt, thing.RefusedFor) = (work.Now, null);
 

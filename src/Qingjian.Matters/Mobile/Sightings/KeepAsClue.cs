@@ -5,7 +5,7 @@ internal sealed class KeepAsClue(SightedClue clues) : ActOn<Sighting, Reasoned>
 {
     public override async Task<Refusal?> Do(Sighting thing, Reasoned ask, Work work)
     {
-        work.Begins(await clues.Make(thing, work.Stop), "register", SightedClue.FirstLine);
+        work.Begins(await clues.Make(thing, work.Cancellation), "register", SightedClue.FirstLine);
         return null;
     }
 }

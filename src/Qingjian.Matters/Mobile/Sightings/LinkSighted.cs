@@ -13,32 +13,32 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
     public override async Task<Refusal?> Not(Sighting thing, Work work) =>
         thing.NotToRegister(work.Caller)
         ?? (
-            await db.Clues.AnyAsync(clue => clue.Id == thing.ClueId && (clue.CaseId ?? clue.SpotPenaltyId) != null, work.Stop)
-            && await cases.AnyInFile(thing.ClueId!, work.Stop)
+            await db.Clues.AnyAsync(clue => clue.Id == thing.ClueId && (clue.CaseId ?? clue.SpotPenaltyId) != null, work.Cancellation)
+            && await cases.AnyInFile(thing.ClueId!, work.Cancellation)
                 ? Refusal.Of("already-filed", "已经对这家企业提请立案或当场处罚，当事人请在案件里更正。")
                 : null
         );
 
     public override async Task<Refusal?> Do(Sighting thing, Request ask, Work work)
     {
-        var firm = string.IsNullOrEmpty(ask.EnterpriseId) ? null : await sources.Enterprise(ask.EnterpriseId, work.Stop);
+        var firm = string.IsNullOrEmpty(ask.EnterpriseId) ? null : await sources.Enterprise(ask.EnterpriseId, work.Cancellation);
         if (firm is null && (thing.EnterpriseId is null || !string.IsNullOrEmpty(ask.EnterpriseId)))
             return Refusal.OfField("source-unknown", "enterpriseId", "请选择您辖区内的一家企业。");
         work.Say(firm is null ? $"取消与{thing.Target}档案的关联" : $"关联{firm.Name}的档案").Tell(new SightingLinked(thing.Id, Registered: false));
-        await Move(thing, firm?.Id, firm?.Name ?? (thing.PartyName.Length > 0 ? thing.PartyName : thing.Place), work.Stop);
+        await Move(thing, firm?.Id, firm?.Name ?? (thing.PartyName.Length > 0 ? thing.PartyName : thing.Place), work.Cancellation);
         return null;
     }
 
     /// <summary>Puts the sighting into the file of a source, with its clue and the visits and problems of that clue.</summary>
-    public async Task Move(Sighting sighting, string? enterpriseId, string name, CancellationToken stop)
+    public async Task Move(Sighting sighting, string? enterpriseId, string name, CancellationToken ct)
     {
         (sighting.EnterpriseId, sighting.Target, sighting.NeedsNoFile) = (enterpriseId, name, false);
-        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == sighting.ClueId, stop) is { } clue)
-            await Move(db, clue, enterpriseId, name, stop);
+        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == sighting.ClueId, ct) is { } clue)
+            await Move(db, clue, enterpriseId, name, ct);
     }
 
     /// <summary>The same for a clue, with its complaints. A record keeps the name under which it was signed.</summary>
-    public static async Task Move(MattersDb db, Clue clue, string? enterpriseId, string name, CancellationToken stop)
+    public static async Task Move(MattersDb db, Clue clue, string? enterpriseId, string name, CancellationToken ct)
     {
         var was = clue.EnterpriseId;
         var tasks = await db
@@ -46,10 +46,10 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
             .Where(task =>
                 task.ClueId == clue.Id || (task.EnterpriseId == was && (task.Id == clue.TaskId || (task.CaseId != null && task.CaseId == clue.CaseId)))
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var ids = tasks.ConvertAll(task => task.Id);
-        var problems = await db.Set<Problem>().Where(problem => ids.Contains(problem.TaskId!)).ToListAsync(stop);
-        foreach (var record in await db.Inspections.Where(record => ids.Contains(record.TaskId)).ToListAsync(stop))
+        var problems = await db.Set<Problem>().Where(problem => ids.Contains(problem.TaskId!)).ToListAsync(ct);
+        foreach (var record in await db.Inspections.Where(record => ids.Contains(record.TaskId)).ToListAsync(ct))
             db.Entry(record).Property(each => each.EnterpriseId).CurrentValue = enterpriseId;
         foreach (var task in tasks.Where(task => task.Title.StartsWith(task.Target, StringComparison.Ordinal)))
             db.Entry(task).Property(each => each.Title).CurrentValue = name + task.Title[task.Target.Length..];
@@ -60,7 +60,7 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
             db.Entry(row).Property(nameof(clue.EnterpriseId)).CurrentValue = enterpriseId;
             db.Entry(row).Property(nameof(clue.Target)).CurrentValue = name;
         }
-        foreach (var complaint in await db.Set<Complaint>().Where(each => each.ClueId == clue.Id && each.EnterpriseId == was).ToListAsync(stop))
+        foreach (var complaint in await db.Set<Complaint>().Where(each => each.ClueId == clue.Id && each.EnterpriseId == was).ToListAsync(ct))
             (complaint.EnterpriseId, complaint.EnterpriseName) = (enterpriseId, enterpriseId is null ? null : name);
     }
 }

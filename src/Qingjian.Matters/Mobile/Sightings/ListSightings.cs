@@ -123,14 +123,14 @@ internal static class ListSightings
         sightings.MapGet("/{id}/material", Read).Requires(Duty.ReadClues).WithSummary("现场发现的照片、笔录和可能是同一处的污染源");
     }
 
-    private static async Task<Results<Ok<Material>, ProblemHttpResult>> Read(string id, MattersDb db, Intake intake, ISources sources, CancellationToken stop)
+    private static async Task<Results<Ok<Material>, ProblemHttpResult>> Read(string id, MattersDb db, Intake intake, ISources sources, CancellationToken ct)
     {
         if (
-            await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } sighting
-            || await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == sighting.NotebookId, stop) is not { } book
+            await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sighting
+            || await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == sighting.NotebookId, ct) is not { } book
         )
             return Problems.NotFound();
-        var noted = await Noted.Of(db, book, stop);
+        var noted = await Noted.Of(db, book, ct);
         var files = (
             from note in noted.Exhibits
             let said = noted.CaptionOf(note.Exhibit!.FileId)
@@ -142,19 +142,19 @@ internal static class ListSightings
                 [.. files.Where(each => each.File.StoredId is not null).Select(each => new Shot(each.File.StoredId!, each.File.ShownId, each.Name))],
                 files.Count(each => each.File.StoredId is null),
                 noted.Signatures.Any() && noted.Abandoned is null && db.Caller.HeadsVisits ? noted.Sheet?.Parts ?? [] : [],
-                (await intake.RecordOf(book, stop))?.Id,
+                (await intake.RecordOf(book, ct))?.Id,
                 book.Obstacle,
-                sighting.EnterpriseId is null ? await Alike(sighting, sources, stop) : []
+                sighting.EnterpriseId is null ? await Alike(sighting, sources, ct) : []
             )
         );
     }
 
-    private static async Task<List<Candidate>> Alike(Sighting sighting, ISources sources, CancellationToken stop)
+    private static async Task<List<Candidate>> Alike(Sighting sighting, ISources sources, CancellationToken ct)
     {
-        var alike = (await sources.PlantsOf(sighting.CreditCode, stop)).Select(each => new Candidate(each.Id, each.Name, "信用代码相同")).ToList();
+        var alike = (await sources.PlantsOf(sighting.CreditCode, ct)).Select(each => new Candidate(each.Id, each.Name, "信用代码相同")).ToList();
         if (sighting is { Longitude: { } east, Latitude: { } north })
             alike.AddRange(
-                from each in await sources.EnterprisesAround(new(east, north), NearMetres, stop)
+                from each in await sources.EnterprisesAround(new(east, north), NearMetres, ct)
                 let metres = new Coordinates(east, north).MetresTo(new(each.Longitude!.Value, each.Latitude!.Value))
                 where metres <= NearMetres
                 orderby metres

@@ -37,15 +37,15 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
         var recent = await db.Set<Sighting>()
             .Where(each => each.EnterpriseId != null)
             .Select(each => new { each.EnterpriseId, each.Target })
-            .ToListAsync(work.Stop);
-        var names = (await sources.AllEnterprises(work.Stop)).ToDictionary(each => each.Id, each => each.Name);
+            .ToListAsync(work.Cancellation);
+        var names = (await sources.AllEnterprises(work.Cancellation)).ToDictionary(each => each.Id, each => each.Name);
         if (
             names
                 .Values.Concat(recent.Where(each => !names.ContainsKey(each.EnterpriseId!)).Select(each => each.Target))
                 .Any(known => Typed.NameKey(known) == key)
         )
             return Refusal.OfField("source-known", "name", $"“{name}”已经有档案，请用“关联已有档案”；确是另一处的，请在名称里写明位置。");
-        if (code is not null && !ask.AnotherPlant && await sources.AllPlantIds(code, work.Stop) is [var sister, ..])
+        if (code is not null && !ask.AnotherPlant && await sources.AllPlantIds(code, work.Cancellation) is [var sister, ..])
         {
             var whose = names.TryGetValue(sister, out var other) ? $"已登记为“{other}”。是同一处的请用“关联已有档案”" : "已由其他地区登记";
             return Refusal.OfField("source-known", "creditCode", $"这个信用代码{whose}；是它的另一个厂区的，请在下面注明。");
@@ -73,7 +73,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
                 }
             );
         work.Tell(new SightingLinked(thing.Id, Registered: true));
-        await linking.Move(thing, id, name, work.Stop);
+        await linking.Move(thing, id, name, work.Cancellation);
         return null;
     }
 }

@@ -10,23 +10,23 @@ internal sealed record SightingDecided(string NotebookId);
 [StoredName("SettleSighting", Title = "当场检查的笔录在审批后入卷")]
 internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting sightings, Desk<Notebook> desk) : IHear<SightingDecided>
 {
-    public async Task Hear(SightingDecided fact, CancellationToken stop)
+    public async Task Hear(SightingDecided fact, CancellationToken ct)
     {
         var book = await Read();
         if (book.CompleteAt is null)
         {
-            await intake.Arrive(book, stop);
+            await intake.Arrive(book, ct);
             return;
         }
-        var sighting = await sightings.Follow(book, ended: true, stop);
+        var sighting = await sightings.Follow(book, ended: true, ct);
         if (book.State != NotebookState.Unapproved || sighting?.State != SightingState.Approved)
             return;
-        if ((await intake.Lost(book, stop) ?? await desk.Take<AdoptNotebook, Reasoned>(book, new(book.Version, "已补办审批"), stop)) is not { } why)
+        if ((await intake.Lost(book, ct) ?? await desk.Take<AdoptNotebook, Reasoned>(book, new(book.Version, "已补办审批"), ct)) is not { } why)
             return;
         // With a record begun, its officers can finish it in the office pages.
-        await intake.Arrive(await Read(), stop);
-        await desk.Take<ParkNotebook, ParkNotebook.Unfit>(await Read(), new(why.Message), stop);
+        await intake.Arrive(await Read(), ct);
+        await desk.Take<ParkNotebook, ParkNotebook.Unfit>(await Read(), new(why.Message), ct);
 
-        Task<Notebook> Read() => db.Set<Notebook>().SingleAsync(each => each.Id == fact.NotebookId, stop);
+        Task<Notebook> Read() => db.Set<Notebook>().SingleAsync(each => each.Id == fact.NotebookId, ct);
     }
 }

@@ -9,7 +9,7 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
     public const string FirstLine = "登记线索，来源：现场发现";
 
     /// <summary>Makes it for the act in which it begins.</summary>
-    public async Task<Clue> Make(Sighting sighting, CancellationToken stop)
+    public async Task<Clue> Make(Sighting sighting, CancellationToken ct)
     {
         var clue = await entry.Make(
             new()
@@ -27,7 +27,7 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
                 Element = sighting.Element,
                 Content = sighting.Matter,
             },
-            stop
+            ct
         );
         // The clue has hidden whatever tells of an informant.
         if (sighting.PartyName == sighting.Target)
@@ -37,10 +37,10 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
     }
 
     /// <summary>Adds the files that have arrived since, in a commit of its own. The clue does not wait for a long film.</summary>
-    public async Task Attach(Sighting sighting, Noted noted, CancellationToken stop)
+    public async Task Attach(Sighting sighting, Noted noted, CancellationToken ct)
     {
         // A grid worker cannot read a clue that was registered while his account was joined to the wrong person.
-        if (await db.Clues.EvenWithheld().FirstOrDefaultAsync(each => each.Id == sighting.ClueId, stop) is not { } clue)
+        if (await db.Clues.EvenWithheld().FirstOrDefaultAsync(each => each.Id == sighting.ClueId, ct) is not { } clue)
             return;
         var more = noted
             .Exhibits.Where(note => noted.CaptionOf(note.Exhibit!.FileId)?.Left != true)
@@ -50,7 +50,7 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
         if (more.Count == 0)
             return;
         db.Entry(clue).Property(each => each.FileIds).CurrentValue = [.. clue.FileIds, .. more.Select(each => each.File.StoredId!)];
-        var work = desk.BeginChange(clue, "attach", $"收到现场的照片等 {more.Count} 份", stop);
+        var work = desk.BeginChange(clue, "attach", $"收到现场的照片等 {more.Count} 份", ct);
         foreach (var (file, size) in more)
             work.Act.Enter("evidence.add", file.Sha256, size);
         await desk.Commit(clue, work);

@@ -9,5 +9,5 @@ internal sealed record SightingLinked(string SightingId, bool Registered);
 internal interface ICasesOfClue
 {
     /// <summary>Whether one of them lies in the file of a source.</summary>
-    Task<bool> AnyInFile(string clueId, CancellationToken stop);
+    Task<bool> AnyInFile(string clueId, CancellationToken ct);
 }

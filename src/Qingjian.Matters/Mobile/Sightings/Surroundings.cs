@@ -30,16 +30,16 @@ internal static class Surroundings
     public static void Map(RouteGroupBuilder field) =>
         field.MapGet("/surroundings", Handle).Requires(Duty.RegisterClues).WithSummary("手机离线使用的区县边界和污染源位置");
 
-    private static async Task<Ok<Area>> Handle(MattersDb db, ISources sources, IDivisions divisions, IOfficers officers, InquiryLaw law, CancellationToken stop)
+    private static async Task<Ok<Area>> Handle(MattersDb db, ISources sources, IDivisions divisions, IOfficers officers, InquiryLaw law, CancellationToken ct)
     {
         var (inspects, counties) = (db.Caller.May(Duty.Inspect), new List<County>());
         foreach (var county in divisions.Counties(db.Caller.DivisionCode))
         {
-            var agency = (await officers.OrganisationFor(county.Code, OrganisationKind.Bureau, stop))?.Name ?? "生态环境局";
+            var agency = (await officers.OrganisationFor(county.Code, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
             counties.Add(new(county.Code, county.Name, agency, [.. divisions.BorderOf(county.Code).Select(Coarse)]));
         }
         var all =
-            from each in await sources.AllEnterprises(stop)
+            from each in await sources.AllEnterprises(ct)
             let party = inspects ? new Owner(each.PartyName, each.CreditCode ?? "", each.LegalRepresentative, each.Address) : null
             select new Source(each.Id, each.Name, each.Division, each.Longitude, each.Latitude, party);
         return TypedResults.Ok(new Area(db.Now, db.Caller.PersonId, db.Caller.OnlyReports, law.Sources(db.Today).Elements, counties, [.. all]));

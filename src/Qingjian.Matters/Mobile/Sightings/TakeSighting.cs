@@ -23,49 +23,49 @@ internal sealed class TakeSighting(
     private static readonly string[] PartyFields = ["place", "partyForm", "partyName", "creditCode", "legalRepresentative", "partyAddress", "partyIdentity"];
 
     /// <summary>Also one that was withdrawn, sealed or moved: it is never made twice.</summary>
-    public Task<Sighting?> Of(Notebook book, CancellationToken stop) =>
-        db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == book.Id, stop);
+    public Task<Sighting?> Of(Notebook book, CancellationToken ct) =>
+        db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == book.Id, ct);
 
     /// <param name="ended">The phone has said that these notes are all. One that lost its key says so without a last note.</param>
     /// <returns>Null while its writer has not decided what it is to be.</returns>
-    public async Task<Sighting?> Follow(Notebook book, bool ended, CancellationToken stop)
+    public async Task<Sighting?> Follow(Notebook book, bool ended, CancellationToken ct)
     {
-        var noted = await Noted.Of(db, book, stop);
-        var sighting = await db.Set<Sighting>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.NotebookId == book.Id, stop);
+        var noted = await Noted.Of(db, book, ct);
+        var sighting = await db.Set<Sighting>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.NotebookId == book.Id, ct);
         if (sighting is null)
         {
             var isClue = noted.Abandoned is null && (ended || noted.Notes is [.., { Closed: true }]);
             if (noted.Sighted is not { } seen || (seen.SecondId is null && !isClue))
                 return null;
-            sighting = await Begin(noted, seen, stop);
+            sighting = await Begin(noted, seen, ct);
         }
         else if (LastOnParty(noted) > sighting.PartyNote)
         {
-            await TakeParty(sighting, noted, stop);
-            await desk.Commit(sighting, desk.BeginChange(sighting, "party", "在现场补记当事人或地点", stop));
+            await TakeParty(sighting, noted, ct);
+            await desk.Commit(sighting, desk.BeginChange(sighting, "party", "在现场补记当事人或地点", ct));
         }
         if (sighting.SecondId is not null && noted.Sighted?.SecondId is { } second && Cut(second, 64) != sighting.SecondId)
-            await CorrectSecond(sighting, book, second, stop);
+            await CorrectSecond(sighting, book, second, ct);
         if (sighting.State == SightingState.Unapproved && noted.Abandoned is { } reason)
-            await desk.Take<KeepAsClue, Reasoned>(sighting, new(sighting.Version, Cut(reason, 200, "未写理由")), stop);
+            await desk.Take<KeepAsClue, Reasoned>(sighting, new(sighting.Version, Cut(reason, 200, "未写理由")), ct);
         if (sighting.State is SightingState.Reported or SightingState.Refused || noted.Abandoned is not null)
-            await clues.Attach(sighting, noted, stop);
+            await clues.Attach(sighting, noted, ct);
         return sighting;
     }
 
     /// <summary>Its two officers, by the certificates and recusals of the day of the visit. No approval makes up for these.</summary>
-    public async Task<Outcome<IReadOnlyList<CrewMember>>> Crew(Sighting sighting, CancellationToken stop) =>
+    public async Task<Outcome<IReadOnlyList<CrewMember>>> Crew(Sighting sighting, CancellationToken ct) =>
         DispatchTask.Decide(
-            await officers.MayEnforceAt(sighting.PersonId, sighting.BegunAt ?? db.Now, sighting.Division, stop),
-            await officers.MayEnforceAt(sighting.SecondId ?? "", sighting.BegunAt ?? db.Now, sighting.Division, stop),
-            await db.Recused(sighting.EnterpriseId, stop)
+            await officers.MayEnforceAt(sighting.PersonId, sighting.BegunAt ?? db.Now, sighting.Division, ct),
+            await officers.MayEnforceAt(sighting.SecondId ?? "", sighting.BegunAt ?? db.Now, sighting.Division, ct),
+            await db.Recused(sighting.EnterpriseId, ct)
         );
 
-    private async Task<Sighting> Begin(Noted noted, FieldNote.Seen seen, CancellationToken stop)
+    private async Task<Sighting> Begin(Noted noted, FieldNote.Seen seen, CancellationToken ct)
     {
         var (book, content) = (noted.Book, noted.Content());
-        var enrolled = await db.Set<Phone>().IgnoreQueryFilters().Where(each => each.Id == book.PhoneId).Select(each => each.EnrolledAt).SingleAsync(stop);
-        var firm = seen.EnterpriseId is { } id ? await sources.Enterprise(id, stop) : null;
+        var enrolled = await db.Set<Phone>().IgnoreQueryFilters().Where(each => each.Id == book.PhoneId).Select(each => each.EnrolledAt).SingleAsync(ct);
+        var firm = seen.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
         Coordinates? at = content is { Longitude: >= -180 and <= 180 and var east, Latitude: >= -90 and <= 90 and var north } ? new(east, north) : null;
         string?[] counties = [firm?.Division, seen.Division, at is { } known ? divisions.At(known.Longitude, known.Latitude) : null];
         var place = Cut(content.Place, Most(nameof(Sighting.Place)), "地点未填写");
@@ -88,17 +88,17 @@ internal sealed class TakeSighting(
             Matter = Cut(seen.Matter, Most(nameof(Sighting.Matter)), "现场发现，没有文字说明。"),
             State = SightingState.Reported,
         };
-        await TakeParty(sighting, noted, stop);
+        await TakeParty(sighting, noted, ct);
         if (seen.SecondId is not null && !sighting.ByGridWorker)
         {
             (sighting.State, sighting.DueAt) = (SightingState.Unapproved, db.Now.AddHours(Sighting.HoursToApprove));
             sighting.Urgency = Cut(seen.Urgency, 200, "未填写");
             sighting.BegunAt = Possible(noted.Notes.First(note => note.Sighted?.SecondId is not null).At);
-            book.Sent = book.Sent with { Crew = await TakeSecond(sighting, seen.SecondId, stop), VisitOn = BeijingTime.DayOf(sighting.FoundAt) };
+            book.Sent = book.Sent with { Crew = await TakeSecond(sighting, seen.SecondId, ct), VisitOn = BeijingTime.DayOf(sighting.FoundAt) };
         }
-        var clue = sighting.State == SightingState.Reported ? await clues.Make(sighting, stop) : null;
+        var clue = sighting.State == SightingState.Reported ? await clues.Make(sighting, ct) : null;
         (book.Target, book.Division) = (sighting.Target, sighting.Division);
-        var work = desk.Begin(sighting, "report", clue is null ? "当场检查，报请补办审批" : $"现场发现，登记线索 {clue.Number}", stop);
+        var work = desk.Begin(sighting, "report", clue is null ? "当场检查，报请补办审批" : $"现场发现，登记线索 {clue.Number}", ct);
         await desk.Commit(sighting, clue is null ? work : work.Begins(clue, "register", SightedClue.FirstLine));
         return sighting;
 
@@ -110,33 +110,33 @@ internal sealed class TakeSighting(
     }
 
     // Answers both officers, or none where one of them may not inspect.
-    private async Task<IReadOnlyList<CrewMember>> TakeSecond(Sighting sighting, string personId, CancellationToken stop)
+    private async Task<IReadOnlyList<CrewMember>> TakeSecond(Sighting sighting, string personId, CancellationToken ct)
     {
         sighting.SecondId = Cut(personId, 64);
-        sighting.SecondName = (await officers.Colleagues(sighting.Division, stop)).FirstOrDefault(each => each.PersonId == sighting.SecondId)?.Name;
-        return (await Crew(sighting, stop)).Try(out var crew, out _) ? crew : [];
+        sighting.SecondName = (await officers.Colleagues(sighting.Division, ct)).FirstOrDefault(each => each.PersonId == sighting.SecondId)?.Name;
+        return (await Crew(sighting, ct)).Try(out var crew, out _) ? crew : [];
     }
 
     // The wrong colleague was picked on the phone. After an approval, one who may not inspect enters no record: its seal then lacks a signature.
-    private async Task CorrectSecond(Sighting sighting, Notebook book, string personId, CancellationToken stop)
+    private async Task CorrectSecond(Sighting sighting, Notebook book, string personId, CancellationToken ct)
     {
         var (was, approved) = (sighting.SecondName, sighting.State == SightingState.Approved);
-        var crew = await TakeSecond(sighting, personId, stop);
+        var crew = await TakeSecond(sighting, personId, ct);
         if (crew.Count > 0 || !approved)
             book.Sent = book.Sent with { Crew = crew };
         if (approved && crew is [_, var second])
         {
-            var task = await db.Tasks.IgnoreQueryFilters().SingleAsync(each => each.Id == book.TaskId, stop);
+            var task = await db.Tasks.IgnoreQueryFilters().SingleAsync(each => each.Id == book.TaskId, ct);
             if (task.State is TaskState.Accepted or TaskState.OnSite && task.LeadPersonId == sighting.PersonId)
                 (task.Crew, task.SecondPersonId, sighting.SecondChanged) = ([.. crew], second.PersonId, true);
-            foreach (var record in await db.Inspections.Where(each => each.NotebookId == book.Id && each.OnPhone && each.SealedAt == null).ToListAsync(stop))
+            foreach (var record in await db.Inspections.Where(each => each.NotebookId == book.Id && each.OnPhone && each.SealedAt == null).ToListAsync(ct))
                 (record.Crew, record.SecondPersonId) = ([.. crew], second.PersonId);
         }
         const string unknown = "名册上没有的人";
-        await desk.Commit(sighting, desk.BeginChange(sighting, "second", $"同行的执法人员由{was ?? unknown}更正为{sighting.SecondName ?? unknown}", stop));
+        await desk.Commit(sighting, desk.BeginChange(sighting, "second", $"同行的执法人员由{was ?? unknown}更正为{sighting.SecondName ?? unknown}", ct));
     }
 
-    private async Task TakeParty(Sighting sighting, Noted noted, CancellationToken stop)
+    private async Task TakeParty(Sighting sighting, Noted noted, CancellationToken ct)
     {
         var content = noted.Content();
         (sighting.PartyForm, sighting.PartyNote) = (content.PartyForm, LastOnParty(noted));
@@ -147,16 +147,16 @@ internal sealed class TakeSighting(
         sighting.PartyIdentity = CodeText.Normalise(Cut(content.PartyIdentity, 30), out _);
         if (sighting.ClueId is null)
             sighting.Place = Cut(content.Place, Most(nameof(Sighting.Place)), sighting.Place);
-        if (sighting.EnterpriseId is null || await NamesAnother(sighting, noted.Sighted?.EnterpriseId, stop))
-            await linking.Move(sighting, null, sighting.PartyName.Length > 0 ? sighting.PartyName : sighting.Place, stop);
+        if (sighting.EnterpriseId is null || await NamesAnother(sighting, noted.Sighted?.EnterpriseId, ct))
+            await linking.Move(sighting, null, sighting.PartyName.Length > 0 ? sighting.PartyName : sighting.Place, ct);
     }
 
     // The neighbour was picked on the phone, and then the true party was typed over him.
-    private async Task<bool> NamesAnother(Sighting sighting, string? picked, CancellationToken stop) =>
+    private async Task<bool> NamesAnother(Sighting sighting, string? picked, CancellationToken ct) =>
         picked is not null
         && picked == sighting.EnterpriseId
         && sighting.PartyName.Length > 0
-        && await sources.Enterprise(picked, stop) is { } firm
+        && await sources.Enterprise(picked, ct) is { } firm
         && new[] { firm.Name, firm.PartyName, firm.LegalRepresentative }.All(name => Typed.NameKey(name) != Typed.NameKey(sighting.PartyName));
 
     private static int LastOnParty(Noted noted) => noted.Notes.LastOrDefault(note => note.Write is { } fields && PartyFields.Any(fields.ContainsKey))?.N ?? 0;

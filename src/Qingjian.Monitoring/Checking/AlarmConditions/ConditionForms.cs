@@ -15,13 +15,13 @@ internal sealed record ConditionForm(string Name, AlarmScope Scope, AlarmRule Ru
 /// <summary>What is wrong with a form.</summary>
 internal static class ConditionForms
 {
-    public static async Task<Refusal?> Fault(ConditionForm form, string area, ISources sources, CancellationToken stop)
+    public static async Task<Refusal?> Fault(ConditionForm form, string area, ISources sources, CancellationToken ct)
     {
         if (form.Name.Trim().Length is < 2 or > 60)
             return Refusal.OfField("alarm-name", "name", "请给报警条件起一个名称，2到60个字，例如：锅炉二氧化硫逼近限值。");
         if (form.Reason.Trim().Length is 0 or > 500)
             return Refusal.OfField("reason-missing", "reason", "请写明为什么设置或者修改，不超过500字。");
-        return await Fault(form.Scope, area, sources, stop) ?? Fault(form.Rule);
+        return await Fault(form.Scope, area, sources, ct) ?? Fault(form.Rule);
     }
 
     /// <summary>Of the condition itself.</summary>
@@ -34,7 +34,7 @@ internal static class ConditionForms
     }
 
     /// <summary>Of the outlets it is about.</summary>
-    public static async Task<Refusal?> Fault(AlarmScope scope, string area, ISources sources, CancellationToken stop)
+    public static async Task<Refusal?> Fault(AlarmScope scope, string area, ISources sources, CancellationToken ct)
     {
         if (scope.Medium is { } medium && !Enum.IsDefined(medium))
             return Refusal.OfField("alarm-medium", "scope", "请选择废水、废气或者不限。");
@@ -44,7 +44,7 @@ internal static class ConditionForms
             return Refusal.OfField("alarm-industry", "scope", "行业填GB/T 4754代码的前几位数字，例如30、3011，最多20个。");
         if (scope.OutletIds.Count > 200)
             return Refusal.OfField("alarm-outlets", "scope", "一个条件最多点名200个排放口，更多的请按行业或者行政区设置。");
-        var found = scope.OutletIds.Count == 0 ? null : await sources.Outlets([.. scope.OutletIds.Distinct()], stop);
+        var found = scope.OutletIds.Count == 0 ? null : await sources.Outlets([.. scope.OutletIds.Distinct()], ct);
         return found is null || found.Count == scope.OutletIds.Distinct().Count()
             ? null
             : Refusal.OfField("outlet-unknown", "scope", "有排放口不存在或者不在您的辖区，请从列表中选择。");

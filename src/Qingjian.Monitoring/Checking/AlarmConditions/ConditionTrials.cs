@@ -42,7 +42,7 @@ internal sealed class ConditionTrials(MonitoringDb db)
     private sealed record Row(int Done, int Total, string? Result, string? Fault);
 
     /// <summary>Takes a trial in; an earlier one of the same person that is not over is given up.</summary>
-    public Task Ask(ConditionTrial trial, CancellationToken stop)
+    public Task Ask(ConditionTrial trial, CancellationToken ct)
     {
         var (person, now, oldest) = (trial.Caller.PersonId, db.Now.ToUnixTimeMilliseconds(), (db.Now - Remembered).ToUnixTimeMilliseconds());
         return db.Database.ExecuteSqlAsync(
@@ -50,37 +50,37 @@ internal sealed class ConditionTrials(MonitoringDb db)
             DELETE FROM monitoring_condition_trial WHERE asked_at < {oldest} OR person_id = {person} AND result IS NULL AND fault IS NULL;
             INSERT INTO monitoring_condition_trial (id, person_id, asked_at, ask, done, total) VALUES ({trial.Id}, {person}, {now}, {Text(trial)}, 0, 0)
             """,
-            stop
+            ct
         );
     }
 
     /// <summary>How the one of an id stands, if the person asked for it; else null.</summary>
-    public async Task<TryCondition.View?> Find(string id, string person, CancellationToken stop) =>
+    public async Task<TryCondition.View?> Find(string id, string person, CancellationToken ct) =>
         await db
             .Database.SqlQuery<Row>($"SELECT done, total, result, fault FROM monitoring_condition_trial WHERE id = {id} AND person_id = {person}")
-            .ToListAsync(stop)
+            .ToListAsync(ct)
             is [var row]
             ? new(row.Done, row.Total, row.Result is null ? null : JsonSerializer.Deserialize<TrialResult>(row.Result, HouseJson.Options), row.Fault)
             : null;
 
     /// <summary>The next one that waits.</summary>
-    public async Task<ConditionTrial?> Next(CancellationToken stop) =>
+    public async Task<ConditionTrial?> Next(CancellationToken ct) =>
         await db
             .Database.SqlQuery<string>(
                 $"""SELECT ask AS "Value" FROM monitoring_condition_trial WHERE result IS NULL AND fault IS NULL ORDER BY asked_at LIMIT 1"""
             )
-            .ToListAsync(stop)
+            .ToListAsync(ct)
             is [var ask]
             ? JsonSerializer.Deserialize<ConditionTrial>(ask, HouseJson.Options)
             : null;
 
     /// <summary>Notes how it stands; false when it was given up.</summary>
-    public async Task<bool> Note(string id, TryCondition.View view, CancellationToken stop)
+    public async Task<bool> Note(string id, TryCondition.View view, CancellationToken ct)
     {
         var result = view.Result is null ? null : Text(view.Result);
         return await db.Database.ExecuteSqlAsync(
                 $"UPDATE monitoring_condition_trial SET done = {view.Done}, total = {view.Total}, result = {result}, fault = {view.Fault} WHERE id = {id}",
-                stop
+                ct
             ) > 0;
     }
 

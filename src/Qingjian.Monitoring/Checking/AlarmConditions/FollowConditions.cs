@@ -23,37 +23,37 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
     /// <summary>One look.</summary>
     /// <param name="which">Which conditions.</param>
     /// <param name="arrived">At which outlets; null for all at which one of them does not rest.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>Number of steps.</returns>
-    public async Task<int> Look(Func<AlarmRule, bool> which, NewestArrivals? arrived, CancellationToken stop)
+    public async Task<int> Look(Func<AlarmRule, bool> which, NewestArrivals? arrived, CancellationToken ct)
     {
         var conditions = (
-            await db.Set<AlarmCondition>().AsNoTracking().Where(condition => condition.Enabled).OrderBy(condition => condition.Number).ToListAsync(stop)
+            await db.Set<AlarmCondition>().AsNoTracking().Where(condition => condition.Enabled).OrderBy(condition => condition.Number).ToListAsync(ct)
         )
             .Where(condition => which(condition.Rule))
             .ToList();
         if (conditions.Count == 0)
             return 0;
         var steps = 0;
-        foreach (var some in (arrived?.Keys.ToList() ?? await Awake(conditions, stop)).Chunk(OutletsAtOnce))
-            steps += await Look(await Due(conditions, some, arrived, stop), stop);
+        foreach (var some in (arrived?.Keys.ToList() ?? await Awake(conditions, ct)).Chunk(OutletsAtOnce))
+            steps += await Look(await Due(conditions, some, arrived, ct), ct);
         if (steps > 0)
             live.Raise("alarm-conditions");
         return steps;
     }
 
-    private async Task<List<string>> Awake(List<AlarmCondition> conditions, CancellationToken stop)
+    private async Task<List<string>> Awake(List<AlarmCondition> conditions, CancellationToken ct)
     {
         var (now, awake) = (db.Now, new HashSet<string>(StringComparer.Ordinal));
-        var outlets = await sources.MonitoredOutlets(stop);
-        var industries = await IndustriesOf(sources, conditions.Select(condition => condition.Scope), outlets, stop);
+        var outlets = await sources.MonitoredOutlets(ct);
+        var industries = await IndustriesOf(sources, conditions.Select(condition => condition.Scope), outlets, ct);
         foreach (var condition in conditions)
         {
             // A rest that began under a clock that was ahead does not count.
             var resting = await db.Set<AlarmStanding>()
                 .Where(standing => standing.ConditionId == condition.Id && standing.RestsUntil > now && standing.LookedAt <= now)
                 .Select(standing => standing.OutletId)
-                .ToHashSetAsync(stop);
+                .ToHashSetAsync(ct);
             awake.UnionWith(
                 outlets
                     .Where(outlet => !resting.Contains(outlet.Id) && Watches(condition.Scope, condition.Division, outlet, industries))
@@ -71,19 +71,19 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         public List<AlarmTerm> Leaves => field ??= [.. Conditions.SelectMany(each => each.Condition.Rule.Leaves())];
     }
 
-    private async Task<List<Watched>> Due(List<AlarmCondition> conditions, string[] outlets, NewestArrivals? arrived, CancellationToken stop)
+    private async Task<List<Watched>> Due(List<AlarmCondition> conditions, string[] outlets, NewestArrivals? arrived, CancellationToken ct)
     {
         var ids = conditions.ConvertAll(condition => condition.Id);
         var standings = await db.Set<AlarmStanding>()
             .AsNoTracking()
             .Where(standing => ids.Contains(standing.ConditionId) && outlets.Contains(standing.OutletId))
-            .ToDictionaryAsync(standing => (standing.ConditionId, standing.OutletId), stop);
+            .ToDictionaryAsync(standing => (standing.ConditionId, standing.OutletId), ct);
         var now = db.Now;
         var awake = Array.FindAll(outlets, outlet => !conditions.TrueForAll(condition => Rests(condition, outlet)));
         if (awake.Length == 0)
             return [];
-        var open = (await sources.Outlets(awake, stop)).Values.Where(outlet => !outlet.Closed).ToList();
-        var industries = await IndustriesOf(sources, conditions.Select(condition => condition.Scope), open, stop);
+        var open = (await sources.Outlets(awake, ct)).Values.Where(outlet => !outlet.Closed).ToList();
+        var industries = await IndustriesOf(sources, conditions.Select(condition => condition.Scope), open, ct);
         return
         [
             .. from outlet in open
@@ -99,10 +99,10 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
             (condition, standing, Begin(condition, standing, BeijingTime.ClockOf(now)));
     }
 
-    private async Task<int> Look(List<Watched> due, CancellationToken stop)
+    private async Task<int> Look(List<Watched> due, CancellationToken ct)
     {
         var now = BeijingTime.ClockOf(db.Now);
-        var duties = new DutiesOfDays(sources, due.ConvertAll(each => each.Outlet.Id), stop);
+        var duties = new DutiesOfDays(sources, due.ConvertAll(each => each.Outlet.Id), ct);
         gather.Expect(due.Select(each => (each.Outlet.Id, each.Leaves, each.From)), now);
         var (steps, quiet, acts) = (0, new List<AlarmStanding>(), new List<Act>());
         foreach (var watched in due)
@@ -110,7 +110,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
             var (outlet, from) = (watched.Outlet, watched.From);
             await duties.Load(DateOnly.FromDateTime(now));
             await duties.Load(DateOnly.FromDateTime(from < now ? from : now));
-            var feed = await gather.Of(outlet.Id, watched.Leaves, from, now, day => duties.Of(outlet.Id, day), stop);
+            var feed = await gather.Of(outlet.Id, watched.Leaves, from, now, day => duties.Of(outlet.Id, day), ct);
             foreach (var (condition, standing, begin) in watched.Conditions)
             {
                 var (state, events) = FollowAlarm.To(condition.Rule, begin, feed, feed.KnownUntil(condition.Rule, now), book.Calendar);
@@ -122,10 +122,10 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
                     quiet.Add(row);
             }
             if (acts.Count >= ActsAtOnce)
-                await Keep(acts, stop);
+                await Keep(acts, ct);
         }
-        await Keep(acts, stop);
-        await Remember(quiet, stop);
+        await Keep(acts, ct);
+        await Remember(quiet, ct);
         return steps;
     }
 
@@ -153,10 +153,10 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         ISources sources,
         IEnumerable<AlarmScope> scopes,
         IEnumerable<SourceOutlet> outlets,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         scopes.Any(scope => scope.Industries.Count > 0)
-            ? (await sources.Enterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], stop)).ToDictionary(each => each.Key, each => each.Value.Industry)
+            ? (await sources.Enterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], ct)).ToDictionary(each => each.Key, each => each.Value.Industry)
             : new Dictionary<string, string>();
 
     private static AlarmState Begin(AlarmCondition condition, AlarmStanding? standing, DateTime now) =>
@@ -203,11 +203,11 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         return act;
     }
 
-    private async Task Keep(List<Act> acts, CancellationToken stop)
+    private async Task Keep(List<Act> acts, CancellationToken ct)
     {
         if (acts.Count == 0)
             return;
-        await db.InTurn(() => db.CommitAll(acts, stop), stop);
+        await db.InTurn(() => db.CommitAll(acts, ct), ct);
         db.ChangeTracker.Clear();
         acts.Clear();
     }
@@ -257,12 +257,12 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         };
 
     // Where it stands without a step is no act of anybody: plain SQL, without a line in the trail.
-    private async Task Remember(List<AlarmStanding> rows, CancellationToken stop)
+    private async Task Remember(List<AlarmStanding> rows, CancellationToken ct)
     {
         if (rows.Count == 0)
             return;
-        await using var transaction = await db.Database.BeginTransactionAsync(stop);
-        await db.ProveTurn(stop);
+        await using var transaction = await db.Database.BeginTransactionAsync(ct);
+        await db.ProveTurn(ct);
         await db.Upsert(
             """
             monitoring_alarm_standing (id, condition_id, condition_name, outlet_id, outlet_name, enterprise_id, enterprise_name, division,
@@ -289,21 +289,21 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
                 ]
             ),
             "(condition_id, outlet_id) DO UPDATE SET state = excluded.state, looked_at = excluded.looked_at, rests_until = excluded.rests_until",
-            stop
+            ct
         );
-        await transaction.CommitAsync(stop);
+        await transaction.CommitAsync(ct);
     }
 }
 
 /// <summary>What is laid down for the outlets looked at, by day, read once.</summary>
-internal sealed class DutiesOfDays(ISources sources, IReadOnlyCollection<string>? only, CancellationToken stop)
+internal sealed class DutiesOfDays(ISources sources, IReadOnlyCollection<string>? only, CancellationToken ct)
 {
     private readonly Dictionary<DateOnly, IReadOnlyDictionary<string, OutletDuties>> days = [];
 
     public async Task<IReadOnlyDictionary<string, OutletDuties>> Load(DateOnly day)
     {
         if (!days.TryGetValue(day, out var known))
-            days[day] = known = only is null ? await sources.MonitoredDuties(day, stop) : await sources.DutiesOf([.. only], day, stop);
+            days[day] = known = only is null ? await sources.MonitoredDuties(day, ct) : await sources.DutiesOf([.. only], day, ct);
         return known;
     }
 

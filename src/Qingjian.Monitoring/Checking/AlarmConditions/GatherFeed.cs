@@ -52,10 +52,10 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
         DateTime from,
         DateTime now,
         Func<DateOnly, OutletDuties?> duties,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var ours = leaves.Any(leaf => leaf.Kind == AlarmTermKind.NoData) ? known ??= (await outages.Excused(stop)).Ours : new([], default);
+        var ours = leaves.Any(leaf => leaf.Kind == AlarmTermKind.NoData) ? known ??= (await outages.Excused(ct)).Ours : new([], default);
         var values = new Dictionary<(string, AlarmPeriod), SortedDictionary<DateTime, AlarmReading>>();
         var came = new Dictionary<(string, AlarmPeriod), SortedSet<DateTime>>();
         foreach (var period in leaves.Select(leaf => leaf.Period).Distinct())

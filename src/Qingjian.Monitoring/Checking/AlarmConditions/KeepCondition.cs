@@ -16,45 +16,45 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn
     public static void Map(RouteGroupBuilder conditions)
     {
         conditions
-            .MapPost("/", async Task<Results<Ok<Kept>, ProblemHttpResult>> (ConditionForm form, KeepCondition act, CancellationToken stop) =>
-                (await act.Enter(form, stop)).ToAnswer()
+            .MapPost("/", async Task<Results<Ok<Kept>, ProblemHttpResult>> (ConditionForm form, KeepCondition act, CancellationToken ct) =>
+                (await act.Enter(form, ct)).ToAnswer()
             )
             .Requires(Duty.ManageMonitors)
             .WithSummary("设置报警条件");
         conditions
-            .MapPut("/{id}", async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, ConditionForm form, KeepCondition act, CancellationToken stop) =>
-                await act.Change(id, form, stop)
+            .MapPut("/{id}", async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, ConditionForm form, KeepCondition act, CancellationToken ct) =>
+                await act.Change(id, form, ct)
             )
             .Requires(Duty.ManageMonitors)
             .WithSummary("修改报警条件");
         conditions
             .MapPost(
                 "/{id}/enable",
-                async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken stop) =>
-                    await act.Switch(id, request, true, stop)
+                async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
+                    await act.Switch(id, request, true, ct)
             )
             .Requires(Duty.ManageMonitors)
             .WithSummary("启用报警条件");
         conditions
             .MapPost(
                 "/{id}/disable",
-                async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken stop) =>
-                    await act.Switch(id, request, false, stop)
+                async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
+                    await act.Switch(id, request, false, ct)
             )
             .Requires(Duty.ManageMonitors)
             .WithSummary("停用报警条件");
     }
 
     /// <summary>A new condition, switched on.</summary>
-    public async Task<Outcome<Kept>> Enter(ConditionForm form, CancellationToken stop)
+    public async Task<Outcome<Kept>> Enter(ConditionForm form, CancellationToken ct)
     {
-        if (await ConditionForms.Fault(form, db.Caller.Division, sources, stop) is { } fault)
+        if (await ConditionForms.Fault(form, db.Caller.Division, sources, ct) is { } fault)
             return fault;
-        await using var mine = await turn.Take(db, stop);
+        await using var mine = await turn.Take(db, ct);
         var condition = new AlarmCondition
         {
             Id = NewId.Make(),
-            Number = 1 + (await db.Set<AlarmCondition>().IgnoreQueryFilters().MaxAsync(each => (int?)each.Number, stop) ?? 0),
+            Number = 1 + (await db.Set<AlarmCondition>().IgnoreQueryFilters().MaxAsync(each => (int?)each.Number, ct) ?? 0),
             Name = form.Name.Trim(),
             Division = db.Caller.DivisionCode,
             Scope = form.Scope,
@@ -67,28 +67,28 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn
             EditedAt = db.Now,
         };
         db.Add(condition);
-        await Commit(condition, null, "alarm.make", $"设置报警条件“{condition.Name}”", form.Reason, stop);
+        await Commit(condition, null, "alarm.make", $"设置报警条件“{condition.Name}”", form.Reason, ct);
         return new Kept(condition.Id, condition.Version);
     }
 
-    private async Task<Results<Ok<Kept>, ProblemHttpResult>> Change(string id, ConditionForm form, CancellationToken stop)
+    private async Task<Results<Ok<Kept>, ProblemHttpResult>> Change(string id, ConditionForm form, CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, stop);
-        if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } condition)
+        await using var mine = await turn.Take(db, ct);
+        if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
             return Problems.NotFound();
         db.Expect(condition, form.Version);
-        if (await ConditionForms.Fault(form, db.Caller.Division, sources, stop) is { } fault)
+        if (await ConditionForms.Fault(form, db.Caller.Division, sources, ct) is { } fault)
             return fault.ToProblem();
         var before = condition.Wording;
         (condition.Name, condition.Scope, condition.Rule) = (form.Name.Trim(), form.Scope, form.Rule);
-        await Commit(condition, before, "alarm.change", $"修改报警条件“{condition.Name}”", form.Reason, stop);
+        await Commit(condition, before, "alarm.change", $"修改报警条件“{condition.Name}”", form.Reason, ct);
         return TypedResults.Ok(new Kept(id, condition.Version));
     }
 
-    private async Task<Results<Ok<Kept>, ProblemHttpResult>> Switch(string id, Switching request, bool on, CancellationToken stop)
+    private async Task<Results<Ok<Kept>, ProblemHttpResult>> Switch(string id, Switching request, bool on, CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, stop);
-        if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } condition)
+        await using var mine = await turn.Take(db, ct);
+        if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
             return Problems.NotFound();
         db.Expect(condition, request.Version);
         if (request.Reason.Trim().Length is 0 or > 500)
@@ -97,11 +97,11 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn
             return Refusal.Of("alarm-switched", on ? "这个报警条件已经启用。" : "这个报警条件已经停用。").ToProblem();
         var before = condition.Wording;
         condition.Enabled = on;
-        await Commit(condition, before, on ? "alarm.enable" : "alarm.disable", $"{(on ? "启用" : "停用")}报警条件“{condition.Name}”", request.Reason, stop);
+        await Commit(condition, before, on ? "alarm.enable" : "alarm.disable", $"{(on ? "启用" : "停用")}报警条件“{condition.Name}”", request.Reason, ct);
         return TypedResults.Ok(new Kept(id, condition.Version));
     }
 
-    private async Task Commit(AlarmCondition condition, AlarmWording? before, string kind, string title, string reason, CancellationToken stop)
+    private async Task Commit(AlarmCondition condition, AlarmWording? before, string kind, string title, string reason, CancellationToken ct)
     {
         (condition.EditedBy, condition.EditedAt, condition.StartsAt) = (db.Caller.Name, db.Now, db.Now);
         var change = new AlarmConditionChange
@@ -117,7 +117,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn
             After = condition.Wording,
         };
         db.Add(change);
-        db.RemoveRange(await db.Set<AlarmStanding>().IgnoreQueryFilters().Where(standing => standing.ConditionId == condition.Id).ToListAsync(stop));
+        db.RemoveRange(await db.Set<AlarmStanding>().IgnoreQueryFilters().Where(standing => standing.ConditionId == condition.Id).ToListAsync(ct));
         var act = new Act(kind, "alarm-condition", condition.Id, title) { Reason = change.Reason }.Enter(
             "config",
             new
@@ -128,7 +128,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn
                 change.Reason,
             }
         );
-        await db.InTurn(() => db.Commit(act, stop), stop);
+        await db.InTurn(() => db.Commit(act, ct), ct);
         live.Raise("alarm-conditions");
     }
 }

@@ -43,7 +43,7 @@ internal static class ListConditions
 
     public static void Map(RouteGroupBuilder conditions) => Register.Map(conditions);
 
-    public static async Task<List<Row>> Views(IReadOnlyList<AlarmCondition> conditions, MonitoringDb db, CancellationToken stop)
+    public static async Task<List<Row>> Views(IReadOnlyList<AlarmCondition> conditions, MonitoringDb db, CancellationToken ct)
     {
         var ids = conditions.Select(condition => condition.Id).ToList();
         var watched = await db.Set<AlarmStanding>()
@@ -55,12 +55,12 @@ internal static class ListConditions
                 Count = g.Count(),
                 Raised = g.Count(s => s.Level > 0),
             })
-            .ToDictionaryAsync(g => g.Key, stop);
+            .ToDictionaryAsync(g => g.Key, ct);
         var last = await db.Set<AlarmStep>()
             .Where(s => ids.Contains(s.ConditionId))
             .GroupBy(s => s.ConditionId)
             .Select(g => new { g.Key, At = g.Max(s => s.At) })
-            .ToDictionaryAsync(g => g.Key, g => (DateTimeOffset?)g.At, stop);
+            .ToDictionaryAsync(g => g.Key, g => (DateTimeOffset?)g.At, ct);
         return
         [
             .. conditions.Select(c => new Row(

@@ -37,19 +37,19 @@ internal static class ReadCondition
         conditions.MapGet("/{id}", Read).Requires(Duty.ReadDuty).WithSummary("报警条件详情");
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, ISources sources, CancellationToken stop)
+    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, ISources sources, CancellationToken ct)
     {
-        if (await db.Set<AlarmCondition>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } condition)
+        if (await db.Set<AlarmCondition>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
             return Problems.NotFound();
         var changes = await db.Set<AlarmConditionChange>()
             .AsNoTracking()
             .Where(change => change.ConditionId == id)
             .OrderByDescending(change => change.At)
-            .ToListAsync(stop);
-        var outlets = condition.Scope.OutletIds.Count == 0 ? null : await sources.Outlets([.. condition.Scope.OutletIds], stop);
+            .ToListAsync(ct);
+        var outlets = condition.Scope.OutletIds.Count == 0 ? null : await sources.Outlets([.. condition.Scope.OutletIds], ct);
         return TypedResults.Ok(
             new File(
-                (await ListConditions.Views([condition], db, stop))[0],
+                (await ListConditions.Views([condition], db, ct))[0],
                 condition.Scope,
                 condition.Rule,
                 outlets is null
@@ -72,9 +72,9 @@ internal static class ReadCondition
     private static string Say(AlarmWording wording) =>
         $"{wording.Name}（{(wording.Enabled ? "启用" : "停用")}）：{AlarmWords.Of(wording.Scope)}。{AlarmWords.Of(wording.Rule)}";
 
-    private static async Task<Ok<Choices>> ChoicesOf(ISources sources, MonitoringDb db, IOptions<ReadingOptions> kept, CancellationToken stop)
+    private static async Task<Ok<Choices>> ChoicesOf(ISources sources, MonitoringDb db, IOptions<ReadingOptions> kept, CancellationToken ct)
     {
-        var duties = await sources.MonitoredDuties(Vocabulary.BeijingTime.DayOf(db.Now), stop);
+        var duties = await sources.MonitoredDuties(Vocabulary.BeijingTime.DayOf(db.Now), ct);
         return TypedResults.Ok(
             new Choices(
                 [

@@ -13,29 +13,29 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
     private static readonly TimeSpan NoteEvery = TimeSpan.FromMilliseconds(500);
     private const int MostShown = 500;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        while (await trials.Next(stop) is { } trial)
+        while (await trials.Next(ct) is { } trial)
         {
             await using var scope = scopes.CreateAsyncScope();
             scope.ServiceProvider.GetRequiredService<CallerContext>().Current = trial.Caller;
             try
             {
-                await Try(trial, scope.ServiceProvider.GetRequiredService<GatherFeed>(), scope.ServiceProvider.GetRequiredService<ISources>(), stop);
+                await Try(trial, scope.ServiceProvider.GetRequiredService<GatherFeed>(), scope.ServiceProvider.GetRequiredService<ISources>(), ct);
             }
             catch (Exception fault) when (fault is not OperationCanceledException)
             {
-                await trials.Note(trial.Id, new(0, 0, null, "试算没有完成，请稍后再试；一直不成功的，请联系系统管理员查看日志。"), stop);
+                await trials.Note(trial.Id, new(0, 0, null, "试算没有完成，请稍后再试；一直不成功的，请联系系统管理员查看日志。"), ct);
                 throw;
             }
         }
     }
 
-    private async Task Try(ConditionTrial trial, GatherFeed gather, ISources sources, CancellationToken stop)
+    private async Task Try(ConditionTrial trial, GatherFeed gather, ISources sources, CancellationToken ct)
     {
         var (rule, leaves) = (trial.Rule, trial.Rule.Leaves().ToList());
-        var industries = await FollowConditions.IndustriesOf(sources, [trial.Scope], await sources.MonitoredOutlets(stop), stop);
-        var outlets = (await sources.MonitoredDuties(DateOnly.FromDateTime(trial.Until), stop))
+        var industries = await FollowConditions.IndustriesOf(sources, [trial.Scope], await sources.MonitoredOutlets(ct), ct);
+        var outlets = (await sources.MonitoredDuties(DateOnly.FromDateTime(trial.Until), ct))
             .Values.Select(duty => duty.Outlet)
             .Where(outlet => FollowConditions.Watches(trial.Scope, trial.Caller.Division, outlet, industries))
             .OrderBy(outlet => outlet.Id, StringComparer.Ordinal)
@@ -46,18 +46,18 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
         var (done, total, noted) = (0, stretches.Count * outlets.Count, 0L);
         foreach (var (from, until) in stretches)
         {
-            var duties = new DutiesOfDays(sources, null, stop);
+            var duties = new DutiesOfDays(sources, null, ct);
             for (var day = DateOnly.FromDateTime(from); day <= DateOnly.FromDateTime(until); day = day.AddDays(1))
                 await duties.Load(day);
             foreach (var outlet in outlets)
             {
                 if (Stopwatch.GetElapsedTime(noted) > NoteEvery)
                 {
-                    if (!await trials.Note(trial.Id, new(done, total, null, null), stop))
+                    if (!await trials.Note(trial.Id, new(done, total, null, null), ct))
                         return;
                     noted = Stopwatch.GetTimestamp();
                 }
-                var feed = await gather.Of(outlet.Id, leaves, from, until, day => duties.Of(outlet.Id, day), stop);
+                var feed = await gather.Of(outlet.Id, leaves, from, until, day => duties.Of(outlet.Id, day), ct);
                 if (feed.Came.Count > 0)
                     withData.Add(outlet.Id);
                 // Before anything came there is nothing to follow.
@@ -67,7 +67,7 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
             steps = [.. steps.OrderByDescending(step => step.At).Take(MostShown)];
         }
         var (first, last) = (BeijingTime.InstantOf(trial.From), BeijingTime.InstantOf(trial.Until));
-        await trials.Note(trial.Id, new(done, total, new(first, last, outlets.Count, withData.Count, raised.Count, times, steps), null), stop);
+        await trials.Note(trial.Id, new(done, total, new(first, last, outlets.Count, withData.Count, raised.Count, times, steps), null), ct);
 
         AlarmState Follow(SourceOutlet outlet, AlarmState begin, AlarmFeed feed, DateTime until)
         {

@@ -7,16 +7,16 @@ internal sealed class SeedConditions(MonitoringDb db, KeepCondition keep)
 {
     private static readonly string[] MainFactors = ["a34013", "a21026", "a21002"];
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        if (await db.Set<AlarmCondition>().AnyAsync(stop))
+        if (await db.Set<AlarmCondition>().AnyAsync(ct))
             return;
         foreach (var form in Forms())
-            if (!(await keep.Enter(form, stop)).Try(out _, out var why))
+            if (!(await keep.Enter(form, ct)).Try(out _, out var why))
                 throw new InvalidDataException(why.Message);
         // The loggers send the hours before the first start as well: those count for the city.
         var yesterday = db.Now.AddDays(-1);
-        await db.Set<AlarmCondition>().ExecuteUpdateAsync(set => set.SetProperty(condition => condition.StartsAt, yesterday), stop);
+        await db.Set<AlarmCondition>().ExecuteUpdateAsync(set => set.SetProperty(condition => condition.StartsAt, yesterday), ct);
     }
 
     private static IEnumerable<ConditionForm> Forms()

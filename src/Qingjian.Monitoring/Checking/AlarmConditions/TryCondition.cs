@@ -46,10 +46,10 @@ internal static class TryCondition
         ConditionTrials trials,
         IOptions<ReadingOptions> kept,
         AuditTrail trail,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await ConditionForms.Fault(request.Scope, db.Caller.Division, sources, stop) is { } scope)
+        if (await ConditionForms.Fault(request.Scope, db.Caller.Division, sources, ct) is { } scope)
             return scope.ToProblem();
         if (ConditionForms.Fault(request.Rule) is { } fault)
             return fault.ToProblem();
@@ -68,13 +68,13 @@ internal static class TryCondition
                 )
                 .ToProblem();
         var trial = new ConditionTrial(NewId.Make(), db.Caller, request.Scope, request.Rule, from, now);
-        await trials.Ask(trial, stop);
-        await trail.Note(new Act("alarm.try", "alarm-condition", "try", $"试算报警条件：{from:yyyy-MM-dd HH:mm}起的数据"), stop);
+        await trials.Ask(trial, ct);
+        await trail.Note(new Act("alarm.try", "alarm-condition", "try", $"试算报警条件：{from:yyyy-MM-dd HH:mm}起的数据"), ct);
         return TypedResults.Ok(new Asked(trial.Id));
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Look(string id, MonitoringDb db, ConditionTrials trials, CancellationToken stop) =>
-        await trials.Find(id, db.Caller.PersonId, stop) is { } view
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Look(string id, MonitoringDb db, ConditionTrials trials, CancellationToken ct) =>
+        await trials.Find(id, db.Caller.PersonId, ct) is { } view
             ? TypedResults.Ok(view)
             : Refusal.Of("trial-gone", "没有这次试算：已经过了一天，或者已经另外试了一次。请再试一次。").ToProblem(StatusCodes.Status404NotFound);
 }

@@ -19,7 +19,7 @@ internal sealed class WatchConditions(
     ILogger<WatchConditions> log
 ) : FollowArrivals("alarm-cursor", TimeSpan.FromMilliseconds(500), turn, scopes, readings, stations, own, clock, log)
 {
-    protected override async Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken stop)
+    protected override async Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken ct)
     {
         var periods = arrivals.Changes.Select(change => change.Kind).ToHashSet();
         var outlets = new NewestArrivals();
@@ -35,15 +35,15 @@ internal sealed class WatchConditions(
         }
         await services
             .GetRequiredService<FollowConditions>()
-            .Look(rule => rule.Leaves().Any(leaf => periods.Contains(GatherFeed.KindOf(leaf.Period))), outlets, stop);
+            .Look(rule => rule.Leaves().Any(leaf => periods.Contains(GatherFeed.KindOf(leaf.Period))), outlets, ct);
         var db = services.GetRequiredService<MonitoringDb>();
         await db.InTurn(
             async () =>
             {
                 foreach (var (key, position) in arrivals.Positions)
-                    await db.MoveTo(key, position, stop);
+                    await db.MoveTo(key, position, ct);
             },
-            stop
+            ct
         );
     }
 }
@@ -57,13 +57,13 @@ internal sealed class TickConditions(MonitoringDb db, FollowConditions follow, A
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, stop);
+        await using var mine = await turn.Take(db, ct);
         await follow.Look(
             rule => rule.Repeat is not null || rule.Leaves().Any(leaf => leaf.Kind == AlarmTermKind.NoData || leaf.Period == AlarmPeriod.Realtime),
             null,
-            stop
+            ct
         );
     }
 }

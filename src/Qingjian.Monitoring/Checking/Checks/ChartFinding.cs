@@ -48,16 +48,16 @@ internal sealed class ChartFinding(
         findings
             .MapGet(
                 "/{id}/charts",
-                async Task<Results<Ok<IReadOnlyList<Chart>>, ProblemHttpResult>> (string id, MonitoringDb db, ChartFinding draw, CancellationToken stop) =>
-                    await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, stop) is { } finding
-                        ? TypedResults.Ok<IReadOnlyList<Chart>>(await draw.Of(finding, stop))
+                async Task<Results<Ok<IReadOnlyList<Chart>>, ProblemHttpResult>> (string id, MonitoringDb db, ChartFinding draw, CancellationToken ct) =>
+                    await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, ct) is { } finding
+                        ? TypedResults.Ok<IReadOnlyList<Chart>>(await draw.Of(finding, ct))
                         : Problems.NotFound()
             )
             .Requires(Duty.ReadClues)
             .WithSummary("异常发现的图表");
 
     /// <summary>Charts with data; none where the check is about the hours alone.</summary>
-    public async Task<List<Chart>> Of(CheckFinding finding, CancellationToken stop)
+    public async Task<List<Chart>> Of(CheckFinding finding, CancellationToken ct)
     {
         var room = finding.ToAt - finding.FromAt;
         room =
@@ -68,22 +68,22 @@ internal sealed class ChartFinding(
         var from = finding.FromAt - room > until - Longest ? finding.FromAt - room : until - Longest;
         var charts = finding.Code switch
         {
-            "P08" or "P09" or "P23" => await Power(finding, from, until, stop),
+            "P08" or "P09" or "P23" => await Power(finding, from, until, ct),
             "P18" => Told(finding.OutletId, from, until),
-            "P24" => await Presence(finding.OutletId, from, until, stop),
-            ['L', ..] => await Presence(finding.OutletId, from, until, stop),
-            var code when Pictures.Draws(code) => await Seen(finding, stop),
+            "P24" => await Presence(finding.OutletId, from, until, ct),
+            ['L', ..] => await Presence(finding.OutletId, from, until, ct),
+            var code when Pictures.Draws(code) => await Seen(finding, ct),
             _ => [],
         };
         return charts.FindAll(chart => chart.Lines.Any(line => line.Points.Count > 0));
     }
 
-    private async Task<List<Chart>> Seen(CheckFinding finding, CancellationToken stop)
+    private async Task<List<Chart>> Seen(CheckFinding finding, CancellationToken ct)
     {
         await using var house = scopes.AsHouse();
-        if (await house.ServiceProvider.GetRequiredService<LookAgain>().Picture(finding, sources, stop) is not { } picture)
+        if (await house.ServiceProvider.GetRequiredService<LookAgain>().Picture(finding, sources, ct) is not { } picture)
             return [];
-        var duties = await sources.DutiesOf(finding.OutletId, BeijingTime.DayOf(finding.FromAt), stop);
+        var duties = await sources.DutiesOf(finding.OutletId, BeijingTime.DayOf(finding.FromAt), ct);
         static DateTimeOffset At(DateTime clock) => BeijingTime.InstantOf(clock).ToOffset(BeijingTime.Offset);
         var lines = picture.Lines.Select(line => new Line(
             line.Name,
@@ -106,11 +106,11 @@ internal sealed class ChartFinding(
         ];
     }
 
-    private async Task<List<Chart>> Power(CheckFinding finding, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    private async Task<List<Chart>> Power(CheckFinding finding, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        if (await sources.Outlet(finding.OutletId, stop) is not { } outlet || book.ElectricityOn(BeijingTime.DayOf(until)) is not { } rule)
+        if (await sources.Outlet(finding.OutletId, ct) is not { } outlet || book.ElectricityOn(BeijingTime.DayOf(until)) is not { } rule)
             return [];
-        var (groups, treatment) = await gather.MetersOf(outlet, stop);
+        var (groups, treatment) = await gather.MetersOf(outlet, ct);
         // Flow and night are held against treatment; P09 against production too.
         var production = finding.Code == "P09" ? groups.SelectMany(group => group.Production).DistinctBy(meter => meter.Id).ToList() : [];
         var read = power.Of([.. production, .. treatment], from, until, rule);
@@ -199,14 +199,14 @@ internal sealed class ChartFinding(
         return steps;
     }
 
-    private async Task<List<Chart>> Presence(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    private async Task<List<Chart>> Presence(string outletId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var bucket = until - from <= Fine ? TimeSpan.FromMinutes(10) : TimeSpan.FromHours(1);
         var silences = await db
             .Silences.AsNoTracking()
             .Where(silence => silence.OutletId == outletId && silence.Since < until && (silence.EndedAt == null || silence.EndedAt > from))
             .OrderBy(silence => silence.Since)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var start = new DateTimeOffset(from.UtcTicks / bucket.Ticks * bucket.Ticks, TimeSpan.Zero);
         // What came at the moment itself: nobody can refill that it was silent.
         var came = Of(outletId, PeriodKind.Realtime, start, until).CountBy(reading => (reading.Time.UtcTicks - start.UtcTicks) / bucket.Ticks).ToDictionary();

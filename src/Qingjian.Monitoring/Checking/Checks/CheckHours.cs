@@ -41,49 +41,49 @@ internal sealed class CheckHours(
         DaysAtOnce = 31;
     private static readonly TimeSpan AfterMidnight = TimeSpan.FromMinutes(100);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var closed = BeijingTime.DayOf(now - AfterMidnight).AddDays(-1);
-        await outages.Follow(outlets => Check(outlets, closed, stop), stop);
+        await outages.Follow(outlets => Check(outlets, closed, ct), ct);
         var states = await db
             .States.AsNoTracking()
             .Where(state => state.Key == CheckedDay || state.Key == Cursor || state.Key == Imports)
-            .ToDictionaryAsync(state => state.Key, state => state.Value, stop);
+            .ToDictionaryAsync(state => state.Key, state => state.Value, ct);
         var done = states.TryGetValue(CheckedDay, out var day) ? DateOnly.FromDayNumber((int)day) : closed;
         var (touched, cursor) = Touched(states.GetValueOrDefault(Cursor), closed);
         if (done < closed)
-            foreach (var outlet in await sources.MonitoredOutlets(stop))
+            foreach (var outlet in await sources.MonitoredOutlets(ct))
                 touched[outlet.Id] = touched.TryGetValue(outlet.Id, out var first) && first < done.AddDays(1) ? first : done.AddDays(1);
-        await Check(touched, closed, stop);
-        await Remember(CheckedDay, Math.Max(closed.DayNumber, done.DayNumber), states, stop);
-        await Remember(Cursor, cursor, states, stop);
-        if (await CheckImported(DateTimeOffset.FromUnixTimeMilliseconds(states.GetValueOrDefault(Imports)), closed, stop))
-            await db.MoveTo(Imports, now.ToUnixTimeMilliseconds(), stop);
+        await Check(touched, closed, ct);
+        await Remember(CheckedDay, Math.Max(closed.DayNumber, done.DayNumber), states, ct);
+        await Remember(Cursor, cursor, states, ct);
+        if (await CheckImported(DateTimeOffset.FromUnixTimeMilliseconds(states.GetValueOrDefault(Imports)), closed, ct))
+            await db.MoveTo(Imports, now.ToUnixTimeMilliseconds(), ct);
     }
 
     // Each stretch is checked as it would have been when it ended: the days after a file are not missing.
-    private async Task<bool> CheckImported(DateTimeOffset since, DateOnly closed, CancellationToken stop)
+    private async Task<bool> CheckImported(DateTimeOffset since, DateOnly closed, CancellationToken ct)
     {
-        var spans = await gateway.ImportedSpans.AsNoTracking().Where(span => span.JudgedAt >= since).ToListAsync(stop);
+        var spans = await gateway.ImportedSpans.AsNoTracking().Where(span => span.JudgedAt >= since).ToListAsync(ct);
         foreach (var outlet in spans.GroupBy(span => span.OutletId))
         {
             var days = outlet.SelectMany(span => Enumerable.Range(span.FirstDay.DayNumber, span.LastDay.DayNumber - span.FirstDay.DayNumber + 1));
             var unbroken = days.Where(day => day <= closed.DayNumber).Distinct().Order().Index().GroupBy(each => each.Item - each.Index, each => each.Item);
             foreach (var some in unbroken.SelectMany(run => run.Chunk(DaysAtOnce)))
-                await Check(new Dictionary<string, DateOnly> { [outlet.Key] = DateOnly.FromDayNumber(some[0]) }, DateOnly.FromDayNumber(some[^1]), stop);
+                await Check(new Dictionary<string, DateOnly> { [outlet.Key] = DateOnly.FromDayNumber(some[0]) }, DateOnly.FromDayNumber(some[^1]), ct);
         }
         return spans.Count > 0;
     }
 
     /// <summary>Checks outlets from a day each to the last closed one.</summary>
-    internal async Task Check(IReadOnlyDictionary<string, DateOnly> wanted, DateOnly last, CancellationToken stop)
+    internal async Task Check(IReadOnlyDictionary<string, DateOnly> wanted, DateOnly last, CancellationToken ct)
     {
         if (wanted.Count == 0 || book.PatternsOn(last) is null)
             return;
-        var duties = await sources.DutiesOf([.. wanted.Keys], last, stop);
+        var duties = await sources.DutiesOf([.. wanted.Keys], last, ct);
         var until = last.AddDays(1).ToDateTime(TimeOnly.MinValue);
-        var stops = (await StopsOf(db, [.. wanted.Keys], until, stop)).ToLookup(mark => mark.OutletId);
+        var stops = (await StopsOf(db, [.. wanted.Keys], until, ct)).ToLookup(mark => mark.OutletId);
         foreach (var (outlet, first) in wanted)
         {
             if (!duties.TryGetValue(outlet, out var duty) || duty.Outlet.Closed)
@@ -91,10 +91,10 @@ internal sealed class CheckHours(
             foreach (var (then, from, to) in ByVersion(first, last))
                 await damaged.PassOver(async () =>
                 {
-                    var (gathered, hits) = await look.Over(duty, from, to, [.. stops[outlet]], then, stop);
-                    await keep.Keep(duty.Outlet, [.. hits, .. await across.Over(gathered, from, to, then, stop)], then, from, to, Makes, stop);
+                    var (gathered, hits) = await look.Over(duty, from, to, [.. stops[outlet]], then, ct);
+                    await keep.Keep(duty.Outlet, [.. hits, .. await across.Over(gathered, from, to, then, ct)], then, from, to, Makes, ct);
                 });
-            await suspect.Look(duty.Outlet, stop);
+            await suspect.Look(duty.Outlet, ct);
         }
     }
 
@@ -111,7 +111,7 @@ internal sealed class CheckHours(
     internal static bool Makes(string code) => code[0] is 'P' or 'D' && code is not ("P12" or RunBalances.Code);
 
     /// <summary>Accepted marks that say stopped, over the history that the checks read.</summary>
-    internal static async Task<List<Mark>> StopsOf(MonitoringDb db, IReadOnlyCollection<string> outlets, DateTime until, CancellationToken stop)
+    internal static async Task<List<Mark>> StopsOf(MonitoringDb db, IReadOnlyCollection<string> outlets, DateTime until, CancellationToken ct)
     {
         var (start, end) = (BeijingTime.InstantOf(until.AddDays(-GatherSeries.HistoryDays)), BeijingTime.InstantOf(until));
         return await db
@@ -123,7 +123,7 @@ internal sealed class CheckHours(
                 && mark.FromAt < end
                 && mark.ToAt > start
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
     }
 
     // Only late data and corrections of days that are over: the day that runs is checked in its own night.
@@ -146,9 +146,9 @@ internal sealed class CheckHours(
         return (touched, cursor);
     }
 
-    private async Task Remember(string key, long value, Dictionary<string, long> known, CancellationToken stop)
+    private async Task Remember(string key, long value, Dictionary<string, long> known, CancellationToken ct)
     {
         if (known.GetValueOrDefault(key, -1) != value)
-            await db.MoveTo(key, value, stop);
+            await db.MoveTo(key, value, ct);
     }
 }

@@ -47,7 +47,7 @@ internal sealed class CheckLines(
 {
     private const int HoursOfLabels = 8;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var hour = BeijingTime.ClockOf(now);
@@ -55,7 +55,7 @@ internal sealed class CheckLines(
         if (book.PatternsOn(DateOnly.FromDateTime(hour)) is not { } rule)
             return;
         var silence = book.SupervisionOn(DateOnly.FromDateTime(hour));
-        var ours = await OurFault.Read(db, stop);
+        var ours = await OurFault.Read(db, ct);
         var active = stations.All.Where(station => station.State == MonitorState.Active).ToList();
         var ahead = readings.Ahead(active.Select(station => Labelled(station, now)));
         foreach (var station in active)
@@ -79,10 +79,10 @@ internal sealed class CheckLines(
             if (
                 hits.Count == 0
                 || station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(BeijingTime.DayOf(now))) is not { } binding
-                || await sources.Outlet(binding.OutletId, stop) is not { } outlet
+                || await sources.Outlet(binding.OutletId, ct) is not { } outlet
             )
                 continue;
-            await keep.Keep(outlet, hits, rule, null, hour.AddHours(1), _ => false, stop);
+            await keep.Keep(outlet, hits, rule, null, hour.AddHours(1), _ => false, ct);
         }
     }
 

@@ -26,28 +26,28 @@ internal sealed class CheckMinutes(
     private const int StationsAtOnce = 500;
     private static readonly TimeSpan AfterTheHour = TimeSpan.FromMinutes(15);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var last = (clock.GetUtcNow() - AfterTheHour).ToUnixTimeSeconds() / 3600 - 1;
-        var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CheckedHour, stop);
+        var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CheckedHour, ct);
         for (var hour = Math.Max(known?.Value + 1 ?? last, last - MostHours); hour <= last; hour++)
         {
-            await Check(BeijingTime.ClockOf(DateTimeOffset.FromUnixTimeSeconds(hour * 3600)), stop);
-            await db.MoveTo(CheckedHour, hour, stop);
+            await Check(BeijingTime.ClockOf(DateTimeOffset.FromUnixTimeSeconds(hour * 3600)), ct);
+            await db.MoveTo(CheckedHour, hour, ct);
         }
     }
 
     /// <summary>Checks the minutes of one hour (Beijing clock) at every outlet.</summary>
-    internal async Task Check(DateTime hour, CancellationToken stop)
+    internal async Task Check(DateTime hour, CancellationToken ct)
     {
         var day = DateOnly.FromDateTime(hour);
         if (book.PatternsOn(day) is not { } rule)
             return;
         foreach (var some in stations.All.Chunk(StationsAtOnce))
-            await Check(some, hour, rule, stop);
+            await Check(some, hour, rule, ct);
     }
 
-    private async Task Check(Station[] some, DateTime hour, PatternRule rule, CancellationToken stop)
+    private async Task Check(Station[] some, DateTime hour, PatternRule rule, CancellationToken ct)
     {
         var (day, mns) = (DateOnly.FromDateTime(hour), some.Select(station => station.Mn).ToHashSet(StringComparer.Ordinal));
         var (start, end) = (BeijingTime.InstantOf(hour.AddHours(-LookBackHours)), BeijingTime.InstantOf(hour.AddHours(1)));
@@ -55,7 +55,7 @@ internal sealed class CheckMinutes(
         if (minutes.Count == 0)
             return;
         var moments = readings.All(PeriodKind.Realtime, BeijingTime.InstantOf(hour), end, mns).ToLookup(reading => reading.Mn);
-        var duties = await sources.DutiesOf([.. some.SelectMany(station => station.Bindings).Select(binding => binding.OutletId)], day, stop);
+        var duties = await sources.DutiesOf([.. some.SelectMany(station => station.Bindings).Select(binding => binding.OutletId)], day, ct);
         foreach (var station in some)
         {
             if (
@@ -69,8 +69,8 @@ internal sealed class CheckMinutes(
                 var hits = MinuteValues.In(series, hour, rule);
                 if (hits.Count == 0)
                     continue;
-                await keep.Keep(duty.Outlet, hits, rule, null, hour.AddHours(1), _ => false, stop);
-                await suspect.Look(duty.Outlet, stop);
+                await keep.Keep(duty.Outlet, hits, rule, null, hour.AddHours(1), _ => false, ct);
+                await suspect.Look(duty.Outlet, ct);
             }
         }
     }

@@ -51,14 +51,14 @@ internal static class CheckOneself
         LookAtOutlet look,
         GatherBalances balances,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (to < from)
             return Refusal.OfField("period-reversed", "to", "结束日期早于开始日期，请调换。").ToProblem();
         if (to.DayNumber - from.DayNumber >= MostDays)
             return Refusal.OfField("period-too-long", "to", $"一次最多自查{MostDays}天，请缩短时段。").ToProblem();
-        if (await sources.DutiesOf(outletId, to, stop) is not { } duties)
+        if (await sources.DutiesOf(outletId, to, ct) is not { } duties)
             return Problems.NotFound();
         if (book.PatternsOn(to) is not { } rule)
             return Refusal.Of("no-check-rule", "没有载入该日期的核查规则，请联系系统管理员。").ToProblem();
@@ -69,9 +69,9 @@ internal static class CheckOneself
             end = now.Date.AddHours(now.Hour);
         if (end <= start)
             return Refusal.OfField("period-future", "from", "这个时段还没有数据，请选择已经过去的日期。").ToProblem();
-        var (gathered, found) = await look.Over(duties, start, end, await CheckHours.StopsOf(db, [outletId], end, stop), rule, stop);
+        var (gathered, found) = await look.Over(duties, start, end, await CheckHours.StopsOf(db, [outletId], end, ct), rule, ct);
         var today = DateOnly.FromDateTime(now);
-        IReadOnlyList<PatternHit> hits = [.. found, .. await balances.Hits(outletId, from, to < today ? to : today.AddDays(-1), stop)];
+        IReadOnlyList<PatternHit> hits = [.. found, .. await balances.Hits(outletId, from, to < today ? to : today.AddDays(-1), ct)];
         var hours = gathered.Factors.Count == 0 ? 0 : gathered.Factors.Max(series => series.Hours.Count(hour => hour.Start >= start && hour.Received));
         var made = rule.Patterns.Keys.Except(LookAcross.Codes).Count();
         var sentence =

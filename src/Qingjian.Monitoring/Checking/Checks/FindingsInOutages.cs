@@ -9,33 +9,33 @@ internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts
     private static readonly string[] OfHours = ["D02", "D04", "D15", "D18", "P24"];
 
     /// <param name="check">Checks outlets again, each from its day.</param>
-    public Task Follow(Func<Dictionary<string, DateOnly>, Task> check, CancellationToken stop) =>
+    public Task Follow(Func<Dictionary<string, DateOnly>, Task> check, CancellationToken ct) =>
         recounts.WorkOff(
             RecountSubject.Findings,
             async days =>
             {
                 var (from, until) = (BeijingTime.StartOf(days[0]), BeijingTime.EndOf(days[^1]));
                 var near = db.Findings.Where(finding => finding.ToAt > from && finding.FromAt <= until);
-                await EndSilences(await near.Where(finding => finding.Code == SilentLine && finding.GoneAt == null).ToListAsync(stop), stop);
+                await EndSilences(await near.Where(finding => finding.Code == SilentLine && finding.GoneAt == null).ToListAsync(ct), ct);
                 var found = await near.Where(finding => OfHours.Contains(finding.Code))
                     .Select(finding => new { finding.OutletId, finding.FromAt })
-                    .ToListAsync(stop);
+                    .ToListAsync(ct);
                 await check(found.GroupBy(each => each.OutletId).ToDictionary(own => own.Key, own => BeijingTime.DayOf(own.Min(each => each.FromAt))));
             },
-            stop
+            ct
         );
 
     // The state of a line cannot be checked again afterwards. Its finding goes if the line was looked at only during outages: at the end of each hour.
-    private async Task EndSilences(List<CheckFinding> findings, CancellationToken stop)
+    private async Task EndSilences(List<CheckFinding> findings, CancellationToken ct)
     {
-        var ours = await OurFault.Read(db, stop);
+        var ours = await OurFault.Read(db, ct);
         var gone = findings.FindAll(each =>
             Enumerable.Range(0, Math.Max(1, (int)(each.ToAt - each.FromAt).TotalHours)).All(hour => ours.OfHour(each.FromAt.AddHours(hour)) is not null)
         );
         if (gone.Count > 0)
         {
             gone.ForEach(finding => finding.GoneAt = db.Now);
-            await db.Commit(new Act("check.find", "list", "findings", $"数据核查：{gone.Count}项断线由平台中断造成，不再成立"), stop);
+            await db.Commit(new Act("check.find", "list", "findings", $"数据核查：{gone.Count}项断线由平台中断造成，不再成立"), ct);
             live.Raise("findings");
         }
         db.ChangeTracker.Clear();

@@ -63,7 +63,7 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
         DoorLog = "i31001",
         Open = "1";
 
-    public async Task<BesideOutlet> Of(OutletDuties duties, GatheredOutlet gathered, DateTime until, CancellationToken stop)
+    public async Task<BesideOutlet> Of(OutletDuties duties, GatheredOutlet gathered, DateTime until, CancellationToken ct)
     {
         var outlet = duties.Outlet;
         var (start, end) = (BeijingTime.InstantOf(until.AddDays(-GatherSeries.HistoryDays)), BeijingTime.InstantOf(until));
@@ -74,19 +74,19 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
             .Where(mark =>
                 mark.OutletId == outlet.Id && mark.State == MarkState.Standing && mark.Level == MarkLevel.Device && mark.FromAt < end && mark.ToAt > start
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var silences = await db
             .Silences.AsNoTracking()
             .Where(silence => silence.OutletId == outlet.Id && silence.Since >= start && silence.Since < end)
             .OrderBy(silence => silence.Since)
             .Select(silence => silence.Since)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return new(
             told,
             [.. marks.Select(WorkOf), .. Replacements(mine, outlet.Id)],
             openings,
             silences.ConvertAll(BeijingTime.ClockOf),
-            await Manuals(duties, gathered, start, end, stop)
+            await Manuals(duties, gathered, start, end, ct)
         );
     }
 
@@ -149,11 +149,11 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
         GatheredOutlet gathered,
         DateTimeOffset from,
         DateTimeOffset until,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var found = new List<ManualValue>();
-        foreach (var (factor, at, value, manualUnit) in await Reported(duties.Outlet.Id, from, until, stop))
+        foreach (var (factor, at, value, manualUnit) in await Reported(duties.Outlet.Id, from, until, ct))
         {
             var clock = BeijingTime.ClockOf(at);
             var hour = clock.Date.AddHours(clock.Hour);
@@ -174,7 +174,7 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
         string outletId,
         DateTimeOffset from,
         DateTimeOffset until,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var samplers = db.Set<Sampler>().Where(sampler => sampler.OutletId == outletId).Select(sampler => sampler.Id);
@@ -187,13 +187,13 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
                 && sample.SampledAt >= from
                 && sample.SampledAt < until
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var manual = await db.Set<ManualResult>()
             .AsNoTracking()
             .Where(result =>
                 result.OutletId == outletId && result.HourKnown && !result.Below && !result.Above && result.SampledAt >= from && result.SampledAt < until
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return bottles
             .Select(sample => (sample.Factor!, sample.SampledAt, sample.ResultValue!.Value, sample.ResultUnit))
             .Concat(manual.Select(result => (result.Factor, result.SampledAt, result.Value, (string?)result.Unit)))

@@ -59,11 +59,11 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
     private const int MostDays = 31,
         BaselineDays = 31;
 
-    public async Task<OutletPower> Of(SourceOutlet outlet, DateTime from, DateTime until, CancellationToken stop)
+    public async Task<OutletPower> Of(SourceOutlet outlet, DateTime from, DateTime until, CancellationToken ct)
     {
         if (book.ElectricityOn(DateOnly.FromDateTime(until)) is not { } rule)
             return OutletPower.None;
-        var (groups, treatment) = await MetersOf(outlet, stop);
+        var (groups, treatment) = await MetersOf(outlet, ct);
         if (treatment.Count == 0)
             return OutletPower.None;
 
@@ -73,9 +73,9 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
     }
 
     /// <summary>kWh by hour of the production that belongs to an outlet; empty without such meters.</summary>
-    public async Task<IReadOnlyDictionary<DateTime, decimal>> Production(SourceOutlet outlet, DateTime from, DateTime until, CancellationToken stop)
+    public async Task<IReadOnlyDictionary<DateTime, decimal>> Production(SourceOutlet outlet, DateTime from, DateTime until, CancellationToken ct)
     {
-        var meters = (await MetersOf(outlet, stop)).Groups.SelectMany(group => group.Production).Distinct().ToList();
+        var meters = (await MetersOf(outlet, ct)).Groups.SelectMany(group => group.Production).Distinct().ToList();
         if (meters.Count == 0 || book.ElectricityOn(DateOnly.FromDateTime(until)) is not { } rule)
             return new Dictionary<DateTime, decimal>();
         var read = power.Of(meters, BeijingTime.InstantOf(from), BeijingTime.InstantOf(until), rule);
@@ -85,19 +85,19 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
     /// <summary>Meters of treatment that speak for an outlet, and what belongs together with them.</summary>
     public async Task<(List<(List<MeterPoint> Production, List<MeterPoint> Treatment)> Groups, List<MeterPoint> Treatment)> MetersOf(
         SourceOutlet outlet,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var meters = await db.Set<MeterPoint>()
             .AsNoTracking()
             .Where(meter => meter.EnterpriseId == outlet.EnterpriseId && meter.RetiredAt == null)
             .OrderBy(meter => meter.Name)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (meters.Count == 0)
             return ([], []);
-        var only = (await sources.OutletsOf(outlet.EnterpriseId, stop)).Count(each => !each.Closed) == 1;
+        var only = (await sources.OutletsOf(outlet.EnterpriseId, ct)).Count(each => !each.Closed) == 1;
         var treatment = meters.Where(meter => meter.Kind == MeterKind.Treatment && (meter.OutletId == outlet.Id || (meter.OutletId is null && only))).ToList();
-        return (treatment.Count == 0 ? [] : await Groups(outlet, meters, treatment, stop), treatment);
+        return (treatment.Count == 0 ? [] : await Groups(outlet, meters, treatment, ct), treatment);
     }
 
     // What belongs together is registered; a plant of one outlet without a registered linkage is looked at as a whole.
@@ -105,13 +105,13 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
         SourceOutlet outlet,
         List<MeterPoint> meters,
         List<MeterPoint> treatment,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var linkages = await db.Set<MeterLinkage>()
             .AsNoTracking()
             .Where(linkage => linkage.EnterpriseId == outlet.EnterpriseId && linkage.RetiredAt == null)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var groups = linkages
             .Where(linkage => linkage.Treatment.Any(id => treatment.Exists(meter => meter.Id == id)))
             .Select(linkage => (Production: Those(linkage.Production), Treatment: Those(linkage.Treatment)))

@@ -14,7 +14,7 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
     /// <param name="from">Findings that begin at or after this hour (Beijing clock) must be found again, or are gone; null lets all stand.</param>
     /// <param name="until">End of what was looked at.</param>
     /// <param name="codes">Checks that were made.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>Number of findings that are new or changed.</returns>
     public async Task<int> Keep(
         SourceOutlet outlet,
@@ -23,12 +23,12 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
         DateTime? from,
         DateTime until,
         Func<string, bool> codes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var now = db.Now;
         var earliest = BeijingTime.InstantOf(hits.Select(hit => hit.From).Append(from ?? until).Min());
-        var known = await db.Findings.Where(finding => finding.OutletId == outlet.Id && finding.ToAt >= earliest).ToListAsync(stop);
+        var known = await db.Findings.Where(finding => finding.OutletId == outlet.Id && finding.ToAt >= earliest).ToListAsync(ct);
         var (met, fresh, changed) = (new HashSet<string>(), 0, 0);
         foreach (var hit in hits.Where(hit => rule.Find(hit.Code) is not null))
         {
@@ -76,7 +76,7 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
         var triggers = book.TriggersOn(BeijingTime.DayOf(now));
         foreach (var entry in db.ChangeTracker.Entries<CheckFinding>().Where(entry => entry.State == EntityState.Added))
             act.Found(entry.Entity, rule, triggers);
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
         db.ChangeTracker.Clear();
         live.Raise("findings");
         return fresh + changed;

@@ -21,7 +21,7 @@ internal sealed class LookAcross(GatherSeries gather, ISources sources, IEntries
 
     private sealed record Firm(string Name, HashSet<string> Customers, IReadOnlyList<OutletDuties> Outlets);
 
-    public async Task<IReadOnlyList<PatternHit>> Over(GatheredOutlet gathered, DateTime from, DateTime until, PatternRule rule, CancellationToken stop)
+    public async Task<IReadOnlyList<PatternHit>> Over(GatheredOutlet gathered, DateTime from, DateTime until, PatternRule rule, CancellationToken ct)
     {
         var hits = new List<PatternHit>();
         if (gathered.Factors.Count == 0)
@@ -29,24 +29,24 @@ internal sealed class LookAcross(GatherSeries gather, ISources sources, IEntries
         if (rule.Find(Visits.Inspected) is not null)
         {
             var (start, end) = (BeijingTime.InstantOf(until.AddDays(-GatherSeries.HistoryDays)), BeijingTime.InstantOf(until));
-            var visits = (await inspections.Of(gathered.Outlet.EnterpriseId, start, end, stop)).Select(visit =>
+            var visits = (await inspections.Of(gathered.Outlet.EnterpriseId, start, end, ct)).Select(visit =>
                 (BeijingTime.ClockOf(visit.From), visit.To is { } left ? BeijingTime.ClockOf(left) : (DateTime?)null)
             );
             hits.AddRange(Visits.AtInspections(gathered.Factors, [.. visits], from, rule));
         }
         // Whoever may read the finding may know the enterprises of its own county, and perhaps no others.
         if (rule.Find(Twins.Code) is { } pattern)
-            foreach (var (twin, firm, other) in await TwinsOf(gathered, from, until, pattern, stop))
+            foreach (var (twin, firm, other) in await TwinsOf(gathered, from, until, pattern, ct))
                 hits.Add(Twins.Hit(twin, firm, other.Division == gathered.Outlet.Division ? other.EnterpriseName : "其他区县一家企业", pattern));
         return hits;
     }
 
-    public async Task<List<FirmTwin>> TwinsOf(GatheredOutlet gathered, DateTime from, DateTime until, Pattern pattern, CancellationToken stop)
+    public async Task<List<FirmTwin>> TwinsOf(GatheredOutlet gathered, DateTime from, DateTime until, Pattern pattern, CancellationToken ct)
     {
         var own = gathered.Outlet;
         var days = (int)Math.Min(Math.Ceiling((until - from.AddHours(-pattern.Count("lag_hours"))).TotalDays) + 1, GatherSeries.HistoryDays);
         var found = new List<FirmTwin>();
-        foreach (var firm in (await FirmsOn(DateOnly.FromDateTime(until.AddTicks(-1)), stop)).Where(firm => firm.Customers.Contains(own.EnterpriseId)))
+        foreach (var firm in (await FirmsOn(DateOnly.FromDateTime(until.AddTicks(-1)), ct)).Where(firm => firm.Customers.Contains(own.EnterpriseId)))
         {
             var others = firm.Outlets.Where(other => other.Outlet.EnterpriseId != own.EnterpriseId && other.Outlet.Medium == own.Medium).ToList();
             foreach (var twin in Twins.Of(gathered.Factors, [.. others.SelectMany(other => CurvesOf(other, until, days))], from, pattern))
@@ -63,13 +63,13 @@ internal sealed class LookAcross(GatherSeries gather, ISources sources, IEntries
         return read.Curves;
     }
 
-    private async Task<List<Firm>> FirmsOn(DateOnly day, CancellationToken stop)
+    private async Task<List<Firm>> FirmsOn(DateOnly day, CancellationToken ct)
     {
         if (firms.TryGetValue(day, out var known))
             return known;
-        var entrusted = (await entries.Of("third-party", null, null, day, stop)).Where(entry => entry.Answers.GetValueOrDefault("service") == Maintenance);
-        var registered = await bodies.ByName(stop);
-        var outlets = (await sources.MonitoredDuties(day, stop)).Values.ToLookup(duties => duties.Outlet.EnterpriseId);
+        var entrusted = (await entries.Of("third-party", null, null, day, ct)).Where(entry => entry.Answers.GetValueOrDefault("service") == Maintenance);
+        var registered = await bodies.ByName(ct);
+        var outlets = (await sources.MonitoredDuties(day, ct)).Values.ToLookup(duties => duties.Outlet.EnterpriseId);
         return firms[day] = [
             .. from entry in entrusted
             let name = entry.Answers["name"]

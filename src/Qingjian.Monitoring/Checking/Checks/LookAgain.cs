@@ -28,12 +28,12 @@ internal sealed class LookAgain(MonitoringDb db, ISources sources, GatherSeries 
         && one.To > other.From;
 
     /// <summary>What its check finds of its factor in its hours, under some version.</summary>
-    public async Task<List<PatternHit>> Hits(CheckFinding finding, PatternRule rule, CancellationToken stop)
+    public async Task<List<PatternHit>> Hits(CheckFinding finding, PatternRule rule, CancellationToken ct)
     {
         var was = finding.AsHit();
         var until = was.To.AddTicks(-1).Date.AddDays(1);
         var from = new[] { was.From.Date, until.AddDays(-MostDays) }.Max();
-        return await DutiesOf(finding, until, stop) is { } duties && await Hits(duties, from, until, rule, [finding.Code], stop) is { } hits
+        return await DutiesOf(finding, until, ct) is { } duties && await Hits(duties, from, until, rule, [finding.Code], ct) is { } hits
             ? hits.FindAll(hit => Meet(hit, was))
             : [];
     }
@@ -45,12 +45,12 @@ internal sealed class LookAgain(MonitoringDb db, ISources sources, GatherSeries 
         DateTime until,
         PatternRule rule,
         IReadOnlyCollection<string> codes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (gathered, hits) = await look.Over(duties, from, until, await CheckHours.StopsOf(db, [duties.Outlet.Id], until, stop), rule, stop);
+        var (gathered, hits) = await look.Over(duties, from, until, await CheckHours.StopsOf(db, [duties.Outlet.Id], until, ct), rule, ct);
         if (LookAcross.Codes.Any(codes.Contains))
-            hits = [.. hits, .. await across.Over(gathered, from, until, rule, stop)];
+            hits = [.. hits, .. await across.Over(gathered, from, until, rule, ct)];
         List<PatternHit> asked = [.. hits.Where(hit => codes.Contains(hit.Code))];
         return asked.Count > 0 || gathered.Factors.Any(factor => factor.Hours.Any(hour => hour.Start >= from && hour.Value is not null)) ? asked : null;
     }
@@ -58,23 +58,23 @@ internal sealed class LookAgain(MonitoringDb db, ISources sources, GatherSeries 
     /// <summary>What its model saw; null for checks that have no picture of their own.</summary>
     /// <param name="finding">The finding.</param>
     /// <param name="readers">Sources as the reader sees them: another enterprise is named only to who may know it.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<Picture?> Picture(CheckFinding finding, ISources readers, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<Picture?> Picture(CheckFinding finding, ISources readers, CancellationToken ct)
     {
         var (hit, now) = (finding.AsHit(), BeijingTime.ClockOf(db.Now));
         var until = new[] { hit.To.Date.AddDays(2), hit.From.Date.AddDays(Pictures.MostDays), now.Date.AddHours(now.Hour) }.Min();
-        if (RuleOf(finding, book) is not { } rule || await DutiesOf(finding, until, stop) is not { } duties)
+        if (RuleOf(finding, book) is not { } rule || await DutiesOf(finding, until, ct) is not { } duties)
             return null;
-        var gathered = gather.Of(duties, hit.From, until, await CheckHours.StopsOf(db, [finding.OutletId], until, stop));
+        var gathered = gather.Of(duties, hit.From, until, await CheckHours.StopsOf(db, [finding.OutletId], until, ct));
         if (finding.Code != Twins.Code)
             return Pictures.Of(hit, gathered.Factors, rule);
-        var twins = await across.TwinsOf(gathered, hit.From, until, rule.Patterns[Twins.Code], stop);
+        var twins = await across.TwinsOf(gathered, hit.From, until, rule.Patterns[Twins.Code], ct);
         if (twins.Find(each => each.Twin.Other.Factor == hit.Factor && each.Twin.Day < hit.To) is not var (twin, _, other))
             return null;
-        var plant = await readers.Outlet(other.Id, stop) is null ? "辖区外的企业" : $"{other.EnterpriseName} {other.Code}";
+        var plant = await readers.Outlet(other.Id, ct) is null ? "辖区外的企业" : $"{other.EnterpriseName} {other.Code}";
         return Pictures.Of(twin, plant, gathered.Factors, hit.To);
     }
 
-    private Task<OutletDuties?> DutiesOf(CheckFinding finding, DateTime until, CancellationToken stop) =>
-        sources.DutiesOf(finding.OutletId, DateOnly.FromDateTime(until.AddTicks(-1)), stop);
+    private Task<OutletDuties?> DutiesOf(CheckFinding finding, DateTime until, CancellationToken ct) =>
+        sources.DutiesOf(finding.OutletId, DateOnly.FromDateTime(until.AddTicks(-1)), ct);
 }

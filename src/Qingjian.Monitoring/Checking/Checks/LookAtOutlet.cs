@@ -15,7 +15,7 @@ internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, Gat
     /// <param name="until">Hour after the last.</param>
     /// <param name="stops">Accepted marks that say stopped.</param>
     /// <param name="rule">The settings in force.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>What was looked at and what was found, faults of several factors at once said once.</returns>
     public async Task<(GatheredOutlet Gathered, IReadOnlyList<PatternHit> Hits)> Over(
         OutletDuties duties,
@@ -23,14 +23,14 @@ internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, Gat
         DateTime until,
         IReadOnlyList<Mark> stops,
         PatternRule rule,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var gathered = gather.Of(duties, from, until, stops);
         if (gathered.Factors.Count == 0)
             return (gathered, []);
-        var (electricity, known) = (await power.Of(duties.Outlet, from, until, stop), await beside.Of(duties, gathered, until, stop));
-        excused ??= await outages.Excused(stop);
+        var (electricity, known) = (await power.Of(duties.Outlet, from, until, ct), await beside.Of(duties, gathered, until, ct));
+        excused ??= await outages.Excused(ct);
         known = known with { Silences = [.. known.Silences.Where(since => !excused.Touches(since))] };
         gathered = gathered with { Factors = [.. gathered.Factors.Select(series => excused.Mark(duties.Outlet.Id, known.Beside(electricity.Beside(series))))] };
         var hits = FindPatterns.In(gathered.Factors, from, rule);

@@ -12,7 +12,7 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
     private const long LargestFile = 20L * 1024 * 1024;
 
     /// <summary>Scores by today's version, as the morning list does, whichever version found the hits.</summary>
-    public async Task Look(SourceOutlet outlet, CancellationToken stop)
+    public async Task Look(SourceOutlet outlet, CancellationToken ct)
     {
         if (book.PatternsOn(db.Today) is not { } rule)
             return;
@@ -20,17 +20,17 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
         var found = await db
             .Findings.AsNoTracking()
             .Where(finding => finding.OutletId == outlet.Id && finding.ToAt > since && finding.GoneAt == null && finding.SetAsideAt == null)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var scored = ScoreMatters.Of(found.Select(finding => finding.AsHit()), BeijingTime.ClockOf(db.Now), rule);
         var grave = scored.Where(matter => matter.IsClue(rule)).Select(matter => matter.Cause.Code).ToList();
         if (grave.Count == 0)
             return;
         // While a clue stands, a further cause goes to the morning list. Only once its own hits no longer count can new evidence end that.
-        var byWithdrawn = await gather.Suspicions(outlet.Id, rule, stop);
+        var byWithdrawn = await gather.Suspicions(outlet.Id, rule, ct);
         if (byWithdrawn[false].Any(told => told.ToldAt > since))
             return;
         var takenBack = byWithdrawn[true].SelectMany(each => each.FindingIds).ToHashSet();
-        var due = (await gather.Of(outlet.Id, stop))
+        var due = (await gather.Of(outlet.Id, ct))
             .Where(matter => grave.Contains(matter.Scored.Cause.Code) && matter.Scored.IsClue(rule) && (rule.Scoring is null || HoldsByItsOwnVersion(matter)))
             .Where(matter =>
                 matter is { Paused: false, Stage: not (MorningStage.Clue or MorningStage.Normal) } && !matter.Findings.TrueForAll(f => takenBack.Contains(f.Id))
@@ -40,16 +40,16 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
         if (
             due is not null
             && (
-                await imported.FilesOf(outlet.Id, BeijingTime.DayOf(due.Findings.Min(f => f.FromAt)), BeijingTime.DayOf(due.Findings.Max(f => f.ToAt)), stop)
+                await imported.FilesOf(outlet.Id, BeijingTime.DayOf(due.Findings.Min(f => f.FromAt)), BeijingTime.DayOf(due.Findings.Max(f => f.ToAt)), ct)
             ).Count == 0
         )
-            await Tell(outlet, due, null, null, stop);
+            await Tell(outlet, due, null, null, ct);
     }
 
     /// <summary>Makes a clue of a matter, whatever it weighs.</summary>
     /// <param name="person">Who decided so; null where the score did.</param>
     /// <param name="advice">What he advises the officers.</param>
-    public async Task Tell(SourceOutlet outlet, GatheredMatter matter, string? person, string? advice, CancellationToken stop)
+    public async Task Tell(SourceOutlet outlet, GatheredMatter matter, string? person, string? advice, CancellationToken ct)
     {
         var (now, score, found, rule) = (db.Now, matter.Scored.Score, matter.Findings, book.PatternsOn(db.Today)!);
         var title = person is null ? $"异常综合得分{score:0.##}，转为线索" : $"{matter.Subject}，核实后转为线索";
@@ -68,7 +68,7 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
                 outlet.Division,
                 null,
                 LargestFile,
-                stop
+                ct
             )
         ).Try(out var kept, out _)
             ? kept.Id
@@ -117,7 +117,7 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
                         file
                     )
                 ),
-            stop
+            ct
         );
         db.ChangeTracker.Clear();
         live.Raise("findings");

@@ -78,9 +78,9 @@ internal static class ReadFinding
 
     public static void Map(RouteGroupBuilder findings) => findings.MapGet("/{id}", Handle).Requires(Duty.ReadClues).WithSummary("异常发现详情");
 
-    private static async Task<Results<Ok<FindingFile>, ProblemHttpResult>> Handle(string id, MonitoringDb db, Rulebook book, CancellationToken stop)
+    private static async Task<Results<Ok<FindingFile>, ProblemHttpResult>> Handle(string id, MonitoringDb db, Rulebook book, CancellationToken ct)
     {
-        if (await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, stop) is not { } f)
+        if (await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } f)
             return Problems.NotFound();
         var used = LookAgain.RuleOf(f, book) ?? book.PatternsOn(BeijingTime.DayOf(f.ToAt.AddTicks(-1)));
         var check = used?.Find(f.Code);
@@ -90,7 +90,7 @@ internal static class ReadFinding
             .Findings.AsNoTracking()
             .Where(other => other.OutletId == f.OutletId && other.ToAt > since && other.FromAt < until)
             .OrderByDescending(other => other.ToAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var rule = book.PatternsOn(BeijingTime.DayOf(f.LookedAt)) ?? used;
         var counted = others.FindAll(other => other.Counts && rule?.CauseOf(other.Code) == rule?.CauseOf(f.Code));
         var matter = rule is null ? null : ScoreMatters.Of(counted.Select(other => other.AsHit()), BeijingTime.ClockOf(until), rule).SingleOrDefault();
@@ -100,7 +100,7 @@ internal static class ReadFinding
             .Suspicions.AsNoTracking()
             .Where(each => each.OutletId == f.OutletId && each.FromAt < f.ToAt && each.ToAt > f.FromAt)
             .OrderByDescending(each => each.ToldAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         return TypedResults.Ok(
             new FindingFile(
                 f.Id,

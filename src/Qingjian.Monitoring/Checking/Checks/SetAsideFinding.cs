@@ -18,23 +18,23 @@ internal static class SetAsideFinding
     public static void Map(RouteGroupBuilder findings)
     {
         findings
-            .MapPost("/{id}/set-aside", (string id, Request request, MonitoringDb db, LiveSignals live, CancellationToken stop) =>
-                Handle(id, request, true, db, live, stop)
+            .MapPost("/{id}/set-aside", (string id, Request request, MonitoringDb db, LiveSignals live, CancellationToken ct) =>
+                Handle(id, request, true, db, live, ct)
             )
             .Requires(Duty.ReviewData)
             .WithSummary("搁置异常发现");
         findings
-            .MapPost("/{id}/take-up", (string id, Request request, MonitoringDb db, LiveSignals live, CancellationToken stop) =>
-                Handle(id, request, false, db, live, stop)
+            .MapPost("/{id}/take-up", (string id, Request request, MonitoringDb db, LiveSignals live, CancellationToken ct) =>
+                Handle(id, request, false, db, live, ct)
             )
             .Requires(Duty.ReviewData)
             .WithSummary("恢复已搁置的异常发现");
         findings
-            .MapPost("/set-aside", (Many request, MonitoringDb db, LiveSignals live, CancellationToken stop) => Each(request, true, db, live, stop))
+            .MapPost("/set-aside", (Many request, MonitoringDb db, LiveSignals live, CancellationToken ct) => Each(request, true, db, live, ct))
             .Requires(Duty.ReviewData)
             .WithSummary("搁置多项异常发现");
         findings
-            .MapPost("/take-up", (Many request, MonitoringDb db, LiveSignals live, CancellationToken stop) => Each(request, false, db, live, stop))
+            .MapPost("/take-up", (Many request, MonitoringDb db, LiveSignals live, CancellationToken ct) => Each(request, false, db, live, ct))
             .Requires(Duty.ReviewData)
             .WithSummary("恢复多项已搁置的异常发现");
     }
@@ -44,14 +44,14 @@ internal static class SetAsideFinding
         bool aside,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     ) => DecideEach.Of(request.Ids, async id =>
         {
-            if (await db.Findings.FirstOrDefaultAsync(finding => finding.Id == id, stop) is not { } finding)
+            if (await db.Findings.FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } finding)
                 return DecideEach.Missing;
             if (Fault(finding, request.Reason, aside) is { } why)
                 return why;
-            await Keep(finding, request.Reason.Trim(), aside, db, live, stop);
+            await Keep(finding, request.Reason.Trim(), aside, db, live, ct);
             return null;
         });
 
@@ -61,19 +61,19 @@ internal static class SetAsideFinding
         bool aside,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Findings.FirstOrDefaultAsync(finding => finding.Id == id, stop) is not { } finding)
+        if (await db.Findings.FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } finding)
             return Problems.NotFound();
         if (Fault(finding, request.Reason, aside) is { } why)
             return why.ToProblem();
         db.Expect(finding, request.Version);
-        await Keep(finding, request.Reason.Trim(), aside, db, live, stop);
+        await Keep(finding, request.Reason.Trim(), aside, db, live, ct);
         return TypedResults.Ok(new Changed(finding.Id, finding.Version, finding.SetAsideAt));
     }
 
-    private static async Task Keep(CheckFinding finding, string reason, bool aside, MonitoringDb db, LiveSignals live, CancellationToken stop)
+    private static async Task Keep(CheckFinding finding, string reason, bool aside, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
         var before = finding.SetAsideReason;
         (finding.SetAsideAt, finding.SetAsideBy, finding.SetAsideReason) = aside
@@ -104,7 +104,7 @@ internal static class SetAsideFinding
                     at = db.Now,
                 }
             ),
-            stop
+            ct
         );
         live.Raise("findings");
     }

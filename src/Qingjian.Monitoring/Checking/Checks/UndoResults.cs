@@ -12,13 +12,13 @@ internal sealed class UndoResults(MonitoringDb db) : UndoRule
 
     public override string PathOf(ImportedRecord record) => "/manual-results";
 
-    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var (outlets, since) = (records.Select(each => each.As<ManualResult>().OutletId).Distinct().ToList(), records[0].At);
         var findings = await db.Set<CheckFinding>()
             .AsNoTracking()
             .Where(each => each.Code == Compared && outlets.Contains(each.OutletId) && each.LookedAt >= since && each.GoneAt == null && each.SetAsideAt == null)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var (record, result) in records.Select(each => (each, each.As<ManualResult>())))
             if (
                 findings.Find(each =>

@@ -9,17 +9,17 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 /// <summary>Weighs the hits of past days twice, by the rule in force and by a draft. Models whose own thresholds differ run twice, over every outlet.</summary>
 internal sealed class CompareClues(ModelHits hits, LookTwice twice, ISources sources, TrialProgress progress) : IClueTrial
 {
-    public async Task<(int Count, List<DraftDifference> Differing)> Of(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken stop)
+    public async Task<(int Count, List<DraftDifference> Differing)> Of(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken ct)
     {
-        List<DraftDifference?> compared = [.. await Clues(trial, present, drafted, stop), .. await Hits(trial, present, drafted, stop)];
+        List<DraftDifference?> compared = [.. await Clues(trial, present, drafted, ct), .. await Hits(trial, present, drafted, ct)];
         return (compared.Count, [.. compared.OfType<DraftDifference>()]);
     }
 
     // Null for each that both sides raise.
-    private async Task<List<DraftDifference?>> Clues(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken stop)
+    private async Task<List<DraftDifference?>> Clues(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken ct)
     {
         var compared = new List<DraftDifference?>();
-        foreach (var (outlet, replay) in await hits.WholePast(trial.Division, trial.From, trial.To, present, stop))
+        foreach (var (outlet, replay) in await hits.WholePast(trial.Division, trial.From, trial.To, present, ct))
         {
             var (was, would) = (Raised(replay, present), Raised(replay, drafted));
             foreach (var at in was.Keys.Union(would.Keys))
@@ -33,16 +33,16 @@ internal sealed class CompareClues(ModelHits hits, LookTwice twice, ISources sou
         return compared;
     }
 
-    private async Task<List<DraftDifference?>> Hits(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken stop)
+    private async Task<List<DraftDifference?>> Hits(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken ct)
     {
         var codes = OwnThresholds.Changed(present, drafted).Select(change => change.Check.Code).ToHashSet();
         var (first, last) = twice.Days(trial.From, trial.To, LookAgain.MostDays);
         var (compared, days) = (new List<DraftDifference?>(), trial.To.DayNumber - trial.From.DayNumber + 1);
-        var outlets = codes.Count == 0 || first > last ? [] : await LookTwice.Outlets(sources, trial.Division, last, stop);
+        var outlets = codes.Count == 0 || first > last ? [] : await LookTwice.Outlets(sources, trial.Division, last, ct);
         foreach (var (at, duties) in outlets.Index())
         {
-            await progress.Set(trial.Id, days * at / outlets.Count, stop);
-            foreach (var (hit, fate) in await twice.Over(duties, first, last, present, drafted, codes, stop) ?? [])
+            await progress.Set(trial.Id, days * at / outlets.Count, ct);
+            foreach (var (hit, fate) in await twice.Over(duties, first, last, present, drafted, codes, ct) ?? [])
             {
                 var (found, missed) = ((IClueTrial.Hit, $"{GatherSeries.NameOf(hit.Factor)}：{hit.Say}。"), ("不命中", "没有达到模型的阈值。"));
                 var (newly, model) = (fate is ClueFate.Added, present.Patterns[hit.Code].Name);

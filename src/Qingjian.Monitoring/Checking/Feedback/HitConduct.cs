@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 /// <summary>Tells those who read clues at whom the patterns of anomaly hit. All hits of one check at one enterprise have the same path: their list.</summary>
 internal sealed class HitConduct(MonitoringDb db) : IConduct
 {
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         if (kind != "model-hit" || !db.Caller.May(Duty.ReadClues))
             return [];
@@ -22,7 +22,7 @@ internal sealed class HitConduct(MonitoringDb db) : IConduct
                 f.Name,
                 f.FromAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. from hit in found

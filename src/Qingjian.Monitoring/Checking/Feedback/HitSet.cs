@@ -21,7 +21,7 @@ internal sealed class HitSet(MonitoringDb db) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop) =>
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct) =>
         db
             .Findings.Where(finding => finding.GoneAt == null || finding.SetAsideAt != null)
             .In(slice.Division)
@@ -52,6 +52,6 @@ internal sealed class HitSet(MonitoringDb db) : IStoredDataset
                 {
                     EnterpriseId = finding.EnterpriseId,
                 },
-                stop
+                ct
             );
 }

@@ -14,9 +14,9 @@ internal sealed class LookTwice(LookAgain again, TimeProvider clock)
     public static bool DayByDay(string code) => Daily.Contains(code);
 
     /// <summary>The monitored outlets of an area, always in the same order.</summary>
-    public static async Task<List<OutletDuties>> Outlets(ISources sources, string division, DateOnly day, CancellationToken stop) =>
+    public static async Task<List<OutletDuties>> Outlets(ISources sources, string division, DateOnly day, CancellationToken ct) =>
         [
-            .. (await sources.MonitoredDuties(day, stop))
+            .. (await sources.MonitoredDuties(day, ct))
                 .Values.Where(duties => duties.Outlet.Division.StartsWith(DivisionScope.Prefix(division), StringComparison.Ordinal))
                 .OrderBy(duties => duties.Outlet.Id, StringComparer.Ordinal),
         ];
@@ -37,7 +37,7 @@ internal sealed class LookTwice(LookAgain again, TimeProvider clock)
         PatternRule present,
         PatternRule tuned,
         IReadOnlyCollection<string> codes,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (from, until) = (first.ToDateTime(TimeOnly.MinValue), last.AddDays(1).ToDateTime(TimeOnly.MinValue));
@@ -54,7 +54,7 @@ internal sealed class LookTwice(LookAgain again, TimeProvider clock)
             List<PatternHit>? hits = null;
             var days = codes.Any(DayByDay) ? 1 : (until - from).Days;
             for (var day = from; day < until; day = day.AddDays(days))
-                if (await again.Hits(duties, day, day.AddDays(days), rule, codes, stop) is { } seen)
+                if (await again.Hits(duties, day, day.AddDays(days), rule, codes, ct) is { } seen)
                     hits = [.. hits ?? [], .. seen.Where(hit => hit.To > from && hits?.Exists(earlier => LookAgain.Meet(earlier, hit)) != true)];
             return hits;
         }

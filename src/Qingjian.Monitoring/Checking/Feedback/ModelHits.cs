@@ -15,23 +15,23 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
 
     private static readonly Expression<Func<CheckFinding, ModelHit>> Counted = f => new(f.Id, f.Code, f.Name, f.EnterpriseId!, f.ToAt, f.Score, f.Weight);
 
-    public async Task<ToldHit?> Find(string id, CancellationToken stop) =>
-        await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, stop) is { } f
+    public async Task<ToldHit?> Find(string id, CancellationToken ct) =>
+        await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, ct) is { } f
             ? new(new(f.Id, f.Code, f.Name, f.EnterpriseId!, f.ToAt, f.Score, f.Weight), f.OutletId, f.Division, f.FactorName, f.FromAt, f.Say, f.Counts)
             : null;
 
     public Task<IReadOnlyList<UnvisitedMatter>> Unvisited(
         DateTimeOffset since,
         Func<string, DateTimeOffset?> lastVisit,
-        CancellationToken stop,
+        CancellationToken ct,
         string? enterpriseId = null
-    ) => unvisited.Of(since, lastVisit, enterpriseId, stop);
+    ) => unvisited.Of(since, lastVisit, enterpriseId, ct);
 
-    public async Task<IReadOnlyDictionary<string, ModelHit>> Hits(IEnumerable<string> ids, CancellationToken stop)
+    public async Task<IReadOnlyDictionary<string, ModelHit>> Hits(IEnumerable<string> ids, CancellationToken ct)
     {
         var found = new List<ModelHit>();
         foreach (var some in ids.Distinct().Chunk(AtOnce))
-            found.AddRange(await db.Findings.Where(finding => EF.Parameter(some).Contains(finding.Id)).Select(Counted).ToListAsync(stop));
+            found.AddRange(await db.Findings.Where(finding => EF.Parameter(some).Contains(finding.Id)).Select(Counted).ToListAsync(ct));
         return found.ToDictionary(hit => hit.Id);
     }
 
@@ -39,22 +39,22 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
         IReadOnlyCollection<string> outletIds,
         DateTimeOffset first,
         DateTimeOffset last,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         await db
             .Suspicions.Where(each => EF.Parameter(outletIds).Contains(each.OutletId) && each.ToAt >= first && each.ToAt <= last)
             .Select(each => new ToldSuspicion(each.OutletId, each.FromAt, each.ToAt, each.ToldAt, each.FindingIds, each.ToldBy != null))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
-    public async Task<Outcome<IReadOnlyList<OutletPast>>> Past(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken stop)
+    public async Task<Outcome<IReadOnlyList<OutletPast>>> Past(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct)
     {
-        if (await Around(division, from, to, rule).CountAsync(stop) > IDataset.Most)
+        if (await Around(division, from, to, rule).CountAsync(ct) > IDataset.Most)
             return Refusal.Of("dataset-too-many", $"这个范围内的异常发现超过 {IDataset.Most / 10_000} 万条，请缩短时间或者选一个地区。");
-        return await WholePast(division, from, to, rule, stop);
+        return await WholePast(division, from, to, rule, ct);
     }
 
     /// <summary>The same however many they are, for work that nobody waits for.</summary>
-    public async Task<List<OutletPast>> WholePast(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken stop)
+    public async Task<List<OutletPast>> WholePast(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct)
     {
         var (since, until) = (BeijingTime.StartOf(from), BeijingTime.StartOf(to.AddDays(1)));
         var (before, after) = (since.AddDays(-rule.ClueAgainDays), until.AddDays(rule.ClueAgainDays));
@@ -71,13 +71,13 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
                     Doubt = f.Doubt,
                 },
             })
-            .ToListAsync(stop);
-        var clues = await db.Suspicions.AsNoTracking().In(division).Where(each => each.ToldAt > before && each.ToldAt < after).ToListAsync(stop);
+            .ToListAsync(ct);
+        var clues = await db.Suspicions.AsNoTracking().In(division).Where(each => each.ToldAt > before && each.ToldAt < after).ToListAsync(ct);
         var told = clues.Where(each => each.ToldBy is null).ToLookup(each => each.OutletId, each => each.ToldAt);
         var made = clues.Where(each => each.ToldBy is not null).ToLookup(each => each.OutletId, each => each.ToldAt);
-        var spells = await db.Spells(null, before, stop);
+        var spells = await db.Spells(null, before, ct);
         var ofOutlets = hits.ToLookup(each => each.OutletId, each => Decided(each.OutletId, each.Hit));
-        var outlets = await sources.Outlets([.. ofOutlets.Select(same => same.Key)], stop);
+        var outlets = await sources.Outlets([.. ofOutlets.Select(same => same.Key)], ct);
         return [.. outlets.Values.Select(outlet => new OutletPast(outlet, new(ofOutlets[outlet.Id], told[outlet.Id], since, until, rule.ScoreDays)))];
 
         // No setting undoes what a person decided: a hit stops counting when he makes a clue of its outlet or accepts it as usual.

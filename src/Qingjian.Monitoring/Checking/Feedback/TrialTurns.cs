@@ -10,7 +10,7 @@ internal sealed class TrialTurns : IDisposable
     private readonly ConcurrencyLimiter turns = new(new() { PermitLimit = 1, QueueLimit = MostWaiting });
 
     /// <summary>Waits for the turn; it is not acquired where too many wait already.</summary>
-    public ValueTask<RateLimitLease> Take(CancellationToken stop) => turns.AcquireAsync(1, stop);
+    public ValueTask<RateLimitLease> Take(CancellationToken ct) => turns.AcquireAsync(1, ct);
 
     public void Dispose() => turns.Dispose();
 }

@@ -24,36 +24,36 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
         DateOnly from,
         DateOnly to,
         IReadOnlySet<string> answered,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var present = book.PatternVersions[^1];
         if (!OwnThresholds.Set(present, thresholds).Try(out var tuned, out var why))
             return why;
-        using var turn = await turns.Take(stop);
+        using var turn = await turns.Take(ct);
         if (!turn.IsAcquired)
             return Refusal.Of("tuning-busy", "已有几项试算在进行或者排队，请过一分钟再试。");
         await using var house = scopes.AsHouse();
         var (again, twice) = (house.ServiceProvider.GetRequiredService<LookAgain>(), house.ServiceProvider.GetRequiredService<LookTwice>());
 
-        var (count, findings) = await Findings(code, division, from, to, answered, stop);
-        var (outlets, past) = (await sources.Outlets([.. findings.Select(finding => finding.OutletId).Distinct()], stop), new List<TriedHit>());
+        var (count, findings) = await Findings(code, division, from, to, answered, ct);
+        var (outlets, past) = (await sources.Outlets([.. findings.Select(finding => finding.OutletId).Distinct()], ct), new List<TriedHit>());
         foreach (var finding in findings.Where(finding => outlets.ContainsKey(finding.OutletId)))
         {
             // What the thresholds in force no longer find either is not lost by these.
-            var fate = (await again.Hits(finding, tuned, stop)).Count > 0 ? ClueFate.Kept : ClueFate.Lost;
-            if (fate is ClueFate.Kept || (await again.Hits(finding, present, stop)).Count > 0)
+            var fate = (await again.Hits(finding, tuned, ct)).Count > 0 ? ClueFate.Kept : ClueFate.Lost;
+            if (fate is ClueFate.Kept || (await again.Hits(finding, present, ct)).Count > 0)
                 past.Add(new(outlets[finding.OutletId], finding.Factor, finding.FactorName, finding.FromAt, finding.Say, fate, finding.Id));
         }
 
         var (first, last) = twice.Days(from, to, SampleDays);
-        var all = await LookTwice.Outlets(sources, division, last, stop);
+        var all = await LookTwice.Outlets(sources, division, last, ct);
         var size = first > last ? 0 : Math.Min(LookTwice.DayByDay(code) ? MostOutletsDayByDay : MostOutlets, all.Count);
         var (sampled, looked) = (new List<TriedHit>(), 0);
         for (var at = 0; at < size; at++)
         {
             var duties = all[at * all.Count / size];
-            if (await twice.Over(duties, first, last, present, tuned, [code], stop) is not { } hits)
+            if (await twice.Over(duties, first, last, present, tuned, [code], ct) is not { } hits)
                 continue;
             looked++;
             foreach (var (hit, fate) in hits)
@@ -68,7 +68,7 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
         DateOnly from,
         DateOnly to,
         IReadOnlySet<string> answered,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var ids = await db
@@ -77,11 +77,11 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
             .Between(new ListQuery(From: from, To: to), finding => finding.FoundAt)
             .OrderByDescending(finding => finding.FoundAt)
             .Select(finding => finding.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var chosen = new List<CheckFinding>();
         foreach (var some in ids.OrderByDescending(answered.Contains).Chunk(MostFindings).TakeWhile(_ => chosen.Count < MostFindings))
         {
-            var read = await db.Findings.AsNoTracking().Where(finding => EF.Parameter(some).Contains(finding.Id)).ToListAsync(stop);
+            var read = await db.Findings.AsNoTracking().Where(finding => EF.Parameter(some).Contains(finding.Id)).ToListAsync(ct);
             chosen.AddRange(read.Where(finding => LookAgain.CanReplay(finding, book)).OrderBy(finding => Array.IndexOf(some, finding.Id)));
         }
         return (ids.Count, [.. chosen.Take(MostFindings)]);

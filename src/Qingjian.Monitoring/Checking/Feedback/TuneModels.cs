@@ -29,7 +29,7 @@ internal static class TuneModels
         MonitoringDb db,
         LawInForce law,
         Desk<RuleDraft> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -38,7 +38,7 @@ internal static class TuneModels
         // Each version gives the whole rule anew, so one that came between two others, or beside a second draft, would be undone unseen.
         if (new[] { today, newest.Rule.InForceFrom }.Max() is var last && request.InForceFrom <= last)
             return Refusal.OfField("in-force-from", "inForceFrom", $"施行日期要晚于{last:yyyy-MM-dd}，请改正。").ToProblem();
-        if (await db.Set<RuleDraft>().AnyAsync(draft => draft.Kind == IClueTrial.Kind && draft.State == DraftState.Draft, stop))
+        if (await db.Set<RuleDraft>().AnyAsync(draft => draft.Kind == IClueTrial.Kind && draft.State == DraftState.Draft, ct))
             return Refusal.Of("tuning-open", "已经有一份调整模型的草案。请法制人员在“规则草案”中施行或者撤回后，再起草下一份。").ToProblem();
         if (
             !Budgeted(newest, request).Try(out var budgeted, out var why)
@@ -53,7 +53,7 @@ internal static class TuneModels
         var text = Written(law.TextOf(shipped.Rule), shipped, tuned, request.InForceFrom, changes);
         if (!ProposeDraft.Read(text, today, law, IClueTrial.Kind).Try(out var head, out why))
             return why.ToProblem();
-        return TypedResults.Ok(await ProposeDraft.Keep(head, text, $"{changes}。{request.Reason.Trim()}", db, desk, stop));
+        return TypedResults.Ok(await ProposeDraft.Keep(head, text, $"{changes}。{request.Reason.Trim()}", db, desk, ct));
     }
 
     private static Outcome<PatternRule> Budgeted(PatternRule rule, Request request)

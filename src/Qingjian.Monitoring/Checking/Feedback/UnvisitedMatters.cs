@@ -12,19 +12,19 @@ internal sealed class UnvisitedMatters(MonitoringDb db, Rulebook book, GatherMor
         DateTimeOffset since,
         Func<string, DateTimeOffset?> lastVisit,
         string? enterpriseId,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (book.PatternsOn(db.Today) is not { } rule)
             return [];
         var counting = db.Findings.AsNoTracking().Where(f => f.ToAt > since && f.GoneAt == null && f.SetAsideAt == null);
-        var findings = await counting.Being(f => f.EnterpriseId, enterpriseId).ToListAsync(stop);
+        var findings = await counting.Being(f => f.EnterpriseId, enterpriseId).ToListAsync(ct);
         if (findings.Count == 0)
             return [];
-        var (spells, worse) = (await db.Spells(null, since, stop), new HashSet<string>());
+        var (spells, worse) = (await db.Spells(null, since, ct), new HashSet<string>());
         List<string?> outlets = enterpriseId is null ? [null] : [.. findings.Select(f => f.OutletId).Distinct()];
         foreach (var outlet in spells.Count == 0 ? [] : outlets)
-            worse.UnionWith((await gather.Of(outlet, stop)).Where(m => m.Normal?.Worse is not null).Select(m => m.Key));
+            worse.UnionWith((await gather.Of(outlet, ct)).Where(m => m.Normal?.Worse is not null).Select(m => m.Key));
         return
         [
             .. from finding in findings

@@ -82,10 +82,10 @@ internal static class ListInterventions
         Filter filter,
         GatherInterventions gather,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         [
-            .. (await gather.Of(PeriodOf(query, clock), stop))
+            .. (await gather.Of(PeriodOf(query, clock), ct))
                 .AsQueryable()
                 .Being(row => row.Kind, filter.Kind)
                 .Being(row => row.EnterpriseId, filter.EnterpriseId)
@@ -120,12 +120,12 @@ internal static class ListInterventions
 /// <summary>All traces of a period that the caller may see.</summary>
 internal sealed class GatherInterventions(ReadReviews reviews, ReadMarkTraces marks, ReadRevisions revisions, ReadLedgerTraces ledgers, ReadActs acts)
 {
-    public async Task<IReadOnlyList<Intervention>> Of(InterventionPeriod period, CancellationToken stop) =>
+    public async Task<IReadOnlyList<Intervention>> Of(InterventionPeriod period, CancellationToken ct) =>
         [
-            .. await reviews.Of(period, stop),
-            .. await marks.Of(period, stop),
-            .. await revisions.Of(period, stop),
-            .. await ledgers.Of(period, stop),
-            .. await acts.Of(period, stop),
+            .. await reviews.Of(period, ct),
+            .. await marks.Of(period, ct),
+            .. await revisions.Of(period, ct),
+            .. await ledgers.Of(period, ct),
+            .. await acts.Of(period, ct),
         ];
 }

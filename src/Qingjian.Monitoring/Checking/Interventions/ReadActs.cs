@@ -12,7 +12,7 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
     /// <summary>What an act is about, as far as the caller may see it.</summary>
     private sealed record About(string? EnterpriseId, string? EnterpriseName, string Division, string? OutletId, string? OutletName, string? Path);
 
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken stop)
+    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
     {
         var (from, until, kinds) = (period.From, period.Until, ActTrace.Known.Keys.ToList());
         var rows = await db.Set<AuditRow>()
@@ -21,13 +21,13 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
             .OrderByDescending(row => row.At)
             .ThenByDescending(row => row.Position)
             .Take(Most)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var monitors = stations.All.ToDictionary(station => station.MonitorId);
         List<string> Ids(string type) => [.. rows.Where(row => row.ObjectType == type).Select(row => row.ObjectId).Distinct()];
-        var outlets = await sources.Outlets(Ids("outlet"), stop);
+        var outlets = await sources.Outlets(Ids("outlet"), ct);
         var (findingIds, orderIds) = (Ids("finding"), Ids("order"));
-        var findings = await db.Findings.AsNoTracking().Where(finding => findingIds.Contains(finding.Id)).ToDictionaryAsync(finding => finding.Id, stop);
-        var orders = await db.Orders.AsNoTracking().Where(order => orderIds.Contains(order.Id)).ToDictionaryAsync(order => order.Id, stop);
+        var findings = await db.Findings.AsNoTracking().Where(finding => findingIds.Contains(finding.Id)).ToDictionaryAsync(finding => finding.Id, ct);
+        var orders = await db.Orders.AsNoTracking().Where(order => orderIds.Contains(order.Id)).ToDictionaryAsync(order => order.Id, ct);
 
         About? Find(AuditRow row) =>
             row.ObjectType switch

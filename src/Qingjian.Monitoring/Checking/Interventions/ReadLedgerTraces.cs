@@ -5,18 +5,18 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// <summary>Corrections of ledgers: who put which figures in place of which, and why. A first entry takes nothing away and is no hand on data.</summary>
 internal sealed class ReadLedgerTraces(MonitoringDb db)
 {
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken stop)
+    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
     {
         var (from, until) = (period.From, period.Until);
         var rows = await db.Set<LedgerDay>()
             .AsNoTracking()
             .Where(row => row.Replaces != null && row.MadeAt >= from && row.MadeAt < until)
             .OrderBy(row => row.MadeAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (rows.Count == 0)
             return [];
         var earlier = rows.Select(row => row.Replaces).ToList();
-        var before = await db.Set<LedgerDay>().AsNoTracking().Where(row => earlier.Contains(row.Id)).ToDictionaryAsync(row => row.Id, stop);
+        var before = await db.Set<LedgerDay>().AsNoTracking().Where(row => earlier.Contains(row.Id)).ToDictionaryAsync(row => row.Id, ct);
         var outlets = rows.Select(row => row.OutletId).Distinct().ToList();
         var findings = (
             await db
@@ -29,7 +29,7 @@ internal sealed class ReadLedgerTraces(MonitoringDb db)
                     finding.FoundAt,
                     finding.GoneAt,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(finding => (finding.OutletId, BeijingTime.DayOf(finding.FromAt)));
         return
         [

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// <summary>The history of marks: who said what of a stretch, who accepted it or did not.</summary>
 internal sealed class ReadMarkTraces(MonitoringDb db)
 {
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken stop)
+    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
     {
         var (from, until) = (period.From, period.Until);
         // What the house itself notes about a mark (a doubt as data came) is no hand of anybody.
@@ -14,14 +14,14 @@ internal sealed class ReadMarkTraces(MonitoringDb db)
             .Steps.AsNoTracking()
             .Where(step => step.ObjectType == "mark" && step.At >= from && step.At < until && step.PersonId != "system")
             .OrderBy(step => step.Position)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var ids = steps.Select(step => step.ObjectId).Distinct().ToList();
-        var marks = await db.Marks.AsNoTracking().Where(mark => ids.Contains(mark.Id)).ToDictionaryAsync(mark => mark.Id, stop);
+        var marks = await db.Marks.AsNoTracking().Where(mark => ids.Contains(mark.Id)).ToDictionaryAsync(mark => mark.Id, ct);
         // A mark of an answer takes effect with the answer, which the history of the order tells.
         var answered = await db
             .Marks.AsNoTracking()
             .Where(mark => mark.OrderId != "" && mark.AcceptedBy != "" && mark.AcceptedAt >= from && mark.AcceptedAt < until && !ids.Contains(mark.Id))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. steps.Where(step => marks.ContainsKey(step.ObjectId)).Select(step => Of(step, marks[step.ObjectId])), .. answered.Select(WithAnswer)];
     }
 

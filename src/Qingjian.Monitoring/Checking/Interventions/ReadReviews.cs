@@ -9,17 +9,17 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// <summary>Decisions of a review: what the hour was judged before, and what the person said.</summary>
 internal sealed class ReadReviews(MonitoringDb db, ISources sources)
 {
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken stop)
+    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
     {
         var (from, until) = (period.From, period.Until);
         var reviews = await db
             .Reviews.AsNoTracking()
             .Where(review => review.At >= from && review.At < until)
             .OrderBy(review => review.Position)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (reviews.Count == 0)
             return [];
-        var outlets = await sources.Outlets([.. reviews.Select(review => review.OutletId).Distinct()], stop);
+        var outlets = await sources.Outlets([.. reviews.Select(review => review.OutletId).Distinct()], ct);
         var (first, last) = (reviews.Min(review => review.StartAt), reviews.Max(review => review.StartAt));
         var ids = reviews.Select(review => review.OutletId).Distinct().ToList();
         var verdicts = (
@@ -35,7 +35,7 @@ internal sealed class ReadReviews(MonitoringDb db, ISources sources)
                     v.Outcome,
                     v.Reason,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(v => (v.OutletId, v.Factor, v.StartAt));
         var earlier = new Dictionary<(string, string, DateTimeOffset), HourReview>();
         var found = new List<Intervention>();

@@ -14,7 +14,7 @@ internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, Visible
     private const int OldestDays = 62;
     private const int FactorsSaid = 4;
 
-    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken stop)
+    public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
     {
         var old = readings.RevisedIn(PeriodKind.Hour, period.From.AddDays(-OldestDays), period.Until);
         if (old.Count == 0)
@@ -36,7 +36,7 @@ internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, Visible
                     v.Factor,
                     v.StartAt,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).Select(v => (v.OutletId, v.Factor, v.StartAt)).ToHashSet();
         var found = new List<Intervention>();
         foreach (var hour in old.GroupBy(reading => (reading.Mn, reading.Time)))

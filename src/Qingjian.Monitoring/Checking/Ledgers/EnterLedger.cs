@@ -48,10 +48,10 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
 
     public static void Map(RouteGroupBuilder ledgers)
     {
-        static async Task<Results<Ok<Entered>, ProblemHttpResult>> Enter(Request request, EnterLedger act, CancellationToken stop) =>
-            (await act.Enter(request, stop)).Try(out var entered, out var why) ? TypedResults.Ok(entered) : why.ToProblem();
-        static async Task<Results<Ok<Entered>, ProblemHttpResult>> Correct(string id, Correction request, EnterLedger act, CancellationToken stop) =>
-            await act.Correct(id, request, stop) is not { } outcome ? Problems.NotFound()
+        static async Task<Results<Ok<Entered>, ProblemHttpResult>> Enter(Request request, EnterLedger act, CancellationToken ct) =>
+            (await act.Enter(request, ct)).Try(out var entered, out var why) ? TypedResults.Ok(entered) : why.ToProblem();
+        static async Task<Results<Ok<Entered>, ProblemHttpResult>> Correct(string id, Correction request, EnterLedger act, CancellationToken ct) =>
+            await act.Correct(id, request, ct) is not { } outcome ? Problems.NotFound()
             : outcome.Try(out var entered, out var why) ? TypedResults.Ok(entered)
             : why.ToProblem();
         ledgers.MapPost("/", Enter).Requires(Duty.MarkData).WithSummary("填报生产台账");
@@ -59,26 +59,26 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
     }
 
     /// <summary>The first row of an outlet and day.</summary>
-    public async Task<Outcome<Entered>> Enter(Request request, CancellationToken stop)
+    public async Task<Outcome<Entered>> Enter(Request request, CancellationToken ct)
     {
-        if (await sources.DutiesOf(request.OutletId, request.Day, stop) is not { } duties)
+        if (await sources.DutiesOf(request.OutletId, request.Day, ct) is not { } duties)
             return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口，请从列表中选择。");
         if (LedgerForm.Fault(duties, request.Figures, request.Note, db.Today) is { } fault)
             return fault;
-        if (await db.Set<LedgerDay>().AnyAsync(row => row.OutletId == request.OutletId && row.Day == request.Day && row.SupersededAt == null, stop))
+        if (await db.Set<LedgerDay>().AnyAsync(row => row.OutletId == request.OutletId && row.Day == request.Day && row.SupersededAt == null, ct))
             return Refusal.OfField("ledger-twice", "day", $"{request.Day:yyyy-MM-dd}的台账已经填报；数值有误的，请在该行点“更正”。");
         var (row, act) = New(duties, request.Figures, request.Note);
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
         live.Raise("ledgers");
         return new Entered(row.Id, row.Version, $"已填报{row.Day:M月d日}的台账，与监测数据的衡算结果稍后在“物料衡算”中查看。");
     }
 
     /// <summary>A row in place of another; null where there is none to correct.</summary>
-    public async Task<Outcome<Entered>?> Correct(string id, Correction request, CancellationToken stop)
+    public async Task<Outcome<Entered>?> Correct(string id, Correction request, CancellationToken ct)
     {
         if (
-            await db.Set<LedgerDay>().FirstOrDefaultAsync(row => row.Id == id, stop) is not { } before
-            || await sources.DutiesOf(before.OutletId, before.Day, stop) is not { } duties
+            await db.Set<LedgerDay>().FirstOrDefaultAsync(row => row.Id == id, ct) is not { } before
+            || await sources.DutiesOf(before.OutletId, before.Day, ct) is not { } duties
         )
             return null;
         if (before.SupersededAt is not null)
@@ -91,7 +91,7 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             return Refusal.Of("ledger-same", "各项数值与原来相同，没有更正。");
         db.Expect(before, request.Version);
         var (row, act) = Replacing(before, duties, request.Figures, request.Note ?? before.Note, request.Reason);
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
         live.Raise("ledgers");
         return new Entered(row.Id, row.Version, "已更正，原数值留存；该日的物料衡算随后重新进行。");
     }

@@ -18,28 +18,28 @@ internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReading
     public PatternRule? RuleOn(DateOnly day) => book.PatternsOn(day) is { } rule && rule.Find(RunBalances.Code) is not null ? rule : null;
 
     /// <summary>Outlets that have neither a ledger of the day nor an inlet are left out: there is nothing to balance.</summary>
-    public async Task<List<Weighed>> Of(DateOnly day, IReadOnlyCollection<string> ids, CancellationToken stop)
+    public async Task<List<Weighed>> Of(DateOnly day, IReadOnlyCollection<string> ids, CancellationToken ct)
     {
         if (RuleOn(day) is not { } rule)
             return [];
         var ledgers = await db.Set<LedgerDay>()
             .AsNoTracking()
             .Where(row => row.Day == day && row.SupersededAt == null && ids.Contains(row.OutletId))
-            .ToDictionaryAsync(row => row.OutletId, stop);
+            .ToDictionaryAsync(row => row.OutletId, ct);
         var inlets = (
-            await db.Set<Inlet>().AsNoTracking().Where(each => each.SupersededAt == null && each.FromOn <= day && ids.Contains(each.OutletId)).ToListAsync(stop)
+            await db.Set<Inlet>().AsNoTracking().Where(each => each.SupersededAt == null && each.FromOn <= day && ids.Contains(each.OutletId)).ToListAsync(ct)
         )
             .GroupBy(each => each.OutletId)
             .ToDictionary(same => same.Key, same => same.MaxBy(each => each.FromOn)!.Mn);
         var wanted = ids.Where(id => ledgers.ContainsKey(id) || inlets.GetValueOrDefault(id) is not null).Order(StringComparer.Ordinal).ToList();
         if (wanted.Count == 0)
             return [];
-        var outlets = await sources.Outlets(wanted, stop);
+        var outlets = await sources.Outlets(wanted, ct);
         var amounts = (
             await db
                 .DayAmounts.AsNoTracking()
                 .Where(row => row.Day == day && row.SupersededAt == null && wanted.Contains(row.OutletId) && Factors.Contains(row.Factor))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(row => row.OutletId);
         var found = new List<Weighed>();
         foreach (var outlet in wanted.Where(outlets.ContainsKey).Select(id => outlets[id]))
@@ -59,11 +59,11 @@ internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReading
     }
 
     /// <summary>What the balances of one outlet find over some days; keeps nothing.</summary>
-    public async Task<IReadOnlyList<PatternHit>> Hits(string outletId, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<IReadOnlyList<PatternHit>> Hits(string outletId, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var hits = new List<PatternHit>();
         for (var day = from; day <= to; day = day.AddDays(1))
-            foreach (var weighed in await Of(day, [outletId], stop))
+            foreach (var weighed in await Of(day, [outletId], ct))
                 hits.AddRange(weighed.Hits);
         return hits;
     }

@@ -35,7 +35,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
     public int Order => 70;
     public ModuleDb Db => db;
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(Owners.EnterpriseTitle, "本企业的可以不填。", Width: 32) { Also = [.. Owners.EnterpriseAlso, "企业"] },
             new(Owners.OutletTitle, "已登记的排放口，编号或者名称。", Required: true, Example: "DA001", Width: 16) { Also = Owners.OutletAlso },
@@ -49,11 +49,11 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
             new(Note, "其他说明。", Width: 24),
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var (owners, today) = (await sources.Owners(stop), db.Today);
+        var (owners, today) = (await sources.Owners(ct), db.Today);
         var duties = new Dictionary<string, OutletDuties?>();
-        var known = (await db.Set<LedgerDay>().AsNoTracking().Where(row => row.SupersededAt == null).ToListAsync(stop)).ToDictionary(row =>
+        var known = (await db.Set<LedgerDay>().AsNoTracking().Where(row => row.SupersededAt == null).ToListAsync(ct)).ToDictionary(row =>
             (row.OutletId, row.Day)
         );
         var seen = new Dictionary<(string, DateOnly), string>();
@@ -75,7 +75,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
             if (outlet is null || cells.Day(Date) is not { } day)
                 return cells.Close(Titles, () => Task.FromResult<Act?>(null));
             if (!duties.TryGetValue(outlet.Id, out var held))
-                duties[outlet.Id] = held = await sources.DutiesOf(outlet.Id, today, stop);
+                duties[outlet.Id] = held = await sources.DutiesOf(outlet.Id, today, ct);
             var (note, reason, dutiesOfDay) = (cells.Text(Note), cells.Text(Reason), held! with { Day = day });
             if (LedgerForm.Fault(dutiesOfDay, figures, note, today) is { } fault)
                 cells.Fault(fault);
@@ -89,22 +89,22 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
                 cells.Fault(Reason, $"这一天已经填报（{before.Figures.InChinese}）；要更正，请写明理由。");
             else if (LedgerForm.ReasonFault(reason) is { } unfit)
                 cells.Fault(unfit);
-            return cells.Close(Titles, () => Correct(before, dutiesOfDay, figures, note, reason, stop)) with
+            return cells.Close(Titles, () => Correct(before, dutiesOfDay, figures, note, reason, ct)) with
             {
                 Changes = Differences(before.Figures, figures, columns),
             };
         }
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("ledgers");
         return Task.CompletedTask;
     }
 
-    private async Task<Act?> Correct(LedgerDay known, OutletDuties duties, LedgerFigures figures, string note, string reason, CancellationToken stop)
+    private async Task<Act?> Correct(LedgerDay known, OutletDuties duties, LedgerFigures figures, string note, string reason, CancellationToken ct)
     {
-        var before = await db.Set<LedgerDay>().SingleAsync(row => row.Id == known.Id, stop);
+        var before = await db.Set<LedgerDay>().SingleAsync(row => row.Id == known.Id, ct);
         return ledgers.Replacing(before, duties, figures, note.Length > 0 ? note : before.Note, reason).Act;
     }
 

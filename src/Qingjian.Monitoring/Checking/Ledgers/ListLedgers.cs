@@ -65,7 +65,7 @@ internal static class ListLedgers
 
     public static void Map(RouteGroupBuilder ledgers) => Register.Map<Filter>(ledgers);
 
-    private static async Task<List<Row>> Views(MonitoringDb db, IReadOnlyList<LedgerDay> rows, CancellationToken stop)
+    private static async Task<List<Row>> Views(MonitoringDb db, IReadOnlyList<LedgerDay> rows, CancellationToken ct)
     {
         if (rows.Count == 0)
             return [];
@@ -73,7 +73,7 @@ internal static class ListLedgers
         var balances = await db.Set<BalanceDay>()
             .AsNoTracking()
             .Where(each => outlets.Contains(each.OutletId) && each.Day >= first && each.Day <= last && each.SupersededAt == null)
-            .ToDictionaryAsync(each => (each.OutletId, each.Day), stop);
+            .ToDictionaryAsync(each => (each.OutletId, each.Day), ct);
         return [.. rows.Select(row => View(row, balances.GetValueOrDefault((row.OutletId, row.Day)), db.Caller))];
     }
 

@@ -14,18 +14,18 @@ internal static class ReadLedger
 
     public static void Map(RouteGroupBuilder ledgers) => ledgers.MapGet("/history", Handle).Requires(Duty.ReadReadings).WithSummary("生产台账的更正记录");
 
-    private static async Task<Ok<History>> Handle(string outletId, DateOnly day, MonitoringDb db, CancellationToken stop)
+    private static async Task<Ok<History>> Handle(string outletId, DateOnly day, MonitoringDb db, CancellationToken ct)
     {
         var rows = await db.Set<LedgerDay>()
             .AsNoTracking()
             .Where(row => row.OutletId == outletId && row.Day == day)
             .OrderByDescending(row => row.MadeAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var balances = await db.Set<BalanceDay>()
             .AsNoTracking()
             .Where(row => row.OutletId == outletId && row.Day == day)
             .OrderByDescending(row => row.CountedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             new History(
                 [.. rows.Select(row => new Line(row.Id, row.Figures.InChinese, row.MadeBy, row.MadePost, row.MadeAt, row.Reason, row.SupersededAt))],

@@ -34,33 +34,33 @@ internal sealed class RunBalances(
     // What was committed while the last run looked is found all the same; looking twice changes nothing.
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(10);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var closed = BeijingTime.DayOf(now).AddDays(-1);
         var states = await db
             .States.AsNoTracking()
             .Where(state => state.Key == Ran || state.Key == Cursor)
-            .ToDictionaryAsync(state => state.Key, state => state.Value, stop);
+            .ToDictionaryAsync(state => state.Key, state => state.Value, ct);
         var after = states.TryGetValue(Ran, out var ran) ? DateTimeOffset.FromUnixTimeMilliseconds(ran) - Overlap : DateTimeOffset.UnixEpoch;
-        var wanted = await Touched(after, closed, stop);
-        var cursor = await FromInlets(states.GetValueOrDefault(Cursor), closed, wanted, stop);
+        var wanted = await Touched(after, closed, ct);
+        var cursor = await FromInlets(states.GetValueOrDefault(Cursor), closed, wanted, ct);
         foreach (var (day, outlets) in wanted.OrderBy(each => each.Key))
             try
             {
-                await Weigh(day, outlets, stop);
+                await Weigh(day, outlets, ct);
             }
             catch (DamagedBlockException)
             {
                 foreach (var outlet in outlets)
-                    await damaged.PassOver(() => Weigh(day, [outlet], stop));
+                    await damaged.PassOver(() => Weigh(day, [outlet], ct));
             }
-        await db.MoveTo(Ran, now.ToUnixTimeMilliseconds(), stop);
+        await db.MoveTo(Ran, now.ToUnixTimeMilliseconds(), ct);
         if (cursor != states.GetValueOrDefault(Cursor))
-            await db.MoveTo(Cursor, cursor, stop);
+            await db.MoveTo(Cursor, cursor, ct);
     }
 
-    private async Task<Dictionary<DateOnly, HashSet<string>>> Touched(DateTimeOffset after, DateOnly closed, CancellationToken stop)
+    private async Task<Dictionary<DateOnly, HashSet<string>>> Touched(DateTimeOffset after, DateOnly closed, CancellationToken ct)
     {
         var wanted = new Dictionary<DateOnly, HashSet<string>>();
         var first = closed.AddDays(-MostDaysBack);
@@ -72,11 +72,11 @@ internal sealed class RunBalances(
             var row in await balanced
                 .Where(row => row.CountedAt > after && row.Day >= first && GatherBalances.Factors.Contains(row.Factor))
                 .Select(row => new { row.Day, row.OutletId })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
             Put(wanted, row.Day, row.OutletId);
         foreach (
-            var row in await db.Set<LedgerDay>().AsNoTracking().Where(row => row.MadeAt > after).Select(row => new { row.Day, row.OutletId }).ToListAsync(stop)
+            var row in await db.Set<LedgerDay>().AsNoTracking().Where(row => row.MadeAt > after).Select(row => new { row.Day, row.OutletId }).ToListAsync(ct)
         )
             Put(wanted, row.Day, row.OutletId);
         foreach (
@@ -84,14 +84,14 @@ internal sealed class RunBalances(
                 .AsNoTracking()
                 .Where(each => each.SetAt > after)
                 .Select(each => new { each.FromOn, each.OutletId })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
             for (var day = inlet.FromOn > first ? inlet.FromOn : first; day <= closed; day = day.AddDays(1))
                 Put(wanted, day, inlet.OutletId);
         return wanted;
     }
 
-    private async Task<long> FromInlets(long cursor, DateOnly closed, Dictionary<DateOnly, HashSet<string>> wanted, CancellationToken stop)
+    private async Task<long> FromInlets(long cursor, DateOnly closed, Dictionary<DateOnly, HashSet<string>> wanted, CancellationToken ct)
     {
         var inlets = (
             await db.Set<Inlet>()
@@ -103,7 +103,7 @@ internal sealed class RunBalances(
                     each.OutletId,
                     each.FromOn,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(each => each.Mn!, StringComparer.OrdinalIgnoreCase);
         if (inlets.Count == 0)
             return cursor;
@@ -119,12 +119,12 @@ internal sealed class RunBalances(
     }
 
     /// <summary>Balances one day of some outlets.</summary>
-    public async Task Weigh(DateOnly day, HashSet<string> ids, CancellationToken stop)
+    public async Task Weigh(DateOnly day, HashSet<string> ids, CancellationToken ct)
     {
-        var weighed = await gather.Of(day, ids, stop);
+        var weighed = await gather.Of(day, ids, ct);
         var known = await db.Set<BalanceDay>()
             .Where(row => row.Day == day && row.SupersededAt == null && ids.Contains(row.OutletId))
-            .ToDictionaryAsync(row => row.OutletId, stop);
+            .ToDictionaryAsync(row => row.OutletId, ct);
         var changed = 0;
         foreach (var before in known.Values)
             if (weighed.Find(each => each.Outlet.Id == before.OutletId) is not { } now || !before.SameAs(now.Day))
@@ -136,21 +136,21 @@ internal sealed class RunBalances(
         }
         if (changed > 0)
         {
-            await db.Commit(new Act("balance.count", "balance", NewId.Make(), $"物料衡算 {day:yyyy-MM-dd}：{weighed.Count}个排放口，{changed}条变化"), stop);
+            await db.Commit(new Act("balance.count", "balance", NewId.Make(), $"物料衡算 {day:yyyy-MM-dd}：{weighed.Count}个排放口，{changed}条变化"), ct);
             live.Raise("ledgers");
         }
         db.ChangeTracker.Clear();
 
         // The findings follow what is kept, each day by itself.
         var (from, until) = (day.ToDateTime(TimeOnly.MinValue), day.AddDays(1).ToDateTime(TimeOnly.MinValue));
-        var outlets = await sources.Outlets([.. weighed.Select(each => each.Outlet.Id).Union(known.Keys)], stop);
+        var outlets = await sources.Outlets([.. weighed.Select(each => each.Outlet.Id).Union(known.Keys)], ct);
         foreach (var outlet in outlets.Values.OrderBy(each => each.Id, StringComparer.Ordinal))
         {
             var now = weighed.Find(each => each.Outlet.Id == outlet.Id);
             if ((now?.Rule ?? gather.RuleOn(day)) is not { } rule)
                 continue;
-            if (await keep.Keep(outlet, now?.Hits ?? [], rule, from, until, code => code == Code, stop) > 0)
-                await suspect.Look(outlet, stop);
+            if (await keep.Keep(outlet, now?.Hits ?? [], rule, from, until, code => code == Code, ct) > 0)
+                await suspect.Look(outlet, ct);
         }
     }
 

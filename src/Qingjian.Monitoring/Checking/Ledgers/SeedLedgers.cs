@@ -18,7 +18,7 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
     /// <summary>What a firm of the city file usually emits.</summary>
     private sealed record Usual(string CreditCode, string Outlet, Medium Medium, decimal Sulfur, decimal Demand, decimal Flow, string? InletMn);
 
-    public static async Task Run(IServiceProvider services, string file, CancellationToken stop)
+    public static async Task Run(IServiceProvider services, string file, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System with
@@ -27,15 +27,15 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
             PostTitle = "企业填报",
             Division = DivisionScope.Prefix("611000"),
         };
-        await ActivatorUtilities.CreateInstance<SeedLedgers>(scope.ServiceProvider).Seed(file, stop);
+        await ActivatorUtilities.CreateInstance<SeedLedgers>(scope.ServiceProvider).Seed(file, ct);
     }
 
-    private async Task Seed(string file, CancellationToken stop)
+    private async Task Seed(string file, CancellationToken ct)
     {
-        if (await db.Set<LedgerDay>().AnyAsync(stop))
+        if (await db.Set<LedgerDay>().AnyAsync(ct))
             return;
         var today = db.Today;
-        var usual = Read(await File.ReadAllBytesAsync(file, stop));
+        var usual = Read(await File.ReadAllBytesAsync(file, ct));
         var stacks = usual.Where(each => each.Medium == Medium.Air).Take(Boilers).ToList();
         foreach (var (stack, at) in stacks.Select((stack, at) => (stack, at)))
             await Each(
@@ -43,14 +43,14 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
                 today,
                 at,
                 (day, ripple) => day < Doubtful && at == stacks.Count - 2 ? Stated(stack.Sulfur * 10m, ripple) : Stated(stack.Sulfur, ripple),
-                stop
+                ct
             );
         foreach (var (works, at) in usual.Where(each => each.Medium == Medium.Water).Take(Works).Select((works, at) => (works, at)))
         {
             // A city founded before inlets were measured has none of their loggers.
-            if (works.InletMn is { } mn && stations.Find(mn) is not null && await OutletOf(works, stop) is { } outlet)
+            if (works.InletMn is { } mn && stations.Find(mn) is not null && await OutletOf(works, ct) is { } outlet)
             {
-                if (!(await inlet.Set(new(outlet, today.AddDays(-31), mn, "进水提升泵房后在线监测"), stop)).Try(out _, out var why))
+                if (!(await inlet.Set(new(outlet, today.AddDays(-31), mn, "进水提升泵房后在线监测"), ct)).Try(out _, out var why))
                     throw new InvalidDataException(why.Message);
                 continue;
             }
@@ -63,7 +63,7 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
                         WaterIn: Math.Round(works.Flow * 86.4m * (day < Doubtful && at == 1 ? 0.68m : 1.03m) * ripple, 0),
                         DemandIn: Math.Round((works.Demand * 5m + 110m) * ripple, 1)
                     ),
-                stop
+                ct
             );
         }
     }
@@ -75,15 +75,15 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
         return new(coal, sulfur, Math.Round(100m * (1m - emitted / (coal * 1000m * sulfur / 100m * 2m)), 2));
     }
 
-    private async Task Each(Usual usual, DateOnly today, int place, Func<int, decimal, LedgerFigures> figures, CancellationToken stop)
+    private async Task Each(Usual usual, DateOnly today, int place, Func<int, decimal, LedgerFigures> figures, CancellationToken ct)
     {
-        if (await OutletOf(usual, stop) is not { } outlet)
+        if (await OutletOf(usual, ct) is not { } outlet)
             return;
         for (var day = Days; day >= 1; day--)
         {
             var f = figures(day - 1, 1m + (day * 7 + place * 5) % 11 * 0.006m - 0.03m);
             if (
-                !(await enter.Enter(new(outlet, today.AddDays(-day), f.CoalTonnes, f.SulfurPercent, f.EfficiencyPercent, f.WaterIn, f.DemandIn), stop)).Try(
+                !(await enter.Enter(new(outlet, today.AddDays(-day), f.CoalTonnes, f.SulfurPercent, f.EfficiencyPercent, f.WaterIn, f.DemandIn), ct)).Try(
                     out var entered,
                     out var why
                 )
@@ -95,7 +95,7 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
                 await enter.Correct(
                     entered.Id,
                     new(entered.Version, "化验室复核入炉煤全硫分，原填报值为空气干燥基", f.CoalTonnes, f.SulfurPercent + 0.06m, f.EfficiencyPercent),
-                    stop
+                    ct
                 )
                     is not { } outcome
                 || !outcome.Try(out _, out why)
@@ -104,9 +104,9 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
         }
     }
 
-    private async Task<string?> OutletOf(Usual usual, CancellationToken stop) =>
-        await sources.EnterpriseByCreditCode(usual.CreditCode, stop) is { } enterprise
-            ? (await sources.OutletsOf(enterprise.Id, stop)).FirstOrDefault(each => each.Code == usual.Outlet)?.Id
+    private async Task<string?> OutletOf(Usual usual, CancellationToken ct) =>
+        await sources.EnterpriseByCreditCode(usual.CreditCode, ct) is { } enterprise
+            ? (await sources.OutletsOf(enterprise.Id, ct)).FirstOrDefault(each => each.Code == usual.Outlet)?.Id
             : null;
 
     private static List<Usual> Read(byte[] bytes)

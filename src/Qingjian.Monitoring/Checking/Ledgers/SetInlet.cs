@@ -36,8 +36,8 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
     {
         ledgers.MapGet("/inlets", List).Requires(Duty.ReadReadings).WithSummary("排放口对应的进水口");
         ledgers
-            .MapPost("/inlets", async Task<Results<NoContent, ProblemHttpResult>> (Request request, SetInlet act, CancellationToken stop) => (
-                    await act.Set(request, stop)
+            .MapPost("/inlets", async Task<Results<NoContent, ProblemHttpResult>> (Request request, SetInlet act, CancellationToken ct) => (
+                    await act.Set(request, ct)
                 ).Try(out _, out var why)
                     ? TypedResults.NoContent()
                 : why.Code == "outlet-unknown" ? Problems.NotFound()
@@ -51,17 +51,17 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
         MonitoringDb db,
         ISources sources,
         IStations stations,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Outlet(outletId, stop) is not { } outlet)
+        if (await sources.Outlet(outletId, ct) is not { } outlet)
             return Problems.NotFound();
         var lines = await db.Set<Inlet>()
             .AsNoTracking()
             .Where(each => each.OutletId == outletId)
             .OrderByDescending(each => each.FromOn)
             .ThenByDescending(each => each.SetAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             new OutletInlets(
                 [
@@ -86,14 +86,14 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
         );
     }
 
-    public async Task<Outcome<string>> Set(Request request, CancellationToken stop)
+    public async Task<Outcome<string>> Set(Request request, CancellationToken ct)
     {
-        if (await sources.Outlet(request.OutletId, stop) is not { } outlet)
+        if (await sources.Outlet(request.OutletId, ct) is not { } outlet)
             return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口。");
         if (Fault(request, outlet, request.Mn is { } mn ? stations.Find(mn) : null, db.Today) is { } fault)
             return fault;
         if (
-            await db.Set<Inlet>().FirstOrDefaultAsync(each => each.OutletId == outlet.Id && each.FromOn == request.FromOn && each.SupersededAt == null, stop) is
+            await db.Set<Inlet>().FirstOrDefaultAsync(each => each.OutletId == outlet.Id && each.FromOn == request.FromOn && each.SupersededAt == null, ct) is
             { } before
         )
             before.SupersededAt = db.Now;
@@ -127,7 +127,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
                     inlet.Note,
                 }
             ),
-            stop
+            ct
         );
         live.Raise("ledgers");
         return inlet.Id;

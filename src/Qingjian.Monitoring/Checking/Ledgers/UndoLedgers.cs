@@ -11,23 +11,23 @@ internal sealed class UndoLedgers(MonitoringDb db, IServiceScopeFactory scopes) 
 
     public override string PathOf(ImportedRecord record) => "/ledgers";
 
-    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var ids = records.Where(each => each.Made).Select(each => each.As<LedgerDay>().Id).ToList();
         var differing = await db.Set<BalanceDay>()
             .Where(day => ids.Contains(day.LedgerId!) && day.State == BalanceState.Differs)
             .Select(day => day.LedgerId)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var record in records.Where(each => differing.Contains(each.As<LedgerDay>().Id)))
             record.Stays("已经用于物料衡算，结果不符；填错了的请更正这一天的台账。");
     }
 
     // Findings are not the enterprise's to see, and the job looks only at days that were entered lately.
-    public override async Task Undone(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override async Task Undone(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var balances = ActivatorUtilities.CreateInstance<RunBalances>(scope.ServiceProvider);
         foreach (var day in records.Select(each => each.As<LedgerDay>()).GroupBy(each => each.Day))
-            await balances.Weigh(day.Key, [.. day.Select(each => each.OutletId)], stop);
+            await balances.Weigh(day.Key, [.. day.Select(each => each.OutletId)], ct);
     }
 }

@@ -14,19 +14,19 @@ internal sealed class CompareStop(ISources sources, GatherSeries series, GatherP
     private const decimal UnchangedPercent = 90;
     private static readonly string[] NightChecks = ["P23", "P36"];
 
-    public async Task<List<MorningCheck>> Of(GatheredMatter matter, CancellationToken stop)
+    public async Task<List<MorningCheck>> Of(GatheredMatter matter, CancellationToken ct)
     {
         if (matter.Question is not { Stated: StatedCause.Stopped } question)
             return [];
         // The answer speaks of the hours before the question.
         var asked = BeijingTime.ClockOf(question.AskedAt);
         var hits = matter.Scored.Hits.Where(hit => hit.From < asked).Select(hit => hit.To > asked ? hit with { To = asked } : hit).ToList();
-        if (hits.Count == 0 || await sources.Outlet(matter.Leading.OutletId, stop) is not { } outlet)
+        if (hits.Count == 0 || await sources.Outlet(matter.Leading.OutletId, ct) is not { } outlet)
             return [];
         var (from, until) = (hits.Min(hit => hit.From).AddDays(-DaysBefore), hits.Max(hit => hit.To));
         MorningCheck?[] checks =
         [
-            Compare("生产用电", await power.Production(outlet, from, until, stop), hits),
+            Compare("生产用电", await power.Production(outlet, from, until, ct), hits),
             Compare("排放流量", series.Flow(outlet, from, until), hits),
         ];
         return [.. checks.OfType<MorningCheck>()];

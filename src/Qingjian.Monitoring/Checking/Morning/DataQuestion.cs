@@ -100,7 +100,7 @@ internal sealed class AnswerQuestion(FileStore files) : ActOn<DataQuestion, Answ
 
     public override async Task<Refusal?> Do(DataQuestion thing, Request ask, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Stop) is { } lacking)
+        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         (thing.Cause, thing.Answer, thing.FileIds) = (ask.Cause, ask.Answer.Trim(), ask.FileIds ?? []);
         (thing.AnsweredBy, thing.AnsweredAt) = (work.Caller.Name, work.Now);

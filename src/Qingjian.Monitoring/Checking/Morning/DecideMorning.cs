@@ -36,19 +36,19 @@ internal sealed class DecideMorning(
     {
         morning.MapGet("/", ShowMorning.Handle).Requires(Duty.ReadClues).WithSummary("今日核实：按排放口和原因归并的异常");
         morning
-            .MapPost("/ask", (Ask request, DecideMorning it, CancellationToken stop) => it.Each(request, request.Keys, it.Take, stop))
+            .MapPost("/ask", (Ask request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
             .Requires(Duty.ReviewData)
             .WithSummary("就数据异常问企业");
         morning
-            .MapPost("/clue", (Clue request, DecideMorning it, CancellationToken stop) => it.Each(request, request.Keys, it.Take, stop))
+            .MapPost("/clue", (Clue request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
             .Requires(Duty.ReviewData)
             .WithSummary("把数据异常转为线索");
         morning
-            .MapPost("/normal", (Normal request, DecideMorning it, CancellationToken stop) => it.Each(request, request.Keys, it.Take, stop))
+            .MapPost("/normal", (Normal request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
             .Requires(Duty.ReviewData)
             .WithSummary("把数据异常定为正常");
         morning
-            .MapPost("/reopen", (Reopen request, DecideMorning it, CancellationToken stop) => it.Each(request, request.Keys, it.Take, stop))
+            .MapPost("/reopen", (Reopen request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
             .Requires(Duty.ReviewData)
             .WithSummary("撤回“属正常”的结论");
     }
@@ -57,13 +57,13 @@ internal sealed class DecideMorning(
         T request,
         IReadOnlyList<string> keys,
         Func<T, GatheredMatter, SourceOutlet, CancellationToken, Task<Refusal?>> take,
-        CancellationToken stop
+        CancellationToken ct
     )
         where T : class
     {
         if (AskedFields.Fault(request, db.Today) is { } unfit)
             return unfit.ToProblem();
-        var (today, stored) = await MorningDay.Of(db, await gather.Of(null, stop), stop);
+        var (today, stored) = await MorningDay.Of(db, await gather.Of(null, ct), ct);
         var result = await DecideEach.Of(keys, Decide);
         if (withoutAccount.Count > 0 && result.Result is Ok<DecideEach.Answer> { Value: { } answer })
             return TypedResults.Ok(answer with { Note = $"{string.Join('、', withoutAccount)}的负责人没有账号，请电话通知，并为其开通账号。" });
@@ -73,34 +73,34 @@ internal sealed class DecideMorning(
         {
             // It is read again, because a colleague may have decided it while the earlier ones were stored.
             if (
-                await sources.Outlet(GatheredMatter.OutletOf(key), stop) is not { } outlet
-                || (await gather.Of(outlet.Id, stop)).Find(m => m.Key == key) is not { } matter
+                await sources.Outlet(GatheredMatter.OutletOf(key), ct) is not { } outlet
+                || (await gather.Of(outlet.Id, ct)).Find(m => m.Key == key) is not { } matter
             )
                 return DecideEach.Missing;
             if (matter.Stage == MorningStage.Clue)
                 return Refusal.Of("morning-clue", "该事项已经转为线索，请在“执法检查 › 线索核查”中办理；转错了的，打开线索，点“更正或撤回”。");
             if (!stored)
                 db.Add(today);
-            var why = await take(request, matter, outlet, stop);
+            var why = await take(request, matter, outlet, ct);
             stored |= why is null;
             await db.Forget();
             return why;
         }
     }
 
-    private async Task<Refusal?> Take(Ask request, GatheredMatter matter, SourceOutlet outlet, CancellationToken stop)
+    private async Task<Refusal?> Take(Ask request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
     {
         if (matter.Stage == MorningStage.Normal)
             return Refusal.Of("morning-normal", "该事项已经定为正常。要问企业，请先撤回结论。");
         if (DraftQuestion.Of(matter) is not { } drafted)
             return Refusal.Of("morning-tampering", "疑似弄虚作假的不问企业，以免惊动对方。请转线索或者定为正常。");
         // Taking a number waits for whoever asks at the same moment.
-        await db.NextNumber("data-question", outlet.Division, db.Today.Year, stop);
+        await db.NextNumber("data-question", outlet.Division, db.Today.Year, ct);
         var (cause, now) = (matter.Scored.Cause.Code, db.Now);
         if (
             matter.Question is { AnsweredAt: null }
             || await db.Set<DataQuestion>()
-                .AnyAsync(q => q.OutletId == outlet.Id && q.Code == cause && q.State == DataQuestionState.Asked && q.DueAt > now, stop)
+                .AnyAsync(q => q.OutletId == outlet.Id && q.Code == cause && q.State == DataQuestionState.Asked && q.DueAt > now, ct)
         )
             return Refusal.Of("morning-asked", "已经问过，企业还没有答复。请等候答复，或者转线索。");
         var question = new DataQuestion
@@ -118,24 +118,24 @@ internal sealed class DecideMorning(
             AskedAt = now,
             DueAt = now.AddHours(draft.AnswerHours),
         };
-        await desk.Commit(question, desk.Begin(question, "ask", $"问询：{question.Subject}", stop).Because(question.Text));
-        if (!await officials.HasAccount(outlet.EnterpriseId, stop))
+        await desk.Commit(question, desk.Begin(question, "ask", $"问询：{question.Subject}", ct).Because(question.Text));
+        if (!await officials.HasAccount(outlet.EnterpriseId, ct))
             withoutAccount.Add(outlet.EnterpriseName);
         return null;
     }
 
-    private async Task<Refusal?> Take(Clue request, GatheredMatter matter, SourceOutlet outlet, CancellationToken stop)
+    private async Task<Refusal?> Take(Clue request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
     {
-        await raise.Tell(outlet, matter, db.Caller.Name, request.Advice, stop);
+        await raise.Tell(outlet, matter, db.Caller.Name, request.Advice, ct);
         return null;
     }
 
-    private async Task<Refusal?> Take(Normal request, GatheredMatter matter, SourceOutlet outlet, CancellationToken stop)
+    private async Task<Refusal?> Take(Normal request, GatheredMatter matter, SourceOutlet outlet, CancellationToken ct)
     {
         if (request.LastDay < db.Today)
             return Refusal.OfField("morning-day", "lastDay", "日期不能早于今天，请改正。");
         // What an earlier decision accepted stays accepted when its day or reason is changed.
-        var (earlier, seen) = (await End(matter, db.Today, stop), UsualHits.Of(matter.Scored));
+        var (earlier, seen) = (await End(matter, db.Today, ct), UsualHits.Of(matter.Scored));
         var spell = new NormalSpell
         {
             Id = NewId.Make(),
@@ -152,29 +152,29 @@ internal sealed class DecideMorning(
             DecidedAt = db.Now,
         };
         db.Add(spell);
-        await Keep("finding.normal", matter, $"定为正常，至{spell.LastDay:yyyy年M月d日}", spell.Reason, stop);
+        await Keep("finding.normal", matter, $"定为正常，至{spell.LastDay:yyyy年M月d日}", spell.Reason, ct);
         return null;
     }
 
-    private async Task<Refusal?> Take(Reopen request, GatheredMatter matter, SourceOutlet _, CancellationToken stop)
+    private async Task<Refusal?> Take(Reopen request, GatheredMatter matter, SourceOutlet _, CancellationToken ct)
     {
-        if (await End(matter, matter.Normal?.LastDay ?? db.Today, stop) is [])
+        if (await End(matter, matter.Normal?.LastDay ?? db.Today, ct) is [])
             return Refusal.Of("morning-open", "该事项没有定为正常，不需要撤回。");
-        await Keep("finding.reopen", matter, "撤回属正常的结论", request.Reason.Trim(), stop);
+        await Keep("finding.reopen", matter, "撤回属正常的结论", request.Reason.Trim(), ct);
         return null;
     }
 
-    private async Task<List<NormalSpell>> End(GatheredMatter matter, DateOnly reaching, CancellationToken stop)
+    private async Task<List<NormalSpell>> End(GatheredMatter matter, DateOnly reaching, CancellationToken ct)
     {
         var (outlet, cause) = (matter.Leading.OutletId, matter.Scored.Cause.Code);
         var running = await db.Set<NormalSpell>()
             .Where(s => s.OutletId == outlet && s.Code == cause && s.EndedAt == null && s.LastDay >= reaching)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         running.ForEach(spell => spell.EndedAt = db.Now);
         return running;
     }
 
-    private async Task Keep(string kind, GatheredMatter matter, string what, string reason, CancellationToken stop)
+    private async Task Keep(string kind, GatheredMatter matter, string what, string reason, CancellationToken ct)
     {
         var leading = matter.Leading;
         var act = new Act(kind, "finding", leading.Id, $"{leading.EnterpriseName} {leading.OutletName} {matter.Subject}：{what}") { Reason = reason };
@@ -191,7 +191,7 @@ internal sealed class DecideMorning(
                     at = db.Now,
                 }
             ),
-            stop
+            ct
         );
         live.Raise("findings");
     }

@@ -12,20 +12,20 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
     public const int RecurrenceDays = 30;
 
     /// <summary>The matters, the most pressing first; of one outlet only, where it is named.</summary>
-    public async Task<List<GatheredMatter>> Of(string? outletId, CancellationToken stop)
+    public async Task<List<GatheredMatter>> Of(string? outletId, CancellationToken ct)
     {
         if (book.PatternsOn(db.Today) is not { } rule)
             return [];
         var (month, lately) = (db.Now.AddDays(-RecurrenceDays), db.Now.AddDays(-rule.ScoreDays));
-        var answers = await PlantAnswers.Read(db, outletId, month, stop);
-        var spells = await db.Spells(outletId, month, stop);
+        var answers = await PlantAnswers.Read(db, outletId, month, ct);
+        var spells = await db.Spells(outletId, month, ct);
         var latest = spells.Select(same => same.First()).ToList();
-        var raised = await Raised((await Suspicions(outletId, rule, stop))[false], stop);
-        var (exceeded, told) = (await db.Exceeded(latest, stop), await Told(raised, rule, stop));
+        var raised = await Raised((await Suspicions(outletId, rule, ct))[false], ct);
+        var (exceeded, told) = (await db.Exceeded(latest, ct), await Told(raised, rule, ct));
         var (asked, decided) = (answers.Outlets, latest.ConvertAll(spell => spell.FindingId));
         var standing = db.Findings.AsNoTracking().Where(f => f.GoneAt == null && f.SetAsideAt == null && (outletId == null || f.OutletId == outletId));
-        var findings = await standing.Where(f => f.ToAt > month && (f.ToAt > lately || EF.Parameter(asked).Contains(f.OutletId))).ToListAsync(stop);
-        findings.AddRange(await db.Findings.AsNoTracking().Where(f => EF.Parameter(decided).Contains(f.Id)).ToListAsync(stop));
+        var findings = await standing.Where(f => f.ToAt > month && (f.ToAt > lately || EF.Parameter(asked).Contains(f.OutletId))).ToListAsync(ct);
+        findings.AddRange(await db.Findings.AsNoTracking().Where(f => EF.Parameter(decided).Contains(f.Id)).ToListAsync(ct));
         var matters = new List<GatheredMatter>();
         foreach (var same in findings.DistinctBy(f => f.Id).OrderBy(f => f.FromAt).ThenBy(f => f.Id, StringComparer.Ordinal).GroupBy(f => KeyOf(f, rule)))
         {
@@ -38,7 +38,7 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
             if ((ended ?? (!held && told.Contains(same.Key) ? "现场检查之后仍在出现" : null)) is { } reason)
                 matter = matter with { Scored = matter.Scored with { Reasons = [.. matter.Scored.Reasons, reason] } };
             matter = matter with { Paused = CluePause.Holds(earlier, matter.Scored, now, rule) };
-            matter = matter with { Checks = [.. await stops.Of(matter, stop), .. matter.Checks] };
+            matter = matter with { Checks = [.. await stops.Of(matter, ct), .. matter.Checks] };
             matters.Add(matter with { Stage = held ? MorningStage.Clue : StageOf(matter, answers) });
         }
         return [.. matters.OrderByDescending(m => DailyList.Priority(m.Scored.Score, m.Scored.MayBeClue, m.Stage))];
@@ -47,24 +47,24 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
     public static string KeyOf(CheckFinding finding, PatternRule rule) => GatheredMatter.KeyOf(finding.OutletId, rule.CauseOf(finding.Code).Code);
 
     /// <summary>What went to enforcement within the days for which a clue stands, by whether its clue was withdrawn as a mistake.</summary>
-    public async Task<ILookup<bool, Suspicion>> Suspicions(string? outletId, PatternRule rule, CancellationToken stop)
+    public async Task<ILookup<bool, Suspicion>> Suspicions(string? outletId, PatternRule rule, CancellationToken ct)
     {
         var since = db.Now.AddDays(-rule.ClueAgainDays);
-        var told = await db.Suspicions.AsNoTracking().Where(s => s.ToldAt > since && (outletId == null || s.OutletId == outletId)).ToListAsync(stop);
-        var withdrawn = told.Count == 0 ? [] : await clues.Withdrawn(since, stop);
+        var told = await db.Suspicions.AsNoTracking().Where(s => s.ToldAt > since && (outletId == null || s.OutletId == outletId)).ToListAsync(ct);
+        var withdrawn = told.Count == 0 ? [] : await clues.Withdrawn(since, ct);
         return told.ToLookup(s =>
             withdrawn.Any(clue => (clue.OutletId, clue.From, clue.To) == (s.OutletId, s.FromAt, s.ToAt) && clue.RegisteredAt >= s.ToldAt)
         );
     }
 
     // By outlet, each with the hits that it stood on.
-    private async Task<ILookup<string, (Suspicion Told, RaisedClue Clue)>> Raised(IEnumerable<Suspicion> standing, CancellationToken stop)
+    private async Task<ILookup<string, (Suspicion Told, RaisedClue Clue)>> Raised(IEnumerable<Suspicion> standing, CancellationToken ct)
     {
         var ids = standing.SelectMany(s => s.FindingIds).ToList();
         var hits =
             ids.Count == 0
                 ? []
-                : await db.Findings.AsNoTracking().Where(f => EF.Parameter(ids).Contains(f.Id)).ToDictionaryAsync(f => f.Id, f => f.AsHit(), stop);
+                : await db.Findings.AsNoTracking().Where(f => EF.Parameter(ids).Contains(f.Id)).ToDictionaryAsync(f => f.Id, f => f.AsHit(), ct);
         return standing.ToLookup(
             s => s.OutletId,
             s => (s, new RaisedClue(BeijingTime.ClockOf(s.ToldAt), [.. s.FindingIds.Select(hits.GetValueOrDefault).OfType<PatternHit>()]))
@@ -75,12 +75,12 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
     private async Task<ILookup<string, DateTimeOffset?>> Told(
         ILookup<string, (Suspicion Told, RaisedClue Clue)> raised,
         PatternRule rule,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var since = db.Now.AddDays(-rule.ClueAgainDays);
-        var visited = await clues.Visited(since, stop);
-        var single = (await clues.MadeOfHits(since, stop)).Select(id => (Id: id, At: visited.FirstOrDefault(clue => clue.HitId == id)?.ReportedAt));
+        var visited = await clues.Visited(since, ct);
+        var single = (await clues.MadeOfHits(since, ct)).Select(id => (Id: id, At: visited.FirstOrDefault(clue => clue.HitId == id)?.ReportedAt));
         var told = raised
             .SelectMany(same => same)
             .SelectMany(each => each.Told.FindingIds.Select(id => (Id: id, At: VisitOf(each.Told))))
@@ -95,7 +95,7 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
                 f.OutletId,
                 f.Code,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return checks
             .Join(told, f => f.Id, each => each.Id, (f, each) => (Key: GatheredMatter.KeyOf(f.OutletId, rule.CauseOf(f.Code).Code), each.At))
             .ToLookup(each => each.Key, each => each.At);

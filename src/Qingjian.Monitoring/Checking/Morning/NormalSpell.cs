@@ -46,15 +46,15 @@ internal sealed class NormalSpell : IScoped
 internal static class NormalSpells
 {
     /// <summary>Those that stand and reach beyond an instant, by the key of their matter, the latest first.</summary>
-    public static async Task<ILookup<string, NormalSpell>> Spells(this MonitoringDb db, string? outletId, DateTimeOffset since, CancellationToken stop)
+    public static async Task<ILookup<string, NormalSpell>> Spells(this MonitoringDb db, string? outletId, DateTimeOffset since, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(since);
         var spells = db.Set<NormalSpell>().AsNoTracking().Where(s => s.EndedAt == null && s.LastDay >= day && (outletId == null || s.OutletId == outletId));
-        return (await spells.ToListAsync(stop)).OrderByDescending(s => s.DecidedAt).ToLookup(s => GatheredMatter.KeyOf(s.OutletId, s.Code));
+        return (await spells.ToListAsync(ct)).OrderByDescending(s => s.DecidedAt).ToLookup(s => GatheredMatter.KeyOf(s.OutletId, s.Code));
     }
 
     /// <summary>The ids of those whose outlet exceeded a limit while they ran.</summary>
-    public static async Task<HashSet<string>> Exceeded(this MonitoringDb db, List<NormalSpell> spells, CancellationToken stop)
+    public static async Task<HashSet<string>> Exceeded(this MonitoringDb db, List<NormalSpell> spells, CancellationToken ct)
     {
         if (spells.Count == 0)
             return [];
@@ -68,7 +68,7 @@ internal static class NormalSpells
                 o.FromAt,
                 o.ToAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var ofOutlets = orders.ToLookup(o => o.OutletId);
         return [.. spells.Where(s => ofOutlets[s.OutletId].Any(o => o.ToAt > s.DecidedAt && o.FromAt < s.Until())).Select(s => s.Id)];
     }

@@ -18,7 +18,7 @@ internal sealed class PlantAnswers
     /// <summary>The outlets about which a person asked.</summary>
     public List<string> Outlets => [.. questions.Select(same => same.First().OutletId).Distinct()];
 
-    public static async Task<PlantAnswers> Read(MonitoringDb db, string? outletId, DateTimeOffset since, CancellationToken stop)
+    public static async Task<PlantAnswers> Read(MonitoringDb db, string? outletId, DateTimeOffset since, CancellationToken ct)
     {
         var asked = db.Set<DataQuestion>()
             .AsNoTracking()
@@ -31,9 +31,9 @@ internal sealed class PlantAnswers
             .Orders.AsNoTracking()
             .Where(o => (outletId == null || o.OutletId == outletId) && o.IssuedAt > since && o.FirstDueAt != null && o.State != OrderState.Withdrawn)
             .Where(o => !SupervisionOrder.VerdictTriggers.Contains(o.Trigger));
-        var read = new PlantAnswers(await asked.ToListAsync(stop), await marked.ToListAsync(stop));
-        var answers = (await db.Answers.AsNoTracking().Where(a => orders.Select(o => o.Id).Contains(a.OrderId)).ToListAsync(stop)).ToLookup(a => a.OrderId);
-        foreach (var order in await orders.ToListAsync(stop))
+        var read = new PlantAnswers(await asked.ToListAsync(ct), await marked.ToListAsync(ct));
+        var answers = (await db.Answers.AsNoTracking().Where(a => orders.Select(o => o.Id).Contains(a.OrderId)).ToListAsync(ct)).ToLookup(a => a.OrderId);
+        foreach (var order in await orders.ToListAsync(ct))
         {
             var said = OrderLife.Waiting.Contains(order.State) ? null : answers[order.Id].MaxBy(a => (a.Position, a.At));
             var question = new MorningQuestion(

@@ -18,21 +18,21 @@ internal static class ReadMatterHistory
         IReadOnlyList<Decision> Decisions
     );
 
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MonitoringDb db, Rulebook book, CancellationToken stop)
+    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MonitoringDb db, Rulebook book, CancellationToken ct)
     {
-        if (await db.Findings.AsNoTracking().FirstOrDefaultAsync(f => f.Id == id, stop) is not { } finding || book.PatternsOn(db.Today) is not { } rule)
+        if (await db.Findings.AsNoTracking().FirstOrDefaultAsync(f => f.Id == id, ct) is not { } finding || book.PatternsOn(db.Today) is not { } rule)
             return Problems.NotFound();
         var (since, until) = (finding.FromAt.AddDays(-GatherMorning.RecurrenceDays), finding.ToAt.AddDays(GatherMorning.RecurrenceDays));
         var (outlet, cause) = (finding.OutletId, rule.CauseOf(finding.Code).Code);
-        var around = await db.Findings.AsNoTracking().Where(f => f.OutletId == outlet && f.ToAt > since && f.FromAt < until).ToListAsync(stop);
+        var around = await db.Findings.AsNoTracking().Where(f => f.OutletId == outlet && f.ToAt > since && f.FromAt < until).ToListAsync(ct);
         var found = around.FindAll(f => (f.Counts || f.Id == id) && rule.CauseOf(f.Code).Code == cause);
-        var answers = await PlantAnswers.Read(db, outlet, since, stop);
+        var answers = await PlantAnswers.Read(db, outlet, since, ct);
         var questions = answers.Asked(GatheredMatter.KeyOf(outlet, cause)).Concat(answers.Ordered(found));
         var decisions = await db.Set<NormalSpell>()
             .Where(s => s.OutletId == outlet && s.Code == cause && s.DecidedAt < until)
             .OrderByDescending(s => s.DecidedAt)
             .Select(s => new Decision(s.DecidedAt, s.DecidedBy, s.LastDay, s.Reason, s.EndedAt))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             new Answer(
                 outlet,

@@ -50,11 +50,11 @@ internal static class ShowMorning
         GatherMorning gather,
         DraftQuestion draft,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var all = await gather.Of(null, stop);
-        var today = (await MorningDay.Of(db, all, stop)).List.MatterKeys;
+        var all = await gather.Of(null, ct);
+        var today = (await MorningDay.Of(db, all, ct)).List.MatterKeys;
         var (asked, words) = (part?.Value ?? MorningPart.Today, q?.Trim() ?? "");
         var found = In(asked)
             .Where(m =>

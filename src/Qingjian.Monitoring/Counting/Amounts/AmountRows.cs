@@ -69,18 +69,18 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
     }
 
     /// <summary>The last day with results in a year; null without any.</summary>
-    public async Task<DateOnly?> LastDay(int year, CancellationToken stop)
+    public async Task<DateOnly?> LastDay(int year, CancellationToken ct)
     {
         var (from, to) = (new DateOnly(year, 1, 1), new DateOnly(year, 12, 31));
         var rows = db.DayAmounts.AsNoTracking().Where(row => row.SupersededAt == null && row.Day >= from && row.Day <= to);
-        return await rows.OrderByDescending(row => row.Day).Select(row => (DateOnly?)row.Day).FirstOrDefaultAsync(stop);
+        return await rows.OrderByDescending(row => row.Day).Select(row => (DateOnly?)row.Day).FirstOrDefaultAsync(ct);
     }
 
     /// <param name="level">Whose amounts are added up.</param>
     /// <param name="year">Calendar year.</param>
     /// <param name="factor">HJ 212 code; null for all.</param>
     /// <param name="division">Narrows to a division.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <param name="until">Last day that counts; null for the last with results.</param>
     /// <param name="enterpriseId">Narrows to an enterprise.</param>
     public async Task<List<AmountRow>> Of(
@@ -88,12 +88,12 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
         int year,
         string? factor,
         string? division,
-        CancellationToken stop,
+        CancellationToken ct,
         DateOnly? until = null,
         string? enterpriseId = null
     )
     {
-        if (await LastDay(year, stop) is not { } last)
+        if (await LastDay(year, ct) is not { } last)
             return [];
         last = until < last ? until.Value : last;
         var (first, month, recent) = (new DateOnly(year, 1, 1), new DateOnly(last.Year, last.Month, 1), last.AddDays(1 - Recent));
@@ -117,7 +117,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                 RecentDays = group.Sum(row => row.Day >= recent ? 1 : 0),
                 RecentLost = group.Sum(row => row.Day >= recent ? row.Invalid + row.Missing - row.SubstitutedHours : 0),
             })
-            .ToDictionaryAsync(sum => sum.Key, sum => (sum.Day, sum.Month, sum.Recent, sum.RecentDays, sum.RecentLost), stop);
+            .ToDictionaryAsync(sum => sum.Key, sum => (sum.Day, sum.Month, sum.Recent, sum.RecentDays, sum.RecentLost), ct);
         var sums = (
             await rows.GroupBy(row => new
                 {
@@ -137,7 +137,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
                     Days = group.Count(),
                     First = group.Min(row => row.Day),
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ConvertAll(row =>
             (
                 row.Key.OutletId,
@@ -155,10 +155,10 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
             )
         );
 
-        var permits = (await sources.DutiesOf([.. sums.Select(sum => sum.OutletId).Distinct()], last, stop))
+        var permits = (await sources.DutiesOf([.. sums.Select(sum => sum.OutletId).Distinct()], last, ct))
             .SelectMany(duty => duty.Value.Factors.Where(each => each.YearlyTonnes is not null).Select(each => (Key: (duty.Key, each.Code), each.YearlyTonnes)))
             .ToDictionary(each => each.Key, each => each.YearlyTonnes!.Value);
-        var outlets = await sources.Outlets([.. sums.Select(sum => sum.OutletId).Distinct()], stop);
+        var outlets = await sources.Outlets([.. sums.Select(sum => sum.OutletId).Distinct()], ct);
         var rest = new DateOnly(year, 12, 31).DayNumber - last.DayNumber;
         return
         [

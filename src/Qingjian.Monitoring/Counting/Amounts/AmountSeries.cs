@@ -73,8 +73,8 @@ internal static class AmountSeries
         amounts.MapGet("/hours", OfDay).Requires(Duty.ReadReadings).WithSummary("一个排放口一天的逐时排放量");
     }
 
-    private static async Task<Ok<IReadOnlyList<Bar>>> Series([AsParameters] Query query, AmountRows amounts, MonitoringDb db, CancellationToken stop) =>
-        TypedResults.Ok<IReadOnlyList<Bar>>(await Bars(query, amounts, db, stop));
+    private static async Task<Ok<IReadOnlyList<Bar>>> Series([AsParameters] Query query, AmountRows amounts, MonitoringDb db, CancellationToken ct) =>
+        TypedResults.Ok<IReadOnlyList<Bar>>(await Bars(query, amounts, db, ct));
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] Query query,
@@ -82,21 +82,21 @@ internal static class AmountSeries
         AmountRows amounts,
         MonitoringDb db,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var bars = await Bars(query, amounts, db, stop);
+        var bars = await Bars(query, amounts, db, ct);
         return await sheet.Answer(
             $"{book.FactorOn(query.Factor, db.Today)?.Name ?? query.Factor}排放量",
             scope: null,
             Columns,
             bars,
             new Act("amount.series-export", "list", "amounts", $"导出排放量序列 {query.Factor} {bars.Count} 条"),
-            stop
+            ct
         );
     }
 
-    private static async Task<List<Bar>> Bars(Query query, AmountRows amounts, MonitoringDb db, CancellationToken stop)
+    private static async Task<List<Bar>> Bars(Query query, AmountRows amounts, MonitoringDb db, CancellationToken ct)
     {
         var to = query.To ?? db.Today;
         var rows = amounts
@@ -118,7 +118,7 @@ internal static class AmountSeries
                 SubstitutedHours = group.Sum(row => row.SubstitutedHours),
                 Differing = group.Sum(row => row.Differing),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. days.GroupBy(day => query.ByMonth ? new DateOnly(day.Key.Year, day.Key.Month, 1) : day.Key)
@@ -145,12 +145,12 @@ internal static class AmountSeries
         MonitoringDb db,
         ISources sources,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Outlet(outletId, stop) is not { } outlet)
+        if (await sources.Outlet(outletId, ct) is not { } outlet)
             return Problems.NotFound();
-        var passed = await PassedChecks.Of(db, outletId, stop);
+        var passed = await PassedChecks.Of(db, outletId, ct);
         var from = PassedChecks.HistoryFrom(CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue)), passed);
         var end = CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue)).AddMonths(3);
         var flow = MeasureAmounts.FlowOf(outlet.Medium);
@@ -160,14 +160,14 @@ internal static class AmountSeries
                 row.OutletId == outletId && row.SupersededAt == null && (row.Factor == factor || row.Factor == flow) && row.Day >= from && row.Day < end
             )
             .OrderBy(row => row.Day)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (rows.Find(row => row.Factor == factor && row.Day == day) is not { } mine)
             return Problems.NotFound();
         var basis = await db.Set<FlowBasis>()
             .AsNoTracking()
             .Where(each => each.OutletId == outletId && each.SupersededAt == null && each.FromOn <= day)
             .OrderByDescending(each => each.FromOn)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         var rule = book.SubstitutionOn(outlet.Medium, day);
         var standIns = rule is null ? [] : Substitute.Of(outlet.Medium, factor, Of(factor), Of(flow), rule, passed[factor]).ToDictionary(each => each.Start);
         var lines = mine.Items()

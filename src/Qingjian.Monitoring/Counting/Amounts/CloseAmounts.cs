@@ -14,20 +14,20 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
     private const int CloseHour = 2,
         OutletsAtOnce = 20;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var last = BeijingTime.DayOf(now.AddHours(-CloseHour)).AddDays(-1);
-        var found = await touched.Since(Name, last, stop);
+        var found = await touched.Since(Name, last, ct);
         var outlets = new Dictionary<string, List<MeasuredDay>>(StringComparer.Ordinal);
         foreach (var (day, ids) in found.Days.OrderBy(each => each.Key))
-            Put(await measure.Of(day, ids, stop));
+            Put(await measure.Of(day, ids, ct));
         for (var day = found.Closed.AddDays(1); day <= last; day = day.AddDays(1))
-            Put(await measure.Of(day, null, stop));
+            Put(await measure.Of(day, null, ct));
         foreach (var some in outlets.Chunk(OutletsAtOnce))
-            await Write(some, found.Days.Count > 0 ? "补传、更正、标记或者日结" : "日结", stop);
-        await touched.Remember(Name, found with { Closed = last > found.Closed ? last : found.Closed }, now, stop);
-        await RecountFlows(stop);
+            await Write(some, found.Days.Count > 0 ? "补传、更正、标记或者日结" : "日结", ct);
+        await touched.Remember(Name, found with { Closed = last > found.Closed ? last : found.Closed }, now, ct);
+        await RecountFlows(ct);
 
         void Put(List<MeasuredDay> days)
         {
@@ -42,34 +42,34 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
     }
 
     // A few outlets at a time, because each may have years of days.
-    private async Task RecountFlows(CancellationToken stop)
+    private async Task RecountFlows(CancellationToken ct)
     {
-        var waiting = await db.States.Select(state => state.Key).Where(key => key.StartsWith(JudgementState.FlowRecount)).ToListAsync(stop);
+        var waiting = await db.States.Select(state => state.Key).Where(key => key.StartsWith(JudgementState.FlowRecount)).ToListAsync(ct);
         foreach (var keys in waiting.Order(StringComparer.Ordinal).Chunk(OutletsAtOnce))
         {
             var ids = keys.Select(key => key.Split(' ')[1]).ToList();
             var counted = await db
                 .DayAmounts.Where(row => ids.Contains(row.OutletId) && row.Factor == MeasureAmounts.GasFlow && row.SupersededAt == null)
                 .Select(row => new { row.Day, row.OutletId })
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             List<MeasuredDay> measured = [];
             foreach (var day in counted.GroupBy(row => row.Day, row => row.OutletId))
-                measured.AddRange(await measure.Of(day.Key, [.. day], stop));
-            await Write([.. measured.GroupBy(day => day.Outlet.Id).Select(days => KeyValuePair.Create(days.Key, days.ToList()))], "按流量基准重算", stop);
-            await db.States.Where(state => keys.Contains(state.Key)).ExecuteDeleteAsync(stop);
+                measured.AddRange(await measure.Of(day.Key, [.. day], ct));
+            await Write([.. measured.GroupBy(day => day.Outlet.Id).Select(days => KeyValuePair.Create(days.Key, days.ToList()))], "按流量基准重算", ct);
+            await db.States.Where(state => keys.Contains(state.Key)).ExecuteDeleteAsync(ct);
         }
     }
 
-    private async Task Write(KeyValuePair<string, List<MeasuredDay>>[] outlets, string why, CancellationToken stop)
+    private async Task Write(KeyValuePair<string, List<MeasuredDay>>[] outlets, string why, CancellationToken ct)
     {
         var changed = 0;
         foreach (var (outlet, days) in outlets)
         {
             var quarter = CaptureRate.QuarterOf(days.Min(day => day.Day).ToDateTime(TimeOnly.MinValue));
-            var passed = await PassedChecks.Of(db, outlet, stop);
+            var passed = await PassedChecks.Of(db, outlet, ct);
             var from = PassedChecks.HistoryFrom(quarter, passed);
             var known = (
-                await db.DayAmounts.AsNoTracking().Where(row => row.OutletId == outlet && row.SupersededAt == null && row.Day >= from).ToListAsync(stop)
+                await db.DayAmounts.AsNoTracking().Where(row => row.OutletId == outlet && row.SupersededAt == null && row.Day >= from).ToListAsync(ct)
             ).ToDictionary(row => (row.Factor, row.Day));
             foreach (var row in Rows(days, known, quarter, passed, why))
             {
@@ -85,7 +85,7 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
         }
         if (changed > 0)
         {
-            await db.Commit(new Act("amount.count", "amount", NewId.Make(), $"排放量统计（{why}）：{outlets.Length}个排放口，{changed}条"), stop);
+            await db.Commit(new Act("amount.count", "amount", NewId.Make(), $"排放量统计（{why}）：{outlets.Length}个排放口，{changed}条"), ct);
             live.Raise("amounts");
         }
         db.ChangeTracker.Clear();

@@ -14,7 +14,7 @@ internal sealed class EmissionChanges(MonitoringDb db) : IEmissionChanges
         DateOnly baseline,
         DateTimeOffset from,
         DateTimeOffset until,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var last = BeijingTime.DayOf(until);
@@ -22,7 +22,7 @@ internal sealed class EmissionChanges(MonitoringDb db) : IEmissionChanges
             .DayAmounts.AsNoTracking()
             .Where(row => row.SupersededAt == null && row.Day >= baseline && row.Day <= last)
             .Where(row => enterpriseIds.Contains(row.EnterpriseId!) && factors.Contains(row.Factor))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var outlets = new List<EmissionChange>();
         foreach (var series in days.GroupBy(row => (row.EnterpriseId, row.OutletId, row.Factor)))
         {

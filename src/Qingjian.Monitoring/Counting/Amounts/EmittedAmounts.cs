@@ -5,16 +5,16 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 /// <summary>Adds up day amounts for other rooms.</summary>
 internal sealed class EmittedAmounts(AmountRows amounts) : IEmittedAmounts
 {
-    public async Task<IReadOnlyList<EmittedSum>> ByEnterprise(EmittedSlice slice, CancellationToken stop)
+    public async Task<IReadOnlyList<EmittedSum>> ByEnterprise(EmittedSlice slice, CancellationToken ct)
     {
         var sums = await Of(slice)
             .GroupBy(row => new { row.EnterpriseId, row.Division })
             .Select(same => new { same.Key, Total = same.Sum(row => row.Measured + row.Substituted) })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return sums.ConvertAll(sum => new EmittedSum(sum.Key.EnterpriseId ?? "", sum.Key.Division, AmountRows.Kilograms(sum.Total)));
     }
 
-    public async Task<IReadOnlyList<EmittedDay>> ByDay(EmittedSlice slice, IReadOnlyCollection<string>? enterpriseIds, CancellationToken stop)
+    public async Task<IReadOnlyList<EmittedDay>> ByDay(EmittedSlice slice, IReadOnlyCollection<string>? enterpriseIds, CancellationToken ct)
     {
         var rows = enterpriseIds is null ? Of(slice) : Of(slice).Where(row => enterpriseIds.Contains(row.EnterpriseId!));
         var sums = await rows.GroupBy(row => row.Day)
@@ -26,11 +26,11 @@ internal sealed class EmittedAmounts(AmountRows amounts) : IEmittedAmounts
                 Substituted = same.Sum(row => row.Substituted),
                 Outlets = same.Count(),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return sums.ConvertAll(sum => new EmittedDay(sum.Key, AmountRows.Kilograms(sum.Total), AmountRows.Kilograms(sum.Substituted), sum.Outlets));
     }
 
-    public async Task<IReadOnlyList<OutletSum>> ByOutlet(IReadOnlyCollection<string> enterpriseIds, DateOnly first, DateOnly last, CancellationToken stop)
+    public async Task<IReadOnlyList<OutletSum>> ByOutlet(IReadOnlyCollection<string> enterpriseIds, DateOnly first, DateOnly last, CancellationToken ct)
     {
         var sums = await amounts
             .Days(first, last, null)
@@ -44,7 +44,7 @@ internal sealed class EmittedAmounts(AmountRows amounts) : IEmittedAmounts
                 Valid = same.Sum(row => row.Valid),
                 Stopped = same.Sum(row => row.Stopped),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return sums.ConvertAll(sum => new OutletSum(
             sum.Key.OutletId,
             sum.Key.Factor,

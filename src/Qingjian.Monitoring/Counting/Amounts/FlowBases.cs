@@ -8,22 +8,22 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 internal sealed class FlowBases(MonitoringDb db, ISources sources) : IFlowBases
 {
     /// <summary>The caller's monitored outlets that have a gas flow, each with the basis that holds today.</summary>
-    public async Task<List<(SourceOutlet Outlet, FlowBasis? Basis)>> Today(CancellationToken cancellationToken)
+    public async Task<List<(SourceOutlet Outlet, FlowBasis? Basis)>> Today(CancellationToken ct)
     {
         var today = db.Today;
-        var bases = (await Standing.Where(basis => basis.FromOn <= today).ToListAsync(cancellationToken)).ToLookup(basis => basis.OutletId);
+        var bases = (await Standing.Where(basis => basis.FromOn <= today).ToListAsync(ct)).ToLookup(basis => basis.OutletId);
         return
         [
-            .. from duties in (await sources.MonitoredDuties(today, cancellationToken)).Values
+            .. from duties in (await sources.MonitoredDuties(today, ct)).Values
             where duties.Outlet.Medium == Medium.Air && duties.Factors.Any(factor => factor.Code == MeasureAmounts.GasFlow)
             select (duties.Outlet, bases[duties.Outlet.Id].MaxBy(basis => basis.FromOn)),
         ];
     }
 
-    public async Task<Func<Reading, decimal, decimal?>> ConversionOf(string outletId, CancellationToken cancellationToken)
+    public async Task<Func<Reading, decimal, decimal?>> ConversionOf(string outletId, CancellationToken ct)
     {
-        var bases = await Standing.Where(basis => basis.OutletId == outletId).ToListAsync(cancellationToken);
-        var duties = await sources.DutiesOf(outletId, db.Today, cancellationToken);
+        var bases = await Standing.Where(basis => basis.OutletId == outletId).ToListAsync(ct);
+        var duties = await sources.DutiesOf(outletId, db.Today, ct);
         var units = duties?.Factors.ToDictionary(factor => factor.Code, factor => factor.Unit) ?? [];
         return (hour, volume) =>
             new FlowVolumes(bases.Where(basis => basis.FromOn <= BeijingTime.DayOf(hour.Time)).MaxBy(basis => basis.FromOn), units).Of(volume, hour.Find);

@@ -9,11 +9,11 @@ internal sealed class FlowBasisInbox(MonitoringDb db, FlowBases bases) : IInboxS
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.EditSources))
             return InboxSlice.Empty;
-        var open = (await bases.Today(stop)).Count(each => each.Basis is null);
+        var open = (await bases.Today(ct)).Count(each => each.Basis is null);
         if (open == 0)
             return InboxSlice.Empty;
         var title = $"{open}个废气排放口未登记流量基准，暂不计算排气量";

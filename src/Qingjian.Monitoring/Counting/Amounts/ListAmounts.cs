@@ -67,14 +67,14 @@ internal static class ListAmounts
 
     public static void Map(RouteGroupBuilder amounts) => Register.Map<Filter>(amounts);
 
-    private static async Task<List<AmountRow>> Rows(ListQuery query, Filter filter, AmountRows amounts, MonitoringDb db, CancellationToken stop)
+    private static async Task<List<AmountRow>> Rows(ListQuery query, Filter filter, AmountRows amounts, MonitoringDb db, CancellationToken ct)
     {
         var rows = await amounts.Of(
             filter.Level ?? new Word<RateLevel>(RateLevel.Outlet),
             filter.Year ?? db.Today.Year,
             filter.Factor,
             query.Division,
-            stop,
+            ct,
             filter.Until
         );
         if (!string.IsNullOrEmpty(filter.EnterpriseId))

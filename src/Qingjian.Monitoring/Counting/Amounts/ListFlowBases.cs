@@ -26,8 +26,8 @@ internal static class ListFlowBases
 
     public static void Map(RouteGroupBuilder bases) => Register.Map(bases);
 
-    private static async Task<List<Row>> Rows(FlowBases bases, CancellationToken cancellationToken) =>
-        (await bases.Today(cancellationToken)).ConvertAll(each => new Row(
+    private static async Task<List<Row>> Rows(FlowBases bases, CancellationToken ct) =>
+        (await bases.Today(ct)).ConvertAll(each => new Row(
             each.Outlet.Id,
             $"{each.Outlet.Code} {each.Outlet.Name}",
             each.Outlet.EnterpriseName,

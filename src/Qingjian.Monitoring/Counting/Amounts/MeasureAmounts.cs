@@ -34,22 +34,22 @@ internal sealed class MeasureAmounts(
             factor.Code == FlowOf(duties.Outlet.Medium) || factor.Unit.Replace("³", "3", StringComparison.Ordinal) is "mg/m3" or "mg/L"
         );
 
-    public async Task<List<MeasuredDay>> Of(DateOnly day, IReadOnlyCollection<string>? only, CancellationToken stop)
+    public async Task<List<MeasuredDay>> Of(DateOnly day, IReadOnlyCollection<string>? only, CancellationToken ct)
     {
         var measured = new List<MeasuredDay>();
-        var duties = (only is null ? await sources.MonitoredDuties(day, stop) : await sources.DutiesOf(only, day, stop))
+        var duties = (only is null ? await sources.MonitoredDuties(day, ct) : await sources.DutiesOf(only, day, ct))
             .Values.OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal)
             .ToList();
         var ids = duties.ConvertAll(duty => duty.Outlet.Id);
-        var decided = await judge.DecisionsOf(ids, day, stop);
+        var decided = await judge.DecisionsOf(ids, day, ct);
         var slot = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
-        var judged = (await new JudgedRows(db).Read(LimitPeriod.Hour, only is null ? null : ids, slot, slot + 23, stop)).Values.ToLookup(row => row.OutletId);
+        var judged = (await new JudgedRows(db).Read(LimitPeriod.Hour, only is null ? null : ids, slot, slot + 23, ct)).Values.ToLookup(row => row.OutletId);
         var bases = (
             await db.Set<FlowBasis>()
                 .AsNoTracking()
                 .Where(basis => ids.Contains(basis.OutletId) && basis.SupersededAt == null && basis.FromOn <= day)
                 .OrderBy(basis => basis.FromOn)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(basis => basis.OutletId);
         foreach (var duty in duties)
         {

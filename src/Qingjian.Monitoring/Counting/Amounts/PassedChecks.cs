@@ -13,13 +13,13 @@ internal static class PassedChecks
     private const int BetweenChecks = 92;
 
     /// <summary>Moments by factor, Beijing clock.</summary>
-    public static async Task<ILookup<string, DateTime>> Of(MonitoringDb db, string outlet, CancellationToken stop) =>
+    public static async Task<ILookup<string, DateTime>> Of(MonitoringDb db, string outlet, CancellationToken ct) =>
         (
             await db.Set<QualityCheck>()
                 .AsNoTracking()
                 .Where(check => check.OutletId == outlet && check.State == QualityState.Standing && check.Result == InstrumentCheckResult.Passed)
                 .Select(check => new { check.Factor, check.MadeOn })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(check => check.Factor, check => BeijingTime.ClockOf(check.MadeOn));
 
     /// <summary>First day whose hours may serve as history of a quarter.</summary>

@@ -36,7 +36,7 @@ internal static class SetFlowBasis
         amounts.MapPost("/flow-basis", Handle).Requires(Duty.EditSources).WithSummary("登记流量基准");
     }
 
-    private static async Task<Ok<IReadOnlyList<Line>>> List(string outletId, MonitoringDb db, CancellationToken stop) =>
+    private static async Task<Ok<IReadOnlyList<Line>>> List(string outletId, MonitoringDb db, CancellationToken ct) =>
         TypedResults.Ok<IReadOnlyList<Line>>([
             .. (
                 await db.Set<FlowBasis>()
@@ -44,7 +44,7 @@ internal static class SetFlowBasis
                     .Where(each => each.OutletId == outletId)
                     .OrderByDescending(each => each.FromOn)
                     .ThenByDescending(each => each.SetAt)
-                    .ToListAsync(stop)
+                    .ToListAsync(ct)
             ).Select(each => new Line(
                 each.Id,
                 each.FromOn,
@@ -63,25 +63,25 @@ internal static class SetFlowBasis
         MonitoringDb db,
         ISources sources,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Outlet(request.OutletId, stop) is not { } outlet)
+        if (await sources.Outlet(request.OutletId, ct) is not { } outlet)
             return Problems.NotFound();
         if (Fault(request, outlet, db.Today) is { } fault)
             return fault.ToProblem();
-        await Record(request, outlet, db, stop);
+        await Record(request, outlet, db, ct);
         live.Raise("amounts");
         live.Raise("inbox");
         return TypedResults.NoContent();
     }
 
     /// <summary>Stores a request that has no fault.</summary>
-    internal static async Task Record(Request request, SourceOutlet outlet, MonitoringDb db, CancellationToken stop)
+    internal static async Task Record(Request request, SourceOutlet outlet, MonitoringDb db, CancellationToken ct)
     {
         var from = request.FromOn ?? FlowBasis.Earliest;
         if (
-            await db.Set<FlowBasis>().FirstOrDefaultAsync(each => each.OutletId == outlet.Id && each.FromOn == from && each.SupersededAt == null, stop) is
+            await db.Set<FlowBasis>().FirstOrDefaultAsync(each => each.OutletId == outlet.Id && each.FromOn == from && each.SupersededAt == null, ct) is
             { } before
         )
             before.SupersededAt = db.Now;
@@ -119,7 +119,7 @@ internal static class SetFlowBasis
                     basis.Note,
                 }
             ),
-            stop
+            ct
         );
     }
 

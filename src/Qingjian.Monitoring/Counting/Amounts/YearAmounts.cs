@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 /// <summary>Amounts as they are counted now, for what is judged over a year.</summary>
 internal sealed class YearAmounts(MonitoringDb db) : IYearAmounts
 {
-    public async Task<IReadOnlyList<CountedAmount>> Sums(DateOnly first, DateOnly last, string? enterpriseId, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedAmount>> Sums(DateOnly first, DateOnly last, string? enterpriseId, CancellationToken ct)
     {
         var sums = await Counted(first, last)
             .Where(row => enterpriseId == null || row.EnterpriseId == enterpriseId)
@@ -17,11 +17,11 @@ internal sealed class YearAmounts(MonitoringDb db) : IYearAmounts
                 Measured = group.Sum(row => row.Measured),
                 Substituted = group.Sum(row => row.Substituted),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return sums.ConvertAll(sum => new CountedAmount(sum.OutletId, sum.Factor, last, sum.Measured / DayAmount.Scale, sum.Substituted / DayAmount.Scale));
     }
 
-    public async Task<IReadOnlyList<CountedAmount>> Days(string outletId, string factor, DateOnly first, DateOnly last, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedAmount>> Days(string outletId, string factor, DateOnly first, DateOnly last, CancellationToken ct)
     {
         var days = await Counted(first, last)
             .Where(row => row.OutletId == outletId && row.Factor == factor)
@@ -32,7 +32,7 @@ internal sealed class YearAmounts(MonitoringDb db) : IYearAmounts
                 row.Measured,
                 row.Substituted,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return days.ConvertAll(day => new CountedAmount(outletId, factor, day.Day, day.Measured / DayAmount.Scale, day.Substituted / DayAmount.Scale));
     }
 

@@ -25,28 +25,28 @@ internal sealed class CloseMeans(
     private const int CloseHour = 2,
         OutletsAtOnce = 20;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var last = BeijingTime.DayOf(now.AddHours(-CloseHour)).AddDays(-1);
-        var found = await touched.Since(Name, last, stop, minutes: true);
+        var found = await touched.Since(Name, last, ct, minutes: true);
         foreach (var (day, outlets) in found.Days.OrderBy(each => each.Key))
-            await Count(day, outlets, "补传、更正、标记或者审核", stop);
+            await Count(day, outlets, "补传、更正、标记或者审核", ct);
         for (var day = found.Closed.AddDays(1); day <= last; day = day.AddDays(1))
-            await Count(day, null, "日结", stop);
-        await touched.Remember(Name, found with { Closed = last > found.Closed ? last : found.Closed }, now, stop);
+            await Count(day, null, "日结", ct);
+        await touched.Remember(Name, found with { Closed = last > found.Closed ? last : found.Closed }, now, ct);
     }
 
-    private async Task Count(DateOnly day, IReadOnlyCollection<string>? only, string why, CancellationToken stop)
+    private async Task Count(DateOnly day, IReadOnlyCollection<string>? only, string why, CancellationToken ct)
     {
-        var duties = (only is null ? await sources.MonitoredDuties(day, stop) : await sources.DutiesOf(only, day, stop))
+        var duties = (only is null ? await sources.MonitoredDuties(day, ct) : await sources.DutiesOf(only, day, ct))
             .Values.OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal)
             .ToList();
         foreach (var some in duties.Chunk(OutletsAtOnce))
         {
             var ids = some.Select(duty => duty.Outlet.Id).ToList();
-            var decided = await judge.DecisionsOf(ids, day, stop);
-            var known = (await db.DayMeans.Where(row => ids.Contains(row.OutletId) && row.Day == day && row.SupersededAt == null).ToListAsync(stop)).ToLookup(
+            var decided = await judge.DecisionsOf(ids, day, ct);
+            var known = (await db.DayMeans.Where(row => ids.Contains(row.OutletId) && row.Day == day && row.SupersededAt == null).ToListAsync(ct)).ToLookup(
                 row => row.OutletId
             );
             var changed = 0;
@@ -68,7 +68,7 @@ internal sealed class CloseMeans(
             }
             if (changed > 0)
             {
-                await db.Commit(new Act("mean.count", "mean", NewId.Make(), $"均值计算（{why}）：{day:yyyy-MM-dd}，{some.Length}个排放口，{changed}条"), stop);
+                await db.Commit(new Act("mean.count", "mean", NewId.Make(), $"均值计算（{why}）：{day:yyyy-MM-dd}，{some.Length}个排放口，{changed}条"), ct);
                 live.Raise("readings");
             }
             db.ChangeTracker.Clear();

@@ -72,21 +72,21 @@ internal static class ShowMeans
         JudgeDays judge,
         GatherHours gather,
         ShortValues shorter,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (kind.Value is not (PeriodKind.Minute or PeriodKind.Hour or PeriodKind.Day))
             return Refusal.OfField("mean-kind", "kind", "计算值只有分钟、小时、日三种，请换一个周期。").ToProblem();
         if (from >= to)
             return Refusal.OfField("period-reversed", "from", "开始时间应早于结束时间，请调换。").ToProblem();
-        if (await sources.DutiesOf(outlet, BeijingTime.DayOf(to.AddTicks(-1)), stop) is not { } duty)
+        if (await sources.DutiesOf(outlet, BeijingTime.DayOf(to.AddTicks(-1)), ct) is not { } duty)
             return Problems.NotFound();
         if (book.MeansOn(duty.Outlet.Medium, duty.Day) is not { } rule)
             return Refusal.Of("mean-rule", "该日期没有均值计算规则。").ToProblem();
         var points =
             kind.Value == PeriodKind.Minute
                 ? Minutes(duty, from, to, rule, gather, shorter)
-                : await Days(duty, kind, from, to, rule, sources, db, measure, judge, stop);
+                : await Days(duty, kind, from, to, rule, sources, db, measure, judge, ct);
         return TypedResults.Ok(
             new Answer(
                 kind,
@@ -169,7 +169,7 @@ internal static class ShowMeans
         MonitoringDb db,
         MeasureMeans measure,
         JudgeDays judge,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var last = duty.Day;
@@ -178,7 +178,7 @@ internal static class ShowMeans
             .DayMeans.AsNoTracking()
             .Where(row => row.OutletId == duty.Outlet.Id && row.SupersededAt == null && row.Day >= first && row.Day <= last)
             .OrderBy(row => row.Day)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var points = new Dictionary<string, List<Point>>(StringComparer.Ordinal);
         foreach (var row in rows)
             Put(
@@ -194,8 +194,8 @@ internal static class ShowMeans
         var kept = rows.Select(row => row.Day).ToHashSet();
         var today = db.Today;
         for (var day = first > today.AddDays(1 - MostFresh) ? first : today.AddDays(1 - MostFresh); day <= last && day <= today; day = day.AddDays(1))
-            if (!kept.Contains(day) && await sources.DutiesOf(duty.Outlet.Id, day, stop) is { } then)
-                foreach (var means in measure.Of(then, (await judge.DecisionsOf([duty.Outlet.Id], day, stop))(duty.Outlet.Id)))
+            if (!kept.Contains(day) && await sources.DutiesOf(duty.Outlet.Id, day, ct) is { } then)
+                foreach (var means in measure.Of(then, (await judge.DecisionsOf([duty.Outlet.Id], day, ct))(duty.Outlet.Id)))
                     Put(means.Factor.Code, day, means.Hours, means.Day, means.MadeHours, means.Sent, means.DayDiffers);
         foreach (var list in points.Values)
             list.RemoveAll(point => point.At < from && kind == PeriodKind.Hour || point.At >= to);
@@ -228,13 +228,13 @@ internal static class ShowMeans
         }
     }
 
-    private static async Task<Ok<IReadOnlyList<Result>>> History(string outlet, string factor, DateOnly day, MonitoringDb db, CancellationToken stop)
+    private static async Task<Ok<IReadOnlyList<Result>>> History(string outlet, string factor, DateOnly day, MonitoringDb db, CancellationToken ct)
     {
         var rows = await db
             .DayMeans.AsNoTracking()
             .Where(row => row.OutletId == outlet && row.Factor == factor && row.Day == day)
             .OrderBy(row => row.CountedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok<IReadOnlyList<Result>>([
             .. rows.Select(row => new Result(
                 row.CountedAt,

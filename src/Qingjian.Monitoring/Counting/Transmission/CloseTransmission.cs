@@ -24,34 +24,34 @@ internal sealed class CloseTransmission(
     /// <summary>First day the house listened.</summary>
     public static readonly string Since = TouchedDays.FirstKey(Name);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var last = LastToClose(now, book);
-        var found = await touched.Since(Name, last, stop);
+        var found = await touched.Since(Name, last, ct);
         foreach (var (day, outlets) in found.Days.OrderBy(each => each.Key))
-            await Write(await count.Of(day, outlets, found.First, null, stop), $"{day:yyyy-MM-dd}", "补传、更正或者标记后重新统计", stop);
-        await recounts.WorkOff(RecountSubject.Rates, days => AfterOutage(days, found.First, stop), stop);
+            await Write(await count.Of(day, outlets, found.First, null, ct), $"{day:yyyy-MM-dd}", "补传、更正或者标记后重新统计", ct);
+        await recounts.WorkOff(RecountSubject.Rates, days => AfterOutage(days, found.First, ct), ct);
         var closed = found.Closed;
         for (var day = closed.AddDays(1); day <= last; day = day.AddDays(1))
         {
-            await Write(await count.Of(day, null, found.First, null, stop), $"{day:yyyy-MM-dd}", "日结", stop);
+            await Write(await count.Of(day, null, found.First, null, ct), $"{day:yyyy-MM-dd}", "日结", ct);
             closed = day;
         }
-        await touched.Remember(Name, found with { Closed = closed }, now, stop);
+        await touched.Remember(Name, found with { Closed = closed }, now, ct);
     }
 
     // An outage changes nothing for an outlet whose hours all came in time.
-    private async Task AfterOutage(List<DateOnly> days, DateOnly since, CancellationToken stop)
+    private async Task AfterOutage(List<DateOnly> days, DateOnly since, CancellationToken ct)
     {
         foreach (var day in days)
         {
             var outlets = await db
                 .DayTransmissions.Where(row => row.Day == day && row.SupersededAt == null && ((row.ReceivedThen ?? row.Received) < row.Due || row.TakenOut > 0))
                 .Select(row => row.OutletId)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             if (outlets.Count > 0)
-                await Write(await count.Of(day, outlets, since, null, stop), $"{day:yyyy-MM-dd}", "按平台中断记录重新统计", stop);
+                await Write(await count.Of(day, outlets, since, null, ct), $"{day:yyyy-MM-dd}", "按平台中断记录重新统计", ct);
         }
     }
 
@@ -64,7 +64,7 @@ internal sealed class CloseTransmission(
         return BeijingTime.ClockOf(now).Hour >= hour ? yesterday : yesterday.AddDays(-1);
     }
 
-    private async Task Write(List<CountedDay> days, string day, string why, CancellationToken stop)
+    private async Task Write(List<CountedDay> days, string day, string why, CancellationToken ct)
     {
         if (days.Count == 0)
             return;
@@ -72,7 +72,7 @@ internal sealed class CloseTransmission(
         var ids = days.ConvertAll(each => each.Duties.Outlet.Id);
         var known = await db
             .DayTransmissions.Where(row => row.Day == on && row.SupersededAt == null && ids.Contains(row.OutletId))
-            .ToDictionaryAsync(row => row.OutletId, stop);
+            .ToDictionaryAsync(row => row.OutletId, ct);
         var changed = 0;
         foreach (var row in days.Select(each => Row(each, why)))
         {
@@ -87,7 +87,7 @@ internal sealed class CloseTransmission(
         }
         if (changed > 0)
         {
-            await db.Commit(new Act("transmission.count", "day", day, $"{day} 传输有效率{why}：{changed}个排放口"), stop);
+            await db.Commit(new Act("transmission.count", "day", day, $"{day} 传输有效率{why}：{changed}个排放口"), ct);
             live.Raise("transmission");
         }
         db.ChangeTracker.Clear();

@@ -30,20 +30,20 @@ internal sealed class CountDays(
     /// <param name="only">Outlets, or null for all open ones the caller may see.</param>
     /// <param name="since">First day the house listened; on earlier days it is not asked when values came.</param>
     /// <param name="now">Beijing clock while the day still goes on; null once it is over.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<CountedDay>> Of(DateOnly day, IReadOnlyCollection<string>? only, DateOnly since, DateTime? now, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<CountedDay>> Of(DateOnly day, IReadOnlyCollection<string>? only, DateOnly since, DateTime? now, CancellationToken ct)
     {
         var counted = new List<CountedDay>();
         if (book.TransmissionOn(day) is not { } rule)
             return counted;
-        var duties = only is null ? await sources.MonitoredDuties(day, stop) : await sources.DutiesOf(only, day, stop);
+        var duties = only is null ? await sources.MonitoredDuties(day, ct) : await sources.DutiesOf(only, day, ct);
         var outlets = duties.Values.OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal).ToList();
         var ids = outlets.ConvertAll(duty => duty.Outlet.Id);
-        var decided = await judge.DecisionsOf(ids, day, stop);
+        var decided = await judge.DecisionsOf(ids, day, ct);
         var slot = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
-        var judged = (await new JudgedRows(db).Read(LimitPeriod.Hour, only is null ? null : ids, slot, slot + 23, stop)).Values.ToLookup(row => row.OutletId);
-        var excused = await outages.Excused(stop);
-        var idle = await sources.IdleOn([.. outlets.Select(duty => duty.Outlet.EnterpriseId).Distinct()], day, stop);
+        var judged = (await new JudgedRows(db).Read(LimitPeriod.Hour, only is null ? null : ids, slot, slot + 23, ct)).Values.ToLookup(row => row.OutletId);
+        var excused = await outages.Excused(ct);
+        var idle = await sources.IdleOn([.. outlets.Select(duty => duty.Outlet.EnterpriseId).Distinct()], day, ct);
         foreach (var duty in outlets)
         {
             var stations = gather.StationsOf(duty.Outlet.Id, day);

@@ -12,8 +12,8 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings readings, IRawStore raw, LinkBoard links, ReadOutages outages, Rulebook book)
 {
     /// <summary>The outage for which an hour was left out; null when it was withdrawn and the day is not yet counted again.</summary>
-    public async Task<GapCause?> OfExcused(DateTime hour, CancellationToken stop) =>
-        (await outages.Excused(stop)).Ours.OfHour(BeijingTime.InstantOf(hour)) is { } outage
+    public async Task<GapCause?> OfExcused(DateTime hour, CancellationToken ct) =>
+        (await outages.Excused(ct)).Ours.OfHour(BeijingTime.InstantOf(hour)) is { } outage
             ? new("outage", $"平台中断：{outage.Times()}（{outage.Note ?? outage.Cause.InChinese()}）。不是企业的原因，补传后照常计入")
             : null;
 
@@ -21,8 +21,8 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
     /// <param name="outletId">Outlet.</param>
     /// <param name="from">First missing hour, Beijing clock.</param>
     /// <param name="hours">How many, 1 or more.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<GapCause> Of(string outletId, DateTime from, int hours, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<GapCause> Of(string outletId, DateTime from, int hours, CancellationToken ct)
     {
         var (start, end) = (BeijingTime.InstantOf(from), BeijingTime.InstantOf(from.AddHours(hours)));
         var bound = gather.StationsOf(outletId, DateOnly.FromDateTime(from));
@@ -33,7 +33,7 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
             .Silences.AsNoTracking()
             .Where(each => monitors.Contains(each.MonitorId) && each.Since < end && (each.EndedAt == null || each.EndedAt > start))
             .OrderBy(each => each.Since)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         var (refused, word, minutes, moments) = (0, (string?)null, 0, 0);
         foreach (var station in bound)
         {
@@ -53,9 +53,9 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
             moments += minutes > 0 ? 0 : readings.Of(station.Mn, PeriodKind.Realtime, start, end).Count;
         }
         // A gap that lasts beyond the outage, or whose line was silent long enough for an order, has a cause of its own.
-        var ours = await OurFault.Read(db, stop);
+        var ours = await OurFault.Read(db, ct);
         var outage = Enumerable.Range(0, hours).All(hour => ours.OfHour(start.AddHours(hour)) is not null) ? ours.OfHour(start) : null;
-        var silentAround = outage is not null && (await outages.Excused(stop)).SentAround(outletId, from) is { Count: 0 };
+        var silentAround = outage is not null && (await outages.Excused(ct)).SentAround(outletId, from) is { Count: 0 };
         var cause = GapCause.Of(
             new(
                 bound.Count > 0,

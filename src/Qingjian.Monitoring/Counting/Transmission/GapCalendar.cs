@@ -81,17 +81,17 @@ internal static class GapCalendar
         GatherHours gather,
         ISources sources,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Outlet(outletId, stop) is not { } outlet)
+        if (await sources.Outlet(outletId, ct) is not { } outlet)
             return Problems.NotFound();
         var first = new DateOnly(month.Year, month.Month, 1);
         var today = db.Today;
         var end = first.AddMonths(1).AddDays(-1) < today ? first.AddMonths(1).AddDays(-1) : today;
-        var rows = await db.DayTransmissions.AsNoTracking().Where(row => row.OutletId == outletId && row.Day >= first && row.Day <= end).ToListAsync(stop);
+        var rows = await db.DayTransmissions.AsNoTracking().Where(row => row.OutletId == outletId && row.Day >= first && row.Day <= end).ToListAsync(ct);
         // A closed day without a count lies before the outlet's first data. The rates leave it out, and so does the calendar.
-        var closed = await db.States.Where(state => state.Key == CloseTransmission.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(stop);
+        var closed = await db.States.Where(state => state.Key == CloseTransmission.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(ct);
         var days = new List<DayLine>();
         for (var day = first; day <= end; day = day.AddDays(1))
         {
@@ -110,7 +110,7 @@ internal static class GapCalendar
                         row.DueThen is { } due ? new TransmissionCount(due, row.ReceivedThen ?? 0, row.ValidThen ?? 0).Product : null
                     )
                 );
-            else if (day.DayNumber > closed && (await count.Of(day, [outletId], day, BeijingTime.ClockOf(db.Now), stop)).FirstOrDefault() is { } open)
+            else if (day.DayNumber > closed && (await count.Of(day, [outletId], day, BeijingTime.ClockOf(db.Now), ct)).FirstOrDefault() is { } open)
             {
                 var sum = open.Factors.Aggregate(default(TransmissionCount), (total, each) => total + each.Completed);
                 days.Add(
@@ -154,19 +154,19 @@ internal static class GapCalendar
         IReadings readings,
         ExplainGaps explain,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var clock = BeijingTime.ClockOf(at);
         (clock, var day) = (clock.Date.AddHours(clock.Hour), DateOnly.FromDateTime(clock));
-        if (await sources.DutiesOf(outletId, day, stop) is not { } duties)
+        if (await sources.DutiesOf(outletId, day, ct) is not { } duties)
             return Problems.NotFound();
         var letters = await db
             .DayTransmissions.AsNoTracking()
-            .FirstOrDefaultAsync(row => row.OutletId == outletId && row.Day == day && row.SupersededAt == null, stop)
+            .FirstOrDefaultAsync(row => row.OutletId == outletId && row.Day == day && row.SupersededAt == null, ct)
             is { } kept
             ? kept.Factors().ToDictionary(each => each.Factor, each => each.Letters)
-            : (await count.Of(day, [outletId], day, BeijingTime.ClockOf(db.Now), stop))
+            : (await count.Of(day, [outletId], day, BeijingTime.ClockOf(db.Now), ct))
                 .FirstOrDefault()
                 ?.Factors.ToDictionary(each => each.Factor, each => each.Letters)
                 ?? [];
@@ -195,8 +195,8 @@ internal static class GapCalendar
             })
             .ToList();
         var cause =
-            cells.Exists(cell => cell.State == DueState.Missing) ? await explain.Of(outletId, clock, 1, stop)
-            : cells.Exists(cell => cell.State == DueState.Outage) ? await explain.OfExcused(clock, stop)
+            cells.Exists(cell => cell.State == DueState.Missing) ? await explain.Of(outletId, clock, 1, ct)
+            : cells.Exists(cell => cell.State == DueState.Outage) ? await explain.OfExcused(clock, ct)
             : null;
         return TypedResults.Ok(
             new HourView(
@@ -215,16 +215,16 @@ internal static class GapCalendar
         DateOnly day,
         MonitoringDb db,
         ISources sources,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Outlet(outletId, stop) is null)
+        if (await sources.Outlet(outletId, ct) is null)
             return Problems.NotFound();
         var rows = await db
             .DayTransmissions.AsNoTracking()
             .Where(row => row.OutletId == outletId && row.Day == day)
             .OrderByDescending(row => row.CountedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok<IReadOnlyList<CountLine>>([
             .. rows.Select(row => new CountLine(row.CountedAt, row.Why, row.Due, row.Received, row.Valid, row.SupersededAt)),
         ]);

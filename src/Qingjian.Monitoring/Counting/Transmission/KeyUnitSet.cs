@@ -29,12 +29,12 @@ internal sealed class KeyUnitSet(ISources sources, IStations stations, LinkBoard
             ),
         ];
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var connected = Speaking(stations, links, db.Today).Select(station => station.EnterpriseId).ToHashSet();
         return
         [
-            .. from firm in await sources.CountKeyUnits(slice.Division, fields, connected, stop)
+            .. from firm in await sources.CountKeyUnits(slice.Division, fields, connected, ct)
             select new Row(firm.Title, firm.Path, firm.Division, firm.EnterpriseId is { } id && connected.Contains(id))
             {
                 EnterpriseId = firm.EnterpriseId,

@@ -44,7 +44,7 @@ internal static class ListGaps
         Title,
         Duty.ReadReadings,
         ("transmission.gaps-export", "list", "gaps"),
-        (ListQuery query, Filter filter, Gaps gaps, CancellationToken stop) => gaps.Page(query, filter, stop)
+        (ListQuery query, Filter filter, Gaps gaps, CancellationToken ct) => gaps.Page(query, filter, ct)
     )
     {
         Head = ListRates.HeadOf(Title),
@@ -68,9 +68,9 @@ internal static class ListGaps
     /// <summary>Finds the intervals in the kept cells; causes are looked up for the page that is shown.</summary>
     internal sealed class Gaps(MonitoringDb db, RateRows rates, ISources sources, IDivisions divisions, ExplainGaps explain, Rulebook book)
     {
-        public async Task<Page<GapRow>> Page(ListQuery query, Filter filter, CancellationToken stop)
+        public async Task<Page<GapRow>> Page(ListQuery query, Filter filter, CancellationToken ct)
         {
-            var (from, to) = await ListRates.Period(query, db, stop);
+            var (from, to) = await ListRates.Period(query, db, ct);
             var rows = rates.Days(from, to, query.Division).Being(row => row.OutletId, filter.OutletId).Being(row => row.EnterpriseId, filter.EnterpriseId);
             // Whole days cost nothing: only those with something missing are read.
             var days = await rows.Where(row => row.Received < row.Due)
@@ -82,7 +82,7 @@ internal static class ListGaps
                     row.Day,
                     row.Cells,
                 })
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             var found = days.GroupBy(day => (day.OutletId, day.EnterpriseId, day.Division))
                 .SelectMany(group =>
                     Intervals(group.OrderBy(day => day.Day).Select(day => (day.Day, day.Cells)))
@@ -97,7 +97,7 @@ internal static class ListGaps
                         ))
                 )
                 .ToList();
-            var outlets = await sources.Outlets([.. found.Select(gap => gap.OutletId).Distinct()], stop);
+            var outlets = await sources.Outlets([.. found.Select(gap => gap.OutletId).Distinct()], ct);
             found.RemoveAll(gap => !query.Says(outlets.GetValueOrDefault(gap.OutletId)?.EnterpriseName, outlets.GetValueOrDefault(gap.OutletId)?.Name));
             var page = found.AsQueryable().Sorted(query, Orders).ToList().ToPage(query);
             var items = new List<GapRow>();
@@ -106,7 +106,7 @@ internal static class ListGaps
                 var outlet = outlets.GetValueOrDefault(gap.OutletId);
                 var cause = gap.TooLate
                     ? new GapCause("too-late", "数据在补传时限之后才到，不计入补全")
-                    : await explain.Of(gap.OutletId, gap.From, gap.Hours, stop);
+                    : await explain.Of(gap.OutletId, gap.From, gap.Hours, ct);
                 items.Add(
                     new(
                         $"{gap.OutletId}-{gap.From:yyyyMMddHH}-{gap.Factors[0]}",

@@ -112,14 +112,14 @@ internal static class ListRates
         transmission.MapGet("/days", Days).Requires(Duty.ReadReadings).WithSummary("逐日的传输有效率");
     }
 
-    private static async Task<Ok<Summary>> Total([AsParameters] ListQuery query, RateRows rates, MonitoringDb db, Rulebook book, CancellationToken stop)
+    private static async Task<Ok<Summary>> Total([AsParameters] ListQuery query, RateRows rates, MonitoringDb db, Rulebook book, CancellationToken ct)
     {
-        var (from, to) = await Period(query, db, stop);
+        var (from, to) = await Period(query, db, ct);
         var rule = book.TransmissionOn(to);
         var states = await db
             .States.AsNoTracking()
             .Where(state => state.Key == CloseTransmission.ClosedDay || state.Key == CloseTransmission.Since)
-            .ToDictionaryAsync(state => state.Key, state => DateOnly.FromDayNumber((int)state.Value), stop);
+            .ToDictionaryAsync(state => state.Key, state => DateOnly.FromDayNumber((int)state.Value), ct);
         var division = string.IsNullOrEmpty(query.Division) ? db.Caller.Division : query.Division;
         return TypedResults.Ok(
             new Summary(
@@ -130,7 +130,7 @@ internal static class ListRates
                     null,
                     null,
                     division.Length >= 6 ? division : division.PadRight(6, '0'),
-                    await rates.Sums(from, to, query.Division, stop),
+                    await rates.Sums(from, to, query.Division, ct),
                     rule?.Target ?? 1m
                 ),
                 rule?.Target ?? 1m,
@@ -153,11 +153,11 @@ internal static class ListRates
         [AsParameters] Filter filter,
         RateRows rates,
         MonitoringDb db,
-        CancellationToken stop,
+        CancellationToken ct,
         string? outletId = null
     )
     {
-        var (from, to) = await Period(query, db, stop);
+        var (from, to) = await Period(query, db, ct);
         var rows = rates.Days(from, to, query.Division).Being(row => row.EnterpriseId, filter.EnterpriseId).Being(row => row.OutletId, outletId);
         var days = await rows.GroupBy(row => row.Day)
             .Select(group => new
@@ -172,7 +172,7 @@ internal static class ListRates
                 ReceivedThen = group.Sum(row => (long?)row.ReceivedThen),
                 ValidThen = group.Sum(row => (long?)row.ValidThen),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok<IReadOnlyList<DayRate>>([
             .. days.OrderBy(day => day.Key)
                 .Select(day =>
@@ -194,11 +194,11 @@ internal static class ListRates
     }
 
     /// <summary>The days asked for; without any, the month of the last closed day up to that day.</summary>
-    internal static async Task<(DateOnly From, DateOnly To)> Period(ListQuery query, MonitoringDb db, CancellationToken stop)
+    internal static async Task<(DateOnly From, DateOnly To)> Period(ListQuery query, MonitoringDb db, CancellationToken ct)
     {
         var to = query.To
             ?? (
-                await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CloseTransmission.ClosedDay, stop) is { } closed
+                await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == CloseTransmission.ClosedDay, ct) is { } closed
                     ? DateOnly.FromDayNumber((int)closed.Value)
                     : db.Today.AddDays(-1)
             );
@@ -208,16 +208,16 @@ internal static class ListRates
 
     /// <summary>An export names its days also where none were asked for.</summary>
     internal static Delegate HeadOf(string title) =>
-        async (ListQuery query, MonitoringDb db, CancellationToken stop) =>
+        async (ListQuery query, MonitoringDb db, CancellationToken ct) =>
         {
-            var (from, to) = await Period(query, db, stop);
+            var (from, to) = await Period(query, db, ct);
             return new ExportHead(title, (query with { From = from, To = to }).Scope);
         };
 
-    private static async Task<List<RateRow>> Rows(ListQuery query, Filter filter, RateRows rates, MonitoringDb db, CancellationToken stop)
+    private static async Task<List<RateRow>> Rows(ListQuery query, Filter filter, RateRows rates, MonitoringDb db, CancellationToken ct)
     {
-        var (from, to) = await Period(query, db, stop);
-        var rows = await rates.Of(filter.Level ?? new Word<RateLevel>(RateLevel.County), from, to, query.Division, stop);
+        var (from, to) = await Period(query, db, ct);
+        var rows = await rates.Of(filter.Level ?? new Word<RateLevel>(RateLevel.County), from, to, query.Division, ct);
         if (!string.IsNullOrEmpty(filter.EnterpriseId))
             rows.RemoveAll(row => row.EnterpriseId != filter.EnterpriseId);
         rows.RemoveAll(row => !query.Says(row.Name, row.Owner));

@@ -73,7 +73,7 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
     }
 
     /// <summary>One sum for each outlet.</summary>
-    public async Task<List<Sum>> Sums(DateOnly from, DateOnly to, string? division, CancellationToken stop)
+    public async Task<List<Sum>> Sums(DateOnly from, DateOnly to, string? division, CancellationToken ct)
     {
         var found = await Days(from, to, division)
             .GroupBy(row => new
@@ -95,7 +95,7 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
                 TakenOut = group.Sum(row => (long)row.TakenOut),
                 Excused = group.Sum(row => (long)row.Excused),
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return found.ConvertAll(row => new Sum(
             row.Key.OutletId,
             row.Key.EnterpriseId ?? "",
@@ -108,12 +108,12 @@ internal sealed class RateRows(MonitoringDb db, ISources sources, IDivisions div
     }
 
     /// <summary>Rows of a level, by name.</summary>
-    public async Task<List<RateRow>> Of(RateLevel level, DateOnly from, DateOnly to, string? division, CancellationToken stop)
+    public async Task<List<RateRow>> Of(RateLevel level, DateOnly from, DateOnly to, string? division, CancellationToken ct)
     {
-        var sums = await Sums(from, to, division, stop);
+        var sums = await Sums(from, to, division, ct);
         var target = book.TransmissionOn(to)?.Target ?? 1m;
-        var outlets = level == RateLevel.Outlet ? await sources.Outlets([.. sums.Select(sum => sum.OutletId)], stop) : null;
-        var firms = level == RateLevel.Enterprise ? await sources.Enterprises([.. sums.Select(sum => sum.EnterpriseId).Distinct()], stop) : null;
+        var outlets = level == RateLevel.Outlet ? await sources.Outlets([.. sums.Select(sum => sum.OutletId)], ct) : null;
+        var firms = level == RateLevel.Enterprise ? await sources.Enterprises([.. sums.Select(sum => sum.EnterpriseId).Distinct()], ct) : null;
         return
         [
             .. sums.GroupBy(sum => Key(level, sum))

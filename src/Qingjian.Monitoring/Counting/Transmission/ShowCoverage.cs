@@ -38,12 +38,12 @@ internal static class ShowCoverage
         LinkBoard links,
         IDivisions divisions,
         Rulebook book,
-        CancellationToken stop,
+        CancellationToken ct,
         Word<RateLevel>? level = null
     )
     {
-        var (from, to) = await ListRates.Period(query, db, stop);
-        var firms = await sources.WorkingKeyUnits(query.Division, stop);
+        var (from, to) = await ListRates.Period(query, db, ct);
+        var firms = await sources.WorkingKeyUnits(query.Division, ct);
         var today = db.Today;
         var speaking = KeyUnitSet.Speaking(stations, links, today);
         var firmsSpeaking = speaking.Select(station => station.EnterpriseId).ToHashSet(StringComparer.Ordinal);
@@ -53,8 +53,8 @@ internal static class ShowCoverage
             .Select(binding => binding.OutletId)
             .ToHashSet(StringComparer.Ordinal);
         var ids = firms.Select(firm => firm.Id).ToHashSet(StringComparer.Ordinal);
-        var outlets = (await sources.AllOutlets(stop)).Where(outlet => ids.Contains(outlet.EnterpriseId)).ToList();
-        var sums = (await rates.Sums(from, to, query.Division, stop)).Where(sum => ids.Contains(sum.EnterpriseId)).ToList();
+        var outlets = (await sources.AllOutlets(ct)).Where(outlet => ids.Contains(outlet.EnterpriseId)).ToList();
+        var sums = (await rates.Sums(from, to, query.Division, ct)).Where(sum => ids.Contains(sum.EnterpriseId)).ToList();
         var byCity = level is { Value: RateLevel.City };
 
         AreaLine Line(string division, string name, Func<string, bool> holds)

@@ -28,12 +28,12 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
 
     /// <param name="name">Name of the count.</param>
     /// <param name="last">The last day that is to be closed now.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <param name="minutes">Minute, day and imported values touch a day too.</param>
-    public async Task<Found> Since(string name, DateOnly last, CancellationToken stop, bool minutes = false)
+    public async Task<Found> Since(string name, DateOnly last, CancellationToken ct, bool minutes = false)
     {
-        var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, stop);
-        var closed = states.TryGetValue(ClosedKey(name), out var known) ? DateOnly.FromDayNumber((int)known) : await BeforeFirst(last, stop);
+        var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, ct);
+        var closed = states.TryGetValue(ClosedKey(name), out var known) ? DateOnly.FromDayNumber((int)known) : await BeforeFirst(last, ct);
         var first = states.TryGetValue(FirstKey(name), out var since) ? DateOnly.FromDayNumber((int)since) : db.Today;
         var days = new Dictionary<DateOnly, HashSet<string>>();
         var cursor = states.GetValueOrDefault($"{name}-cursor");
@@ -64,7 +64,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                     mark.FromAt,
                     mark.ToAt,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
             for (var day = BeijingTime.DayOf(mark.FromAt); day <= closed && BeijingTime.StartOf(day) < mark.ToAt; day = day.AddDays(1))
                 Put(day, mark.OutletId);
@@ -78,7 +78,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                     check.TouchedFrom,
                     check.TouchedTo,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
             for (var day = BeijingTime.DayOf(check.TouchedFrom!.Value); day <= closed && BeijingTime.StartOf(day) < check.TouchedTo; day = day.AddDays(1))
                 Put(day, check.OutletId);
@@ -88,7 +88,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 .AsNoTracking()
                 .Where(check => (check.AcceptedAt > after || check.EndedAt > after) && check.Result == InstrumentCheckResult.Passed)
                 .Select(check => new { check.OutletId, check.MadeOn })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
             if (BeijingTime.DayOf(check.MadeOn) is var made && made <= closed && made >= closed.AddDays(-MostDaysBack))
                 Put(made, check.OutletId);
@@ -97,7 +97,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 .Reviews.AsNoTracking()
                 .Where(review => review.At > after)
                 .Select(review => new { review.OutletId, review.StartAt })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
             if (BeijingTime.DayOf(review.StartAt) is var day && day <= closed)
                 Put(day, review.OutletId);
@@ -106,7 +106,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 for (var day = DayOf(firstBound); day <= closed && day <= DayOf(lastBound); day = day.AddDays(1))
                     Put(day, outletId);
         // No count of all outlets comes to one without a logger, so its days are taken up to the last.
-        foreach (var span in minutes ? await gateway.ImportedSpans.AsNoTracking().Where(span => span.JudgedAt >= after).ToListAsync(stop) : [])
+        foreach (var span in minutes ? await gateway.ImportedSpans.AsNoTracking().Where(span => span.JudgedAt >= after).ToListAsync(ct) : [])
             for (var day = span.FirstDay; day <= last && day <= span.LastDay; day = day.AddDays(1))
                 Put(day, span.OutletId);
         return new(days, closed, first, cursor);
@@ -122,7 +122,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
     }
 
     /// <summary>Remembers how far a count came.</summary>
-    public async Task Remember(string name, Found found, DateTimeOffset decided, CancellationToken stop)
+    public async Task Remember(string name, Found found, DateTimeOffset decided, CancellationToken ct)
     {
         foreach (
             var (key, value) in new[]
@@ -133,12 +133,12 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
                 ($"{name}-decided", decided.ToUnixTimeMilliseconds()),
             }
         )
-            await db.MoveTo(key, value, stop);
+            await db.MoveTo(key, value, ct);
     }
 
     // The first run ever takes up the days that were judged already; there are none in an empty house.
-    private async Task<DateOnly> BeforeFirst(DateOnly last, CancellationToken stop) =>
-        await new JudgedRows(db).First(LimitPeriod.Hour, stop) is { } slot
+    private async Task<DateOnly> BeforeFirst(DateOnly last, CancellationToken ct) =>
+        await new JudgedRows(db).First(LimitPeriod.Hour, ct) is { } slot
         && DateOnly.FromDateTime(JudgedRow.StartOf(LimitPeriod.Hour, slot)) is var day
         && day <= last
             ? day.AddDays(-1)

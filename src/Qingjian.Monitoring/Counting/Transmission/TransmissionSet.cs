@@ -29,18 +29,18 @@ internal sealed class TransmissionSet(RateRows rates, ISources sources) : IDatas
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop)
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct)
     {
         var days = rates.Days(slice.From ?? DateOnly.MinValue, slice.To ?? DateOnly.MaxValue, slice.Division).Select(row => (DateOnly?)row.Day);
-        var (found, last) = (new List<(DateOnly From, RateRows.Sum Sum)>(), await days.OrderByDescending(day => day).FirstOrDefaultAsync(stop));
-        for (var next = await days.OrderBy(day => day).FirstOrDefaultAsync(stop); next is { } from && from <= last && found.Count <= IDataset.Most; )
+        var (found, last) = (new List<(DateOnly From, RateRows.Sum Sum)>(), await days.OrderByDescending(day => day).FirstOrDefaultAsync(ct));
+        for (var next = await days.OrderBy(day => day).FirstOrDefaultAsync(ct); next is { } from && from <= last && found.Count <= IDataset.Most; )
         {
             var end = new DateOnly(from.Year, from.Month, DateTime.DaysInMonth(from.Year, from.Month));
             var to = end < last ? end : last.Value;
-            found.AddRange((await rates.Sums(from, to, slice.Division, stop)).Select(sum => (from, sum)));
+            found.AddRange((await rates.Sums(from, to, slice.Division, ct)).Select(sum => (from, sum)));
             next = to.AddDays(1);
         }
-        var outlets = await sources.Outlets([.. found.Select(each => each.Sum.OutletId).Distinct()], stop);
+        var outlets = await sources.Outlets([.. found.Select(each => each.Sum.OutletId).Distinct()], ct);
         return found.ConvertAll(each => new Row(
             outlets.GetValueOrDefault(each.Sum.OutletId) is { } outlet ? $"{outlet.EnterpriseName} {outlet.Name}" : "已注销的排放口",
             $"/sources/{each.Sum.EnterpriseId}",

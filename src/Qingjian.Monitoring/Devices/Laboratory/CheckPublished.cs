@@ -29,22 +29,22 @@ internal static class CheckPublished
         ISources sources,
         FactorWords words,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Enterprise(id, stop) is not { } firm)
+        if (await sources.Enterprise(id, ct) is not { } firm)
             return Problems.NotFound();
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         if (request.Year < 2000 || request.Year > request.CheckedOn.Year)
             return Refusal.OfField("published-year", "checkedOn", "核对日期不能早于所核对的年度。").ToProblem();
-        var (outlets, lines) = (await sources.OutletsOf(id, stop), new List<PublishedValue>());
+        var (outlets, lines) = (await sources.OutletsOf(id, ct), new List<PublishedValue>());
         foreach (var (at, typed) in (request.Lines ?? "").Split('\n').Index().Where(each => !string.IsNullOrWhiteSpace(each.Item)))
             if (Read(typed, request, outlets, words).Try(out var line, out var why))
                 lines.Add(line);
             else
                 return Refusal.OfField("published-line", "lines", $"第{at + 1}行：{why.Message}").ToProblem();
-        var check = await db.Set<PublicationCheck>().SingleOrDefaultAsync(each => each.EnterpriseId == id && each.Year == request.Year, stop);
+        var check = await db.Set<PublicationCheck>().SingleOrDefaultAsync(each => each.EnterpriseId == id && each.Year == request.Year, ct);
         if (check is null)
             db.Add(
                 check = new PublicationCheck
@@ -60,7 +60,7 @@ internal static class CheckPublished
         var struck = string.Join('；', check.Lines.Except(lines).Select(Words).Take(50));
         (check.Address, check.CheckedOn, check.CheckedBy, check.Lines) = (request.Address.Trim(), request.CheckedOn, db.Caller.Name, lines);
         var title = $"核对{firm.Name}{request.Year}年自行监测的公开情况：公开{lines.Count}项";
-        await db.Commit(new Act("self-monitoring.check", "source", id, title) { Reason = struck.Length == 0 ? null : $"更正或者去掉：{struck}" }, stop);
+        await db.Commit(new Act("self-monitoring.check", "source", id, title) { Reason = struck.Length == 0 ? null : $"更正或者去掉：{struck}" }, ct);
         live.Raise("manual-results");
         return TypedResults.NoContent();
     }

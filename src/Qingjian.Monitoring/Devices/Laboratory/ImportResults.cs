@@ -35,7 +35,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
     public int Order => 60;
     public ModuleDb Db => db;
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         [
             new(Owners.EnterpriseTitle, "已登记企业的统一社会信用代码或者全称。", Required: true, Width: 32) { Also = [.. Owners.EnterpriseAlso, "企业"] },
             new(Owners.OutletTitle, "已登记的排放口，编号或者名称。", Required: true, Example: "DW001", Width: 16) { Also = Owners.OutletAlso },
@@ -67,7 +67,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             {
                 Also = ["达标情况", "评价结果", "是否超标", "结论", "评价", "评价结论", "检测结论", "监测结论"],
             },
-            new(Laboratory, "出具报告的单位。", Width: 24) { Also = ["检测单位", "承担单位", "监测机构", "检测机构"], Offers = await bodies.Offered(stop) },
+            new(Laboratory, "出具报告的单位。", Width: 24) { Also = ["检测单位", "承担单位", "监测机构", "检测机构"], Offers = await bodies.Offered(ct) },
             new(Report, "检测报告的编号。", Width: 20) { Also = ["报告号", "检测报告编号"] },
             new(Converted, "按基准氧含量等折算后的浓度，单位与监测结果相同；填了的，按它与限值比较。", Width: 12)
             {
@@ -77,13 +77,13 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             },
         ];
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var owners = await sources.Owners(stop);
+        var owners = await sources.Owners(ct);
         var units = new Dictionary<string, IReadOnlyList<OutletFactor>>();
         var known = new Dictionary<string, Dictionary<(string Factor, DateTimeOffset At, ManualPurpose), ManualResult>>();
         var seen = new Dictionary<(string, string, DateTimeOffset, ManualPurpose), string>();
-        var barred = await bodies.Now(stop);
+        var barred = await bodies.Now(ct);
         return Check;
 
         async ValueTask<CheckedRow> Check(ImportRow row)
@@ -92,11 +92,11 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             var outlet = owners.Enterprise(cells) is { } owner ? owners.Outlet(cells, owner) : null;
             if (outlet is not null && !units.ContainsKey(outlet.Id))
             {
-                units[outlet.Id] = (await sources.DutiesOf(outlet.Id, db.Today, stop))!.Factors;
+                units[outlet.Id] = (await sources.DutiesOf(outlet.Id, db.Today, ct))!.Factors;
                 known[outlet.Id] = await db.Set<ManualResult>()
                     .AsNoTracking()
                     .Where(each => each.OutletId == outlet.Id)
-                    .ToDictionaryAsync(each => (each.Factor, each.SampledAt, each.Purpose), stop);
+                    .ToDictionaryAsync(each => (each.Factor, each.SampledAt, each.Purpose), ct);
             }
             if (Read(cells, outlet, outlet is null ? [] : units[outlet.Id], outlet is null ? [] : known[outlet.Id], barred) is not { } made)
                 return cells.Close(Titles, () => Task.FromResult<Act?>(null));
@@ -116,11 +116,11 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             var differences = Differences(before, made, columns);
             if (!changes)
                 cells.Fault(Factor, $"这个结果已经登记（{before.ValueText} {before.Unit}）；要按文件更改，请勾选“更改已登记的内容”。");
-            return cells.Close(Titles, () => Change(before.Id, made, stop)) with { Changes = differences };
+            return cells.Close(Titles, () => Change(before.Id, made, ct)) with { Changes = differences };
         }
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise("manual-results");
         return Task.CompletedTask;
@@ -261,9 +261,9 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
         return Task.FromResult<Act?>(new Act("manual-result.enter", "manual-result", made.Id, Sentence("登记手工监测结果", made)));
     }
 
-    private async Task<Act?> Change(string id, ManualResult made, CancellationToken stop)
+    private async Task<Act?> Change(string id, ManualResult made, CancellationToken ct)
     {
-        var row = await db.Set<ManualResult>().SingleAsync(each => each.Id == id, stop);
+        var row = await db.Set<ManualResult>().SingleAsync(each => each.Id == id, ct);
         (row.Value, row.Below, row.LimitText, row.Exceeded) = (made.Value, made.Below, made.LimitText, made.Exceeded);
         (row.Above, row.OrEqual, row.ConvertedText) = (made.Above, made.OrEqual, made.ConvertedText);
         (row.Laboratory, row.ReportNo, row.MadeBy, row.MadeAt) = (made.Laboratory, made.ReportNo, made.MadeBy, made.MadeAt);

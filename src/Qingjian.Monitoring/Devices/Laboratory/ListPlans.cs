@@ -72,18 +72,18 @@ internal static class ListPlans
         ISources sources,
         IEntries entries,
         FactorWords words,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = db.Today;
         var year = Math.Clamp(filter.Year ?? today.Year, 2000, today.Year);
         var last = year == today.Year ? today : new DateOnly(year + 1, 1, 1);
-        var plans = (await entries.Of("self-monitoring", query.Division, filter.EnterpriseId, today, stop))
+        var plans = (await entries.Of("self-monitoring", query.Division, filter.EnterpriseId, today, ct))
             .Where(plan => plan.Answers.GetValueOrDefault("way") == "手工监测")
             .ToList();
         if (plans.Count > Most)
             return Refusal.Of("plans-many", $"所选范围有{plans.Count}项监测计划，请先选择区县。");
-        var firms = await sources.Enterprises([.. plans.Select(plan => plan.EnterpriseId).Distinct()], stop);
+        var firms = await sources.Enterprises([.. plans.Select(plan => plan.EnterpriseId).Distinct()], ct);
         var (from, until) = (BeijingTime.StartOf(new(year, 1, 1)), BeijingTime.StartOf(new(year + 1, 1, 1)));
         var results = (
             await db.Set<ManualResult>()
@@ -97,7 +97,7 @@ internal static class ListPlans
                     result.Factor,
                     result.SampledAt,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(result => result.EnterpriseId);
         var spans = new Dictionary<(string, DateOnly?), IReadOnlyList<string>>();
         var key = Typed.NameKey(query.Text ?? "");

@@ -89,20 +89,20 @@ internal static class ListPublished
         ISources sources,
         IEntries entries,
         FactorWords words,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await ListPlans.Read(query with { Q = null }, filter, db, sources, entries, words, stop)).Try(out var lines, out var why))
+        if (!(await ListPlans.Read(query with { Q = null }, filter, db, sources, entries, words, ct)).Try(out var lines, out var why))
             return why;
         var (year, plans) = (Math.Clamp(filter.Year ?? db.Today.Year, 2000, db.Today.Year), lines.ToLookup(line => line.EnterpriseId));
-        var results = (await Own(db, year, filter.EnterpriseId).In(query.Division).ToListAsync(stop)).ToLookup(result => result.EnterpriseId!);
+        var results = (await Own(db, year, filter.EnterpriseId).In(query.Division).ToListAsync(ct)).ToLookup(result => result.EnterpriseId!);
         var checks = await db.Set<PublicationCheck>()
             .AsNoTracking()
             .Where(check => check.Year == year)
             .In(query.Division)
             .Being(check => check.EnterpriseId, filter.EnterpriseId)
-            .ToDictionaryAsync(check => check.EnterpriseId!, stop);
-        var firms = await sources.Enterprises([.. plans.Select(his => his.Key).Union(results.Select(his => his.Key)).Union(checks.Keys)], stop);
+            .ToDictionaryAsync(check => check.EnterpriseId!, ct);
+        var firms = await sources.Enterprises([.. plans.Select(his => his.Key).Union(results.Select(his => his.Key)).Union(checks.Keys)], ct);
         return firms
             .Values.Where(firm => query.Says(firm.Name))
             .Select(RowOf)
@@ -134,14 +134,14 @@ internal static class ListPublished
         }
     }
 
-    private static async Task<Results<Ok<Sheet>, ProblemHttpResult>> SheetOf(string id, int? year, MonitoringDb db, ISources sources, CancellationToken stop)
+    private static async Task<Results<Ok<Sheet>, ProblemHttpResult>> SheetOf(string id, int? year, MonitoringDb db, ISources sources, CancellationToken ct)
     {
-        if (await sources.Enterprise(id, stop) is null)
+        if (await sources.Enterprise(id, ct) is null)
             return Problems.NotFound();
         var asked = Math.Clamp(year ?? db.Today.Year, 2000, db.Today.Year);
-        var check = await db.Set<PublicationCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.EnterpriseId == id && each.Year == asked, stop);
+        var check = await db.Set<PublicationCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.EnterpriseId == id && each.Year == asked, ct);
         var measured =
-            from result in await Own(db, asked, id).ToListAsync(stop)
+            from result in await Own(db, asked, id).ToListAsync(ct)
             orderby result.SampledAt, result.OutletName, result.Factor
             let day = BeijingTime.DayOf(result.SampledAt)
             select new PublishedValue(ComparePublished.OutletOf(result), result.Factor, result.FactorName, day, Written(result));

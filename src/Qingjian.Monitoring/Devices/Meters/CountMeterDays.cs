@@ -10,19 +10,19 @@ internal sealed class CountMeterDays(MonitoringDb db)
     /// <param name="first">First day.</param>
     /// <param name="now">Now; today is not counted.</param>
     /// <param name="rule">In force.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     public async Task Of(
         IReadOnlyList<MeterPoint> meters,
         IReadOnlyDictionary<string, IReadOnlyList<PowerReading>> read,
         DateOnly first,
         DateTimeOffset now,
         ElectricityRule rule,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = BeijingTime.DayOf(now);
         var ids = meters.Select(meter => meter.Id).ToList();
-        var known = (await db.Set<MeterDay>().Where(row => ids.Contains(row.MeterId) && row.Day >= first).ToListAsync(stop)).ToDictionary(row =>
+        var known = (await db.Set<MeterDay>().Where(row => ids.Contains(row.MeterId) && row.Day >= first).ToListAsync(ct)).ToDictionary(row =>
             (row.MeterId, row.Day)
         );
         var changed = 0;
@@ -63,6 +63,6 @@ internal sealed class CountMeterDays(MonitoringDb db)
                 changed++;
             }
         if (changed > 0)
-            await db.Commit(new Act("meter.count", "enterprise", meters[0].EnterpriseId!, $"统计日用电量：{meters[0].EnterpriseName} {changed}项"), stop);
+            await db.Commit(new Act("meter.count", "enterprise", meters[0].EnterpriseId!, $"统计日用电量：{meters[0].EnterpriseName} {changed}项"), ct);
     }
 }

@@ -8,8 +8,8 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     public static void Map(RouteGroupBuilder meters)
     {
         meters
-            .MapPost("/linkages", async Task<Results<Ok<string>, ProblemHttpResult>> (LinkageForm form, LinkMeters act, CancellationToken stop) =>
-                (await act.Enter(form, stop)).ToAnswer()
+            .MapPost("/linkages", async Task<Results<Ok<string>, ProblemHttpResult>> (LinkageForm form, LinkMeters act, CancellationToken ct) =>
+                (await act.Enter(form, ct)).ToAnswer()
             )
             .Requires(Duty.EditSources)
             .WithSummary("新建产污与治污的用电关联规则");
@@ -18,11 +18,11 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     }
 
     /// <summary>A new linkage; its id.</summary>
-    public async Task<Outcome<string>> Enter(LinkageForm form, CancellationToken stop)
+    public async Task<Outcome<string>> Enter(LinkageForm form, CancellationToken ct)
     {
-        if (await sources.Enterprise(form.EnterpriseId, stop) is not { } enterprise)
+        if (await sources.Enterprise(form.EnterpriseId, ct) is not { } enterprise)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请从列表中选择。");
-        if (MeterForms.Fault(form, await Meters(db, enterprise.Id, stop)) is { } fault)
+        if (MeterForms.Fault(form, await Meters(db, enterprise.Id, ct)) is { } fault)
             return fault;
         var linkage = new MeterLinkage
         {
@@ -39,7 +39,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
             CreatedAt = db.Now,
         };
         db.Add(linkage);
-        await db.Commit(new Act("linkage.register", "linkage", linkage.Id, $"登记联动关系：{enterprise.Name} {linkage.Name}").Enter("config", linkage), stop);
+        await db.Commit(new Act("linkage.register", "linkage", linkage.Id, $"登记联动关系：{enterprise.Name} {linkage.Name}").Enter("config", linkage), ct);
         live.Raise("meters");
         return linkage.Id;
     }
@@ -49,13 +49,13 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
         LinkageForm form,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, stop) is not { } linkage)
+        if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } linkage)
             return Problems.NotFound();
         db.Expect(linkage, form.Version);
-        if (MeterForms.Fault(form with { EnterpriseId = linkage.EnterpriseId! }, await Meters(db, linkage.EnterpriseId!, stop)) is { } fault)
+        if (MeterForms.Fault(form with { EnterpriseId = linkage.EnterpriseId! }, await Meters(db, linkage.EnterpriseId!, ct)) is { } fault)
             return fault.ToProblem();
         (linkage.Name, linkage.Production, linkage.Treatment, linkage.Relation, linkage.LeadMinutes, linkage.LagMinutes) = (
             form.Name.Trim(),
@@ -65,7 +65,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
             form.LeadMinutes,
             form.LagMinutes
         );
-        await db.Commit(new Act("linkage.change", "linkage", id, $"修改联动关系：{linkage.EnterpriseName} {linkage.Name}").Enter("config", linkage), stop);
+        await db.Commit(new Act("linkage.change", "linkage", id, $"修改联动关系：{linkage.EnterpriseName} {linkage.Name}").Enter("config", linkage), ct);
         live.Raise("meters");
         return TypedResults.NoContent();
     }
@@ -75,10 +75,10 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
         RegisterMeter.Ending request,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, stop) is not { } linkage)
+        if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } linkage)
             return Problems.NotFound();
         db.Expect(linkage, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
@@ -86,12 +86,12 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
         linkage.RetiredAt = db.Now;
         await db.Commit(
             new Act("linkage.retire", "linkage", id, $"停用联动关系：{linkage.EnterpriseName} {linkage.Name}") { Reason = request.Reason.Trim() },
-            stop
+            ct
         );
         live.Raise("meters");
         return TypedResults.NoContent();
     }
 
-    private static Task<List<MeterPoint>> Meters(MonitoringDb db, string enterprise, CancellationToken stop) =>
-        db.Set<MeterPoint>().AsNoTracking().Where(each => each.EnterpriseId == enterprise && each.RetiredAt == null).ToListAsync(stop);
+    private static Task<List<MeterPoint>> Meters(MonitoringDb db, string enterprise, CancellationToken ct) =>
+        db.Set<MeterPoint>().AsNoTracking().Where(each => each.EnterpriseId == enterprise && each.RetiredAt == null).ToListAsync(ct);
 }

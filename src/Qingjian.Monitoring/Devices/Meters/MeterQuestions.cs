@@ -11,12 +11,12 @@ internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook
 
     public async Task<IReadOnlyDictionary<string, PowerUse>> During(
         IReadOnlyDictionary<string, (DateTimeOffset From, DateTimeOffset Until)> hours,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var found = new Dictionary<string, PowerUse>();
         var asked = hours.Keys.ToList();
-        var meters = await db.Set<MeterPoint>().AsNoTracking().Where(m => asked.Contains(m.EnterpriseId!) && m.RetiredAt == null).ToListAsync(stop);
+        var meters = await db.Set<MeterPoint>().AsNoTracking().Where(m => asked.Contains(m.EnterpriseId!) && m.RetiredAt == null).ToListAsync(ct);
         if (meters.Count == 0)
             return found;
         var (first, last) = (hours.Values.Min(each => each.From), hours.Values.Max(each => each.Until));
@@ -24,7 +24,7 @@ internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook
         var breaches = await Violations
             .Where(v => linkages.Contains(v.LinkageId) && v.FromAt < last && v.ToAt > first)
             .OrderBy(v => v.FromAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var plant in meters.GroupBy(meter => meter.EnterpriseId!))
         {
             var (since, until) = hours[plant.Key];
@@ -36,14 +36,14 @@ internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook
         return found;
     }
 
-    public async Task<IReadOnlyList<PowerBreach>> Breaches(ListQuery query, CancellationToken stop)
+    public async Task<IReadOnlyList<PowerBreach>> Breaches(ListQuery query, CancellationToken ct)
     {
         var stretches = await Violations
             .In(query.Division)
             .Between(query, v => v.FromAt)
             .Saying(query, v => v.EnterpriseName)
             .Select(v => new PowerBreach(v.Id, v.EnterpriseId!, v.EnterpriseName, v.Division, v.FromAt, v.Say, ""))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var days = await db.Set<ControlDay>()
             .Where(day => day.Result == ControlResult.NotExecuted)
             .In(query.Division)
@@ -63,7 +63,7 @@ internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook
                         "/control-orders/" + day.OrderId
                     )
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. stretches.Select(each => each with { Path = $"/meters/plants/{each.EnterpriseId}?day={BeijingTime.DayOf(each.At):yyyy-MM-dd}" }), .. days];
     }
 

@@ -10,8 +10,8 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
     public static void Map(RouteGroupBuilder meters)
     {
         meters
-            .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (MeterForm form, RegisterMeter act, CancellationToken stop) =>
-                (await act.Enter(form, stop)).ToAnswer()
+            .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (MeterForm form, RegisterMeter act, CancellationToken ct) =>
+                (await act.Enter(form, ct)).ToAnswer()
             )
             .Requires(Duty.EditSources)
             .WithSummary("登记用电监测点");
@@ -20,14 +20,14 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
     }
 
     /// <summary>A new meter; its id.</summary>
-    public async Task<Outcome<string>> Enter(MeterForm form, CancellationToken stop)
+    public async Task<Outcome<string>> Enter(MeterForm form, CancellationToken ct)
     {
-        if (await sources.Enterprise(form.EnterpriseId, stop) is not { } enterprise)
+        if (await sources.Enterprise(form.EnterpriseId, ct) is not { } enterprise)
             return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请从列表中选择。");
-        var others = await db.Set<MeterPoint>().Where(meter => meter.EnterpriseId == form.EnterpriseId && meter.RetiredAt == null).ToListAsync(stop);
+        var others = await db.Set<MeterPoint>().Where(meter => meter.EnterpriseId == form.EnterpriseId && meter.RetiredAt == null).ToListAsync(ct);
         if (MeterForms.Fault(form, stations.Find(form.Mn), others) is { } fault)
             return fault;
-        if (await OutletFault(form.OutletId, enterprise.Id, sources, stop) is { } foreign)
+        if (await OutletFault(form.OutletId, enterprise.Id, sources, ct) is { } foreign)
             return foreign;
         var meter = new MeterPoint
         {
@@ -47,7 +47,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             CreatedAt = db.Now,
         };
         db.Add(meter);
-        await db.Commit(new Act("meter.register", "meter", meter.Id, $"登记用电监控点：{enterprise.Name} {meter.Name}").Enter("config", meter), stop);
+        await db.Commit(new Act("meter.register", "meter", meter.Id, $"登记用电监控点：{enterprise.Name} {meter.Name}").Enter("config", meter), ct);
         live.Raise("meters");
         return meter.Id;
     }
@@ -59,19 +59,19 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
         ISources sources,
         IStations stations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<MeterPoint>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, stop) is not { } meter)
+        if (await db.Set<MeterPoint>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } meter)
             return Problems.NotFound();
         db.Expect(meter, form.Version);
         var others = await db.Set<MeterPoint>()
             .AsNoTracking()
             .Where(each => each.EnterpriseId == meter.EnterpriseId && each.Id != id && each.RetiredAt == null)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (MeterForms.Fault(form with { EnterpriseId = meter.EnterpriseId! }, stations.Find(form.Mn), others) is { } fault)
             return fault.ToProblem();
-        if (await OutletFault(form.OutletId, meter.EnterpriseId!, sources, stop) is { } foreign)
+        if (await OutletFault(form.OutletId, meter.EnterpriseId!, sources, ct) is { } foreign)
             return foreign.ToProblem();
         (meter.Name, meter.RatedKw, meter.CtRatio, meter.Mn, meter.Code, meter.OffShare, meter.IdleShare, meter.OutletId) = (
             form.Name.Trim(),
@@ -83,13 +83,13 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             form.IdleShare,
             form.OutletId
         );
-        await db.Commit(new Act("meter.change", "meter", id, $"修改用电监控点：{meter.EnterpriseName} {meter.Name}").Enter("config", meter), stop);
+        await db.Commit(new Act("meter.change", "meter", id, $"修改用电监控点：{meter.EnterpriseName} {meter.Name}").Enter("config", meter), ct);
         live.Raise("meters");
         return TypedResults.NoContent();
     }
 
-    private static async Task<Refusal?> OutletFault(string? outlet, string enterprise, ISources sources, CancellationToken stop) =>
-        outlet is null || (await sources.OutletsOf(enterprise, stop)).Any(each => each.Id == outlet)
+    private static async Task<Refusal?> OutletFault(string? outlet, string enterprise, ISources sources, CancellationToken ct) =>
+        outlet is null || (await sources.OutletsOf(enterprise, ct)).Any(each => each.Id == outlet)
             ? null
             : Refusal.OfField("meter-outlet", "outletId", "该企业没有这个排放口，请从列表中选择。");
 
@@ -98,23 +98,23 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
         Ending request,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<MeterPoint>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, stop) is not { } meter)
+        if (await db.Set<MeterPoint>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } meter)
             return Problems.NotFound();
         db.Expect(meter, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明停用的原因，例如设备已拆除。").ToProblem();
         if (
             (
-                await db.Set<MeterLinkage>().AsNoTracking().Where(each => each.EnterpriseId == meter.EnterpriseId && each.RetiredAt == null).ToListAsync(stop)
+                await db.Set<MeterLinkage>().AsNoTracking().Where(each => each.EnterpriseId == meter.EnterpriseId && each.RetiredAt == null).ToListAsync(ct)
             ).Find(each => each.Production.Contains(id) || each.Treatment.Contains(id)) is
             { } used
         )
             return Refusal.Of("meter-linked", $"联动关系“{used.Name}”还在用这台设备，请先修改或者停用该联动关系。").ToProblem(StatusCodes.Status409Conflict);
         meter.RetiredAt = db.Now;
-        await db.Commit(new Act("meter.retire", "meter", id, $"停用用电监控点：{meter.EnterpriseName} {meter.Name}") { Reason = request.Reason.Trim() }, stop);
+        await db.Commit(new Act("meter.retire", "meter", id, $"停用用电监控点：{meter.EnterpriseName} {meter.Name}") { Reason = request.Reason.Trim() }, ct);
         live.Raise("meters");
         return TypedResults.NoContent();
     }

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Devices.Meters;
 /// <summary>Furnishes the demo city with meters, linkages and two control orders, through the same acts as people.</summary>
 internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMeter register, LinkMeters link, IssueControl issue)
 {
-    public static async Task Run(IServiceProvider services, string file, CancellationToken stop)
+    public static async Task Run(IServiceProvider services, string file, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System with
@@ -16,21 +16,21 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
             Name = "市局值班室",
             Division = DivisionScope.Prefix("611000"),
         };
-        await ActivatorUtilities.CreateInstance<SeedMeters>(scope.ServiceProvider).Seed(file, stop);
+        await ActivatorUtilities.CreateInstance<SeedMeters>(scope.ServiceProvider).Seed(file, ct);
     }
 
-    private async Task Seed(string file, CancellationToken stop)
+    private async Task Seed(string file, CancellationToken ct)
     {
-        if (await db.Set<MeterPoint>().AnyAsync(stop))
+        if (await db.Set<MeterPoint>().AnyAsync(ct))
             return;
-        using var city = JsonDocument.Parse(await File.ReadAllTextAsync(file, stop));
+        using var city = JsonDocument.Parse(await File.ReadAllTextAsync(file, ct));
         var plants = new Dictionary<string, string>();
         foreach (var firm in city.RootElement.GetProperty("enterprises").EnumerateArray())
             if (
                 firm.TryGetProperty("electricity", out var electricity)
-                && await sources.EnterpriseByCreditCode(firm.GetProperty("creditCode").GetString()!, stop) is { } enterprise
+                && await sources.EnterpriseByCreditCode(firm.GetProperty("creditCode").GetString()!, ct) is { } enterprise
             )
-                plants[electricity.GetProperty("habit").GetString()!] = await Plant(enterprise.Id, electricity, stop);
+                plants[electricity.GetProperty("habit").GetString()!] = await Plant(enterprise.Id, electricity, ct);
         if (plants.Count == 0)
             return;
 
@@ -51,7 +51,7 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
                     [plants["ignoresStop"], plants["stops"]],
                     "演示市重污染天气应急指挥部关于启动橙色预警的通知（演重污染指〔2026〕3号）"
                 ),
-                stop
+                ct
             )
         );
         Sure(
@@ -67,12 +67,12 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
                     [plants["honest"]],
                     "演示市水泥行业错峰生产实施方案（演环函〔2026〕58号）"
                 ),
-                stop
+                ct
             )
         );
     }
 
-    private async Task<string> Plant(string enterprise, JsonElement electricity, CancellationToken stop)
+    private async Task<string> Plant(string enterprise, JsonElement electricity, CancellationToken ct)
     {
         var mn = electricity.GetProperty("logger").GetProperty("mn").GetString()!;
         var ids = new Dictionary<MeterKind, List<string>> { [MeterKind.Production] = [], [MeterKind.Treatment] = [] };
@@ -92,7 +92,7 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
                                 mn,
                                 point.GetProperty("code").GetString()!
                             ),
-                            stop
+                            ct
                         )
                     )
                 );
@@ -108,7 +108,7 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
                     10,
                     10
                 ),
-                stop
+                ct
             )
         );
         return enterprise;

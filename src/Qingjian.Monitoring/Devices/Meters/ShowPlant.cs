@@ -46,7 +46,7 @@ internal static class ShowPlant
         MonitoringDb db,
         MeterPower power,
         Rulebook book,
-        CancellationToken stop,
+        CancellationToken ct,
         DateOnly? day = null
     )
     {
@@ -55,7 +55,7 @@ internal static class ShowPlant
             .Where(m => m.EnterpriseId == enterpriseId && m.RetiredAt == null)
             .OrderBy(m => m.Kind)
             .ThenBy(m => m.Name)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (meters.Count == 0)
             return Problems.NotFound();
         var now = db.Now;
@@ -88,12 +88,12 @@ internal static class ShowPlant
             .AsNoTracking()
             .Where(each => each.EnterpriseId == enterpriseId && each.RetiredAt == null)
             .OrderBy(each => each.Name)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var violations = await db.Set<LinkageViolation>()
             .AsNoTracking()
             .Where(each => each.EnterpriseId == enterpriseId && each.WithdrawnAt == null && each.FromAt < until && each.ToAt > from)
             .OrderByDescending(each => each.FromAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             new Plant(
                 enterpriseId,
@@ -115,19 +115,19 @@ internal static class ShowPlant
                     )),
                 ],
                 [.. violations.Select(ListViolations.View)],
-                await Days(enterpriseId, meters, on, db, stop)
+                await Days(enterpriseId, meters, on, db, ct)
             )
         );
     }
 
-    private static async Task<IReadOnlyList<DayView>> Days(string enterpriseId, List<MeterPoint> meters, DateOnly last, MonitoringDb db, CancellationToken stop)
+    private static async Task<IReadOnlyList<DayView>> Days(string enterpriseId, List<MeterPoint> meters, DateOnly last, MonitoringDb db, CancellationToken ct)
     {
         var first = last.AddDays(-30);
         var kinds = meters.ToDictionary(meter => meter.Id, meter => meter.Kind);
         var days = await db.Set<MeterDay>()
             .AsNoTracking()
             .Where(each => each.EnterpriseId == enterpriseId && each.Day >= first && each.Day <= last)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. days.Where(each => kinds.ContainsKey(each.MeterId))

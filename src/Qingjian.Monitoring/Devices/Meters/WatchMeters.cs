@@ -21,14 +21,14 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         public DateTimeOffset Deep { get; set; }
     }
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
         if (book.ElectricityOn(BeijingTime.DayOf(now)) is not { } rule)
             return;
         var deep = now - pace.Deep >= DeepEvery;
-        var meters = await db.Set<MeterPoint>().AsNoTracking().Where(meter => meter.RetiredAt == null).ToListAsync(stop);
-        var linkages = (await db.Set<MeterLinkage>().AsNoTracking().Where(linkage => linkage.RetiredAt == null).ToListAsync(stop)).ToLookup(linkage =>
+        var meters = await db.Set<MeterPoint>().AsNoTracking().Where(meter => meter.RetiredAt == null).ToListAsync(ct);
+        var linkages = (await db.Set<MeterLinkage>().AsNoTracking().Where(linkage => linkage.RetiredAt == null).ToListAsync(ct)).ToLookup(linkage =>
             linkage.EnterpriseId
         );
         foreach (var plant in meters.GroupBy(meter => meter.EnterpriseId))
@@ -40,8 +40,8 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
             var from = BeijingTime.StartOf(BeijingTime.DayOf(now - back));
             var read = power.Of([.. plant], from, now, rule);
             foreach (var linkage in linkages[plant.Key])
-                await Look(linkage, [.. plant], read, from, now, rule, stop);
-            await days.Of([.. plant], read, DateOnly.FromDateTime(BeijingTime.ClockOf(from)), now, rule, stop);
+                await Look(linkage, [.. plant], read, from, now, rule, ct);
+            await days.Of([.. plant], read, DateOnly.FromDateTime(BeijingTime.ClockOf(from)), now, rule, ct);
             db.ChangeTracker.Clear();
         }
         if (deep)
@@ -55,7 +55,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         DateTimeOffset from,
         DateTimeOffset now,
         ElectricityRule rule,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // Until the newest reading, not until now: the last one goes on speaking, but whether a stretch ended is not known yet.
@@ -79,7 +79,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         var known = await db.Set<LinkageViolation>()
             .Where(row => row.LinkageId == linkage.Id && (row.ToAt > from || row.GoingOn) && row.WithdrawnAt == null)
             .OrderBy(row => row.FromAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         List<string> changes = [];
         // What began before the look was found by an earlier one; here only its end can be seen.
         foreach (var old in known.Where(row => row.FromAt <= from && row.GoingOn))
@@ -128,7 +128,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
             };
             db.Add(row);
             changes.Add(say);
-            if (finding.Fault == LinkageFault.During && await ClueDue(linkage, now, rule, stop))
+            if (finding.Fault == LinkageFault.During && await ClueDue(linkage, now, rule, ct))
             {
                 row.ToldAt = now;
                 act.Tell(
@@ -143,7 +143,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         }
         if (changes.Count == 0)
             return;
-        await db.Commit(act with { Title = $"治污设施联动：{changes[0]}{(changes.Count > 1 ? $"等{changes.Count}项" : "")}" }, stop);
+        await db.Commit(act with { Title = $"治污设施联动：{changes[0]}{(changes.Count > 1 ? $"等{changes.Count}项" : "")}" }, ct);
         live.Raise("meters");
 
         IReadOnlyList<IReadOnlyList<MeterSpan>> States(IReadOnlyList<string> ids) =>
@@ -155,10 +155,10 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
     }
 
     // A plant that does it every night makes one clue, not thirty.
-    private async Task<bool> ClueDue(MeterLinkage linkage, DateTimeOffset now, ElectricityRule rule, CancellationToken stop)
+    private async Task<bool> ClueDue(MeterLinkage linkage, DateTimeOffset now, ElectricityRule rule, CancellationToken ct)
     {
         var since = now.AddDays(-rule.ClueAgainDays);
-        return !await db.Set<LinkageViolation>().AnyAsync(row => row.LinkageId == linkage.Id && row.ToldAt > since, stop)
+        return !await db.Set<LinkageViolation>().AnyAsync(row => row.LinkageId == linkage.Id && row.ToldAt > since, ct)
             && !db.Set<LinkageViolation>().Local.Any(row => row.LinkageId == linkage.Id && row.ToldAt > since);
     }
 

@@ -7,7 +7,7 @@ internal sealed class Custody(FileStore files)
     public async Task<Refusal?> Pass(Sample sample, SampleLife.Request ask, Work work)
     {
         List<string> photos = [.. (ask.FileIds ?? []).Distinct()];
-        if ((await files.Find(photos, work.Stop)).Count != photos.Count)
+        if ((await files.Find(photos, work.Cancellation)).Count != photos.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件不存在，请重新上传。");
         var step = new CustodyStep(
             work.Now,

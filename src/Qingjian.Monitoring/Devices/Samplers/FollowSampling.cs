@@ -23,7 +23,7 @@ internal sealed partial class FollowSampling(
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(5);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         if (book.SamplingOn(db.Today) is not { } rule)
             return;
@@ -31,17 +31,17 @@ internal sealed partial class FollowSampling(
             var task in await db.Set<SampleTask>()
                 .Where(each => each.State == SampleTaskState.Queued || each.State == SampleTaskState.Asked)
                 .OrderBy(each => each.RequestedAt)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
-            if (await db.Set<Sampler>().FirstOrDefaultAsync(each => each.Id == task.SamplerId, stop) is { } sampler)
-                await (task.State == SampleTaskState.Queued ? Send(task, sampler, rule, stop) : Follow(task, sampler, rule, stop));
-        foreach (var ofLogger in (await db.Set<Sampler>().AsNoTracking().OrderBy(each => each.Id).ToListAsync(stop)).GroupBy(each => each.Mn))
+            if (await db.Set<Sampler>().FirstOrDefaultAsync(each => each.Id == task.SamplerId, ct) is { } sampler)
+                await (task.State == SampleTaskState.Queued ? Send(task, sampler, rule, ct) : Follow(task, sampler, rule, ct));
+        foreach (var ofLogger in (await db.Set<Sampler>().AsNoTracking().OrderBy(each => each.Id).ToListAsync(ct)).GroupBy(each => each.Mn))
             if (uploads.MayHaveNew(ofLogger.Key, db.Now))
-                await bottles.KeepUploaded([.. ofLogger], uploads.Of(ofLogger.Key, db.Now), rule, stop);
-        await Expire(stop);
+                await bottles.KeepUploaded([.. ofLogger], uploads.Of(ofLogger.Key, db.Now), rule, ct);
+        await Expire(ct);
     }
 
-    private async Task Send(SampleTask task, Sampler sampler, SamplingRule rule, CancellationToken stop)
+    private async Task Send(SampleTask task, Sampler sampler, SamplingRule rule, CancellationToken ct)
     {
         // 2017: 3015 without fields; 2025 dropped it and has 3022 with the factor.
         var modern = stations.Find(sampler.Mn)?.Edition switch
@@ -50,30 +50,30 @@ internal sealed partial class FollowSampling(
             var edition => edition == ProtocolEdition.Edition2025,
         };
         var fields = modern ? new Dictionary<string, string> { ["PolId"] = task.Factor ?? "w01018" } : [];
-        var sent = await commands.Send(sampler.Mn, modern ? 3022 : 3015, fields, task.RequestedBy, stop);
+        var sent = await commands.Send(sampler.Mn, modern ? 3022 : 3015, fields, task.RequestedBy, ct);
         if (sent.Try(out var conversation, out var why))
         {
             (task.State, task.ConversationId, task.AskedAt) = (SampleTaskState.Asked, conversation, db.Now);
-            await Write(task, $"已向{sampler.EnterpriseName}的数采仪下发留样命令", stop);
+            await Write(task, $"已向{sampler.EnterpriseName}的数采仪下发留样命令", ct);
         }
         // Another command under way or a line that is down passes; after the time of the rule it is too late for this water.
         else if (db.Now - task.RequestedAt >= rule.AnswerWithin)
-            await Fail(task, sampler, why.Message, stop);
+            await Fail(task, sampler, why.Message, ct);
     }
 
-    private async Task Follow(SampleTask task, Sampler sampler, SamplingRule rule, CancellationToken stop)
+    private async Task Follow(SampleTask task, Sampler sampler, SamplingRule rule, CancellationToken ct)
     {
-        var conversation = await gateway.Conversations.AsNoTracking().FirstOrDefaultAsync(each => each.Id == task.ConversationId, stop);
+        var conversation = await gateway.Conversations.AsNoTracking().FirstOrDefaultAsync(each => each.Id == task.ConversationId, ct);
         if (conversation is null || conversation.EndedAt is null)
         {
             if (db.Now - task.AskedAt >= rule.AnswerWithin)
-                await Fail(task, sampler, "命令没有结束，请到现场核对。", stop);
+                await Fail(task, sampler, "命令没有结束，请到现场核对。", ct);
             return;
         }
         task.Qn = conversation.Qn;
         if (conversation.State != ConversationState.Done)
         {
-            await Fail(task, sampler, conversation.Outcome, stop);
+            await Fail(task, sampler, conversation.Outcome, ct);
             return;
         }
         var upload = conversation.Steps.Where(step => !step.Down).Select(step => Bottle().Match(step.Frame)).FirstOrDefault(match => match.Success);
@@ -81,11 +81,11 @@ internal sealed partial class FollowSampling(
         {
             // Since 2025 the bottle comes afterwards, in an upload of its own.
             if (db.Now - task.AskedAt >= rule.AnswerWithin)
-                await Fail(task, sampler, "采样器执行成功，但没有上报留样瓶号，请到现场核对；瓶号迟到的，会自动补登。", stop);
+                await Fail(task, sampler, "采样器执行成功，但没有上报留样瓶号，请到现场核对；瓶号迟到的，会自动补登。", ct);
             else if (task.Outcome.Length == 0)
             {
                 task.Outcome = "采样器已执行，等待上报留样瓶号";
-                await Write(task, $"{sampler.EnterpriseName}的{task.Outcome}", stop);
+                await Write(task, $"{sampler.EnterpriseName}的{task.Outcome}", ct);
             }
             return;
         }
@@ -93,26 +93,26 @@ internal sealed partial class FollowSampling(
         var at = DateTime.TryParseExact(upload.Groups["time"].Value, "yyyyMMddHHmmss", CultureInfo.InvariantCulture, DateTimeStyles.None, out var local)
             ? BeijingTime.InstantOf(local)
             : conversation.EndedAt.Value;
-        await bottles.Keep(task, sampler, rule, vase, at, stop);
+        await bottles.Keep(task, sampler, rule, vase, at, ct);
     }
 
-    private Task Fail(SampleTask task, Sampler sampler, string why, CancellationToken stop)
+    private Task Fail(SampleTask task, Sampler sampler, string why, CancellationToken ct)
     {
         (task.State, task.EndedAt, task.Outcome) = (SampleTaskState.Failed, db.Now, why);
-        return Write(task, $"{sampler.EnterpriseName} {sampler.OutletName}留样失败：{why}", stop);
+        return Write(task, $"{sampler.EnterpriseName} {sampler.OutletName}留样失败：{why}", ct);
     }
 
-    private async Task Write(SampleTask task, string title, CancellationToken stop)
+    private async Task Write(SampleTask task, string title, CancellationToken ct)
     {
-        await db.Commit(new Act("sample.follow", "sample-task", task.Id, title), stop);
+        await db.Commit(new Act("sample.follow", "sample-task", task.Id, title), ct);
         live.Raise("samplers");
     }
 
-    private async Task Expire(CancellationToken stop)
+    private async Task Expire(CancellationToken ct)
     {
         var now = db.Now;
-        var ids = await db.Set<Sample>().Where(each => each.State == SampleState.Full && each.KeepsUntil < now).Select(each => each.Id).ToListAsync(stop);
-        await samples.Each<NoteSample, string>(ids, _ => "超过保存期，未取走", stop);
+        var ids = await db.Set<Sample>().Where(each => each.State == SampleState.Full && each.KeepsUntil < now).Select(each => each.Id).ToListAsync(ct);
+        await samples.Each<NoteSample, string>(ids, _ => "超过保存期，未取走", ct);
     }
 
     [GeneratedRegex(@"CN=30(?:15|22);(?=(?:.*?DataTime=(?<time>[0-9]{14}))?).*?VaseNo=(?<vase>[0-9]{1,3})")]

@@ -47,7 +47,7 @@ internal static class ListSamplers
 
     public static void Map(RouteGroupBuilder samplers) => Register.Map(samplers);
 
-    internal static async Task<List<Row>> Views(IReadOnlyList<Sampler> samplers, MonitoringDb db, CancellationToken stop)
+    internal static async Task<List<Row>> Views(IReadOnlyList<Sampler> samplers, MonitoringDb db, CancellationToken ct)
     {
         var ids = samplers.Select(each => each.Id).ToList();
         var samples = (
@@ -60,7 +60,7 @@ internal static class ListSamplers
                     each.State,
                     each.SampledAt,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(each => each.SamplerId);
         return
         [

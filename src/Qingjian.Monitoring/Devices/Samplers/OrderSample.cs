@@ -19,14 +19,14 @@ internal static class OrderSample
         SamplingGuard guard,
         Rulebook book,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } sampler)
+        if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sampler)
             return Problems.NotFound();
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明留样的原因。").ToProblem();
-        if (await guard.Against(sampler, stop) is { } refused)
+        if (await guard.Against(sampler, ct) is { } refused)
             return refused.ToProblem(StatusCodes.Status409Conflict);
         var task = new SampleTask
         {
@@ -55,7 +55,7 @@ internal static class OrderSample
                     at = db.Now,
                 }
             ),
-            stop
+            ct
         );
         live.Raise("samplers");
         return TypedResults.Ok(task.Id);
@@ -66,18 +66,18 @@ internal static class OrderSample
 [StoredName("Qingjian.Monitoring.Samplers.RetainSample", Title = "超标留样")]
 internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Rulebook book, LiveSignals live) : IHear<VerdictReached>
 {
-    public async Task Hear(VerdictReached fact, CancellationToken stop)
+    public async Task Hear(VerdictReached fact, CancellationToken ct)
     {
         if (book.SamplingOn(db.Today) is not { } rule || !rule.Triggers.Contains(fact.Trigger))
             return;
-        if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.OutletId == fact.OutletId && each.Automatic, stop) is not { } sampler)
+        if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.OutletId == fact.OutletId && each.Automatic, ct) is not { } sampler)
             return;
         // The water of a day long gone is not there any more.
         if (db.Now - fact.Start > TimeSpan.FromHours(fact.Period == "day" ? 48 : 3))
             return;
-        if (await db.Set<SampleTask>().AnyAsync(each => each.VerdictId == fact.VerdictId, stop))
+        if (await db.Set<SampleTask>().AnyAsync(each => each.VerdictId == fact.VerdictId, ct))
             return;
-        var refused = await guard.Against(sampler, stop);
+        var refused = await guard.Against(sampler, ct);
         db.Add(
             new SampleTask
             {
@@ -106,7 +106,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
                 sampler.Id,
                 $"超标自动留样：{sampler.EnterpriseName} {fact.FactorName}{(refused is null ? "" : $"未下发（{refused.Message}）")}"
             ),
-            stop
+            ct
         );
         live.Raise("samplers");
         live.RaiseFor(db, "inbox");
@@ -116,7 +116,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
 /// <summary>The guards before every order: time since the last one, and empty bottles.</summary>
 internal sealed class SamplingGuard(MonitoringDb db, Rulebook book)
 {
-    public async Task<Refusal?> Against(Sampler sampler, CancellationToken stop)
+    public async Task<Refusal?> Against(Sampler sampler, CancellationToken ct)
     {
         var day = db.Today;
         if (book.SamplingOn(day) is not { } rule)
@@ -127,9 +127,9 @@ internal sealed class SamplingGuard(MonitoringDb db, Rulebook book)
             .Where(each => each.Kind != SampleKind.Unordered)
             .OrderByDescending(each => each.RequestedAt)
             .Select(each => (DateTimeOffset?)each.RequestedAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         var used = await db.Set<Sample>()
-            .CountAsync(each => each.SamplerId == sampler.Id && (each.State == SampleState.Full || each.State == SampleState.Expired), stop);
+            .CountAsync(each => each.SamplerId == sampler.Id && (each.State == SampleState.Full || each.State == SampleState.Expired), ct);
         return rule.Against(last, sampler.Bottles - used, db.Now);
     }
 }

@@ -60,36 +60,36 @@ internal static class ReadSampler
         samplers.MapGet("/samples/of-verdict/{verdict}", OfVerdict).Requires(Duty.ReadVerdicts).WithSummary("一次超标判定的留样");
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, FileStore files, Desk<Sample> desk, CancellationToken stop)
+    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, FileStore files, Desk<Sample> desk, CancellationToken ct)
     {
-        if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } sampler)
+        if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sampler)
             return Problems.NotFound();
         var samples = await db.Set<Sample>()
             .AsNoTracking()
             .Where(each => each.SamplerId == id)
             .OrderByDescending(each => each.SampledAt)
             .Take(100)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var tasks = await db.Set<SampleTask>()
             .AsNoTracking()
             .Where(each => each.SamplerId == id)
             .OrderByDescending(each => each.RequestedAt)
             .Take(50)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var inside = samples
             .Where(each => each.State is SampleState.Full or SampleState.Expired)
             .GroupBy(each => each.VaseNo)
             .ToDictionary(group => group.Key, group => group.First());
         return TypedResults.Ok(
             new File(
-                (await ListSamplers.Views([sampler], db, stop))[0],
+                (await ListSamplers.Views([sampler], db, ct))[0],
                 [
                     .. Enumerable
                         .Range(1, sampler.Bottles)
                         .Select(no => new BottleView(no, inside.GetValueOrDefault(no)?.State, inside.GetValueOrDefault(no)?.Id)),
                 ],
                 tasks.Exists(task => task.State is SampleTaskState.Queued or SampleTaskState.Asked),
-                await Views(samples, files, desk, stop),
+                await Views(samples, files, desk, ct),
                 tasks.ConvertAll(task => new TaskView(
                     task.Id,
                     task.Kind,
@@ -113,20 +113,20 @@ internal static class ReadSampler
         MonitoringDb db,
         FileStore files,
         Desk<Sample> desk,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         TypedResults.Ok(
             await Views(
-                await db.Set<Sample>().AsNoTracking().Where(each => each.VerdictId == verdict).OrderBy(each => each.SampledAt).ToListAsync(stop),
+                await db.Set<Sample>().AsNoTracking().Where(each => each.VerdictId == verdict).OrderBy(each => each.SampledAt).ToListAsync(ct),
                 files,
                 desk,
-                stop
+                ct
             )
         );
 
-    private static async Task<IReadOnlyList<SampleView>> Views(List<Sample> samples, FileStore files, Desk<Sample> desk, CancellationToken stop)
+    private static async Task<IReadOnlyList<SampleView>> Views(List<Sample> samples, FileStore files, Desk<Sample> desk, CancellationToken ct)
     {
-        var kept = (await files.Find([.. samples.SelectMany(sample => sample.Custody).SelectMany(step => step.FileIds).Distinct()], stop)).ToDictionary(
+        var kept = (await files.Find([.. samples.SelectMany(sample => sample.Custody).SelectMany(step => step.FileIds).Distinct()], ct)).ToDictionary(
             file => file.Id,
             file => file.Name
         );
@@ -161,7 +161,7 @@ internal static class ReadSampler
                         )),
                     ],
                     s.Version,
-                    await desk.Next(s, stop)
+                    await desk.Next(s, ct)
                 )
             );
         return views;

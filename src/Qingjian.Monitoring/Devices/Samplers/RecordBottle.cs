@@ -12,7 +12,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
         AfterOrder = TimeSpan.FromHours(1);
 
     /// <summary>Takes the uploads of one logger that are not recorded yet. Nearly always it has one sampler.</summary>
-    public async Task KeepUploaded(IReadOnlyList<Sampler> samplers, IReadOnlyList<BottleUpload> uploads, SamplingRule rule, CancellationToken stop)
+    public async Task KeepUploaded(IReadOnlyList<Sampler> samplers, IReadOnlyList<BottleUpload> uploads, SamplingRule rule, CancellationToken ct)
     {
         if (uploads.Count == 0)
             return;
@@ -20,27 +20,27 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
             samplers.Select(each => each.Id).ToList(),
             uploads.Min(each => each.SampledAt < each.ReceivedAt ? each.SampledAt : each.ReceivedAt).AddDays(-1)
         );
-        var tasks = await db.Set<SampleTask>().Where(each => ids.Contains(each.SamplerId) && each.RequestedAt >= since).ToListAsync(stop);
+        var tasks = await db.Set<SampleTask>().Where(each => ids.Contains(each.SamplerId) && each.RequestedAt >= since).ToListAsync(ct);
         // The conversation that is still going on may bring the same bottle.
         if (tasks.Exists(each => each is { State: SampleTaskState.Asked, Qn: null }))
             return;
         var numbers = await db.Set<Sample>()
             .Where(each => ids.Contains(each.SamplerId) && each.SampledAt >= since)
             .Select(each => each.Number)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         var clockOff = links.Find(samplers[0].Mn)?.Look(null, db.Now).ClockDifference ?? TimeSpan.Zero;
         foreach (var upload in uploads.Where(each => samplers.Any(sampler => each.ReceivedAt >= sampler.CreatedAt)))
         {
             if (!numbers.Add(NumberOf(samplers[0], upload.VaseNo, upload.SampledAt)) || tasks.Exists(each => Brought(each, upload)))
                 continue;
-            var order = await OrderOf(upload, tasks, stop) ?? await OrderOf(upload with { SampledAt = upload.SampledAt - clockOff }, tasks, stop);
+            var order = await OrderOf(upload, tasks, ct) ?? await OrderOf(upload with { SampledAt = upload.SampledAt - clockOff }, tasks, ct);
             var sampler = samplers.First(each => order is null || each.Id == order.SamplerId);
             // A number that cannot be right does not use the order up.
             var task = order is not null && Has(sampler, upload.VaseNo) ? order : db.Add(Unordered(sampler, upload)).Entity;
             if (order is null && samplers.Count > 1)
-                await Reject(task, sampler, upload.VaseNo, $"数采仪上报了{upload.VaseNo}号瓶，但它接有多台采样器，分不清是哪一台，请到现场核对。", stop);
+                await Reject(task, sampler, upload.VaseNo, $"数采仪上报了{upload.VaseNo}号瓶，但它接有多台采样器，分不清是哪一台，请到现场核对。", ct);
             else
-                await Keep(task, sampler, rule, upload.VaseNo, upload.SampledAt, stop);
+                await Keep(task, sampler, rule, upload.VaseNo, upload.SampledAt, ct);
         }
     }
 
@@ -49,7 +49,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
         task.VaseNo == upload.VaseNo
         && (task.Qn == upload.Qn || task.ConversationId is not null && upload.ReceivedAt >= task.RequestedAt && upload.ReceivedAt <= task.EndedAt);
 
-    private async Task<SampleTask?> OrderOf(BottleUpload upload, List<SampleTask> tasks, CancellationToken stop)
+    private async Task<SampleTask?> OrderOf(BottleUpload upload, List<SampleTask> tasks, CancellationToken ct)
     {
         var open = tasks
             .Where(task => task.VaseNo is null && upload.ReceivedAt >= task.RequestedAt)
@@ -58,7 +58,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
             if (
                 !await gateway.Conversations.AnyAsync(
                     each => each.Id == task.ConversationId && (each.State == ConversationState.Refused || each.State == ConversationState.Failed),
-                    stop
+                    ct
                 )
             )
                 return task;
@@ -80,20 +80,20 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
         };
 
     /// <summary>Ends a task with its bottle.</summary>
-    public async Task Keep(SampleTask task, Sampler sampler, SamplingRule rule, int vase, DateTimeOffset at, CancellationToken stop)
+    public async Task Keep(SampleTask task, Sampler sampler, SamplingRule rule, int vase, DateTimeOffset at, CancellationToken ct)
     {
         if (!Has(sampler, vase))
         {
-            await Reject(task, sampler, vase, $"上报的留样瓶号{vase}不在1至{sampler.Bottles}之内，请到现场核对。", stop);
+            await Reject(task, sampler, vase, $"上报的留样瓶号{vase}不在1至{sampler.Bottles}之内，请到现场核对。", ct);
             return;
         }
         var overwritten = await db.Set<Sample>()
             .Where(each => each.SamplerId == sampler.Id && each.VaseNo == vase && (each.State == SampleState.Full || each.State == SampleState.Expired))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // The report of an earlier filling may come after that of a later one.
         var now = db.Now;
         var refilled =
-            await db.Set<Sample>().AnyAsync(each => each.SamplerId == sampler.Id && each.VaseNo == vase && each.SampledAt > at && each.SampledAt <= now, stop)
+            await db.Set<Sample>().AnyAsync(each => each.SamplerId == sampler.Id && each.VaseNo == vase && each.SampledAt > at && each.SampledAt <= now, ct)
             && task.State != SampleTaskState.Asked;
         var sample = new Sample
         {
@@ -118,7 +118,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
         db.Add(sample);
         (task.State, task.VaseNo, task.EndedAt, task.Outcome) = (SampleTaskState.Done, vase, db.Now, $"已留样，{vase}号瓶，样品编号{sample.Number}");
         var work = samples
-            .Begin(sample, "retained", task.Outcome, stop)
+            .Begin(sample, "retained", task.Outcome, ct)
             .Keep(
                 new
                 {
@@ -136,13 +136,13 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Desk<Samp
             await work.Along<Sample, OverwriteSample, string>(before, "同一瓶号再次留样，原样品被覆盖");
         await samples.Commit(sample, work);
         if (refilled)
-            await samples.Take<OverwriteSample, string>(sample, "瓶号迟报，同一瓶号此后已再次留样", stop);
+            await samples.Take<OverwriteSample, string>(sample, "瓶号迟报，同一瓶号此后已再次留样", ct);
     }
 
-    private async Task Reject(SampleTask task, Sampler sampler, int vase, string why, CancellationToken stop)
+    private async Task Reject(SampleTask task, Sampler sampler, int vase, string why, CancellationToken ct)
     {
         (task.State, task.VaseNo, task.EndedAt, task.Outcome) = (SampleTaskState.Failed, vase, db.Now, why);
-        await db.Commit(new Act("sample.follow", "sample-task", task.Id, $"{sampler.EnterpriseName} {sampler.OutletName}留样失败：{why}"), stop);
+        await db.Commit(new Act("sample.follow", "sample-task", task.Id, $"{sampler.EnterpriseName} {sampler.OutletName}留样失败：{why}"), ct);
         live.Raise("samplers");
     }
 

@@ -17,8 +17,8 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
     public static void Map(RouteGroupBuilder samplers)
     {
         samplers
-            .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (Form form, RegisterSampler act, CancellationToken stop) =>
-                (await act.Enter(form, stop)).ToAnswer()
+            .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (Form form, RegisterSampler act, CancellationToken ct) =>
+                (await act.Enter(form, ct)).ToAnswer()
             )
             .Requires(Duty.EditSources)
             .WithSummary("登记自动采样器");
@@ -26,15 +26,15 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
     }
 
     /// <summary>A new sampler; its id.</summary>
-    public async Task<Outcome<string>> Enter(Form form, CancellationToken stop)
+    public async Task<Outcome<string>> Enter(Form form, CancellationToken ct)
     {
-        if (await sources.Outlet(form.OutletId, stop) is not { Medium: Medium.Water } outlet)
+        if (await sources.Outlet(form.OutletId, ct) is not { Medium: Medium.Water } outlet)
             return Refusal.OfField("sampler-outlet", "outletId", "请选择辖区内的废水排放口，自动采样器只用于废水。");
         if (Fault(form) is { } fault)
             return fault;
         if (stations.Find(form.Mn) is not { } station || !station.Bindings.Any(binding => binding.OutletId == outlet.Id))
             return Refusal.OfField("sampler-logger", "mn", "这个MN的数采仪没有绑定该排放口，请填写连接采样器的数采仪。");
-        if (await db.Set<Sampler>().AnyAsync(each => each.Mn == station.Mn, stop))
+        if (await db.Set<Sampler>().AnyAsync(each => each.Mn == station.Mn, ct))
             return Refusal.OfField("sampler-twice", "mn", "这台数采仪已登记过采样器，一台数采仪只能控制一台采样器。");
         var sampler = new Sampler
         {
@@ -54,7 +54,7 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         db.Add(sampler);
         await db.Commit(
             new Act("sampler.register", "sampler", sampler.Id, $"登记自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").Enter("config", sampler),
-            stop
+            ct
         );
         live.Raise("samplers");
         return sampler.Id;
@@ -69,9 +69,9 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         return form.VolumeMl is < 50 or > 5000 ? Refusal.OfField("sampler-volume", "volumeMl", "每瓶容量在50至5000毫升之间。") : null;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Change(string id, Form form, MonitoringDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Change(string id, Form form, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Set<Sampler>().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } sampler)
+        if (await db.Set<Sampler>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sampler)
             return Problems.NotFound();
         db.Expect(sampler, form.Version);
         if (Fault(form) is { } fault)
@@ -79,7 +79,7 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         (sampler.Name, sampler.Bottles, sampler.VolumeMl, sampler.Automatic) = (form.Name.Trim(), form.Bottles, form.VolumeMl, form.Automatic);
         await db.Commit(
             new Act("sampler.change", "sampler", id, $"修改自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").Enter("config", sampler),
-            stop
+            ct
         );
         live.Raise("samplers");
         return TypedResults.NoContent();

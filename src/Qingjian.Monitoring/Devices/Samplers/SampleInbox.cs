@@ -7,7 +7,7 @@ internal sealed class SampleInbox(MonitoringDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["留样"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (!db.Caller.May(Duty.CheckOrders) || box != InboxBox.Todo)
             return InboxSlice.Empty;
@@ -16,7 +16,7 @@ internal sealed class SampleInbox(MonitoringDb db) : IInboxSource
             .AsNoTracking()
             .Where(sampler => samples.Count(sample => sample.SamplerId == sampler.Id) >= sampler.Bottles)
             .OrderBy(sampler => sampler.EnterpriseName)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return new(
             [
                 .. full.Take(most)

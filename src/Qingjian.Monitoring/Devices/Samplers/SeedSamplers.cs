@@ -7,7 +7,7 @@ internal sealed class SeedSamplers(MonitoringDb db, IStations stations, Register
 {
     private const int Most = 6;
 
-    public static async Task Run(IServiceProvider services, CancellationToken stop)
+    public static async Task Run(IServiceProvider services, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System with
@@ -15,12 +15,12 @@ internal sealed class SeedSamplers(MonitoringDb db, IStations stations, Register
             Name = "市局监控中心",
             Division = DivisionScope.Prefix("611000"),
         };
-        await ActivatorUtilities.CreateInstance<SeedSamplers>(scope.ServiceProvider).Seed(stop);
+        await ActivatorUtilities.CreateInstance<SeedSamplers>(scope.ServiceProvider).Seed(ct);
     }
 
-    private async Task Seed(CancellationToken stop)
+    private async Task Seed(CancellationToken ct)
     {
-        if (await db.Set<Sampler>().AnyAsync(stop))
+        if (await db.Set<Sampler>().AnyAsync(ct))
             return;
         // HJ/T 212-2005 has no command to retain a sample.
         foreach (
@@ -31,7 +31,7 @@ internal sealed class SeedSamplers(MonitoringDb db, IStations stations, Register
                 .OrderBy(station => station.Mn, StringComparer.Ordinal)
                 .Take(Most)
         )
-            if (!(await register.Enter(new(station.Bindings[0].OutletId, station.Mn, "总排口自动采样器", 24, 1000, true), stop)).Try(out _, out var why))
+            if (!(await register.Enter(new(station.Bindings[0].OutletId, station.Mn, "总排口自动采样器", 24, 1000, true), ct)).Try(out _, out var why))
                 throw new InvalidDataException(why.Message);
     }
 }

@@ -20,25 +20,25 @@ internal sealed class JudgementOptions
 internal sealed class CloseDays(MonitoringDb db, JudgeDays judge, WriteVerdicts write, JudgingTurn turn, IOptions<JudgementOptions> options, TimeProvider clock)
     : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, stop);
+        await using var mine = await turn.Take(db, ct);
         var last = BeijingTime.DayOf(clock.GetUtcNow() - options.Value.CloseDayAfter).AddDays(-1);
-        var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, stop);
+        var known = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct);
         var first =
             known is not null ? DateOnly.FromDayNumber((int)known.Value).AddDays(1)
-            : await new JudgedRows(db).First(LimitPeriod.Hour, stop) is { } slot ? DateOnly.FromDateTime(JudgedRow.StartOf(LimitPeriod.Hour, slot))
+            : await new JudgedRows(db).First(LimitPeriod.Hour, ct) is { } slot ? DateOnly.FromDateTime(JudgedRow.StartOf(LimitPeriod.Hour, slot))
             : last.AddDays(1);
         if (known is null && first > last)
         {
-            await write.Write([], "日终判定", [(JudgementState.ClosedDay, last.DayNumber)], stop);
+            await write.Write([], "日终判定", [(JudgementState.ClosedDay, last.DayNumber)], ct);
             return;
         }
         for (var day = first; day <= last; day = day.AddDays(1))
         {
-            await foreach (var judged in judge.OfAll(day, stop))
-                await write.Write(judged, "日终判定", [], stop);
-            await write.Write([], "日终判定", [(JudgementState.ClosedDay, day.DayNumber)], stop);
+            await foreach (var judged in judge.OfAll(day, ct))
+                await write.Write(judged, "日终判定", [], ct);
+            await write.Write([], "日终判定", [(JudgementState.ClosedDay, day.DayNumber)], ct);
         }
     }
 }

@@ -15,15 +15,15 @@ internal sealed class ConfirmGap(MonitoringDb db) : IHear<GapFound>
     /// <summary>How long a gap stands unchanged before anybody is told.</summary>
     public static readonly TimeSpan Wait = TimeSpan.FromMinutes(10);
 
-    public async Task Hear(GapFound fact, CancellationToken stop)
+    public async Task Hear(GapFound fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         var gap = fact.Reached;
         var act = new Act("verdict.judge", "verdict", gap.VerdictId, $"核对{gap.FactorName}");
-        if (await db.Verdicts.AnyAsync(each => each.Id == gap.VerdictId && each.SupersededAt == null, stop))
-            await db.Commit(act.Tell(gap), stop);
+        if (await db.Verdicts.AnyAsync(each => each.Id == gap.VerdictId && each.SupersededAt == null, ct))
+            await db.Commit(act.Tell(gap), ct);
         // An order may name the earlier verdict, and would never hear of this one.
         else if (fact.Before is { } before)
-            await db.Commit(act.Tell(new ExceedanceEnded(gap.OutletId, gap.Factor, gap.Start, "数据补传后已重新判定。", before)), stop);
+            await db.Commit(act.Tell(new ExceedanceEnded(gap.OutletId, gap.Factor, gap.Start, "数据补传后已重新判定。", before)), ct);
     }
 }

@@ -16,7 +16,7 @@ internal static class CountWeeks
     /// <param name="enterpriseId">The enterprise.</param>
     /// <param name="year">Calendar year; this one where neither it nor a day is asked.</param>
     /// <param name="from">First day of twelve months, in the place of a calendar year.</param>
-    private static async Task<Ok<List<Week>>> Handle(string enterpriseId, int? year, DateOnly? from, MonitoringDb db, CancellationToken stop)
+    private static async Task<Ok<List<Week>>> Handle(string enterpriseId, int? year, DateOnly? from, MonitoringDb db, CancellationToken ct)
     {
         var first = from is { Year: >= 2000 and <= 2100 } day ? day : new DateOnly(Math.Clamp(year ?? db.Today.Year, 2000, 2100), 1, 1);
         var (since, until) = (BeijingTime.StartOf(first), BeijingTime.StartOf(first.AddYears(1)));
@@ -30,7 +30,7 @@ internal static class CountWeeks
                 v.StartAt,
                 Exceeded = v.Outcome == VerdictOutcome.Exceeded,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // Two factors of an outlet in one hour are one hour.
         return TypedResults.Ok(
             hours

@@ -58,11 +58,11 @@ internal abstract partial class FollowArrivals(
 
     /// <param name="arrivals">What came.</param>
     /// <param name="services">Of a scope whose context has the turn.</param>
-    /// <param name="stop">Cancels.</param>
-    protected abstract Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    protected abstract Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken ct);
 
     /// <summary>Works off one stretch of changes; false when there was none.</summary>
-    public async Task<bool> Step(CancellationToken stop)
+    public async Task<bool> Step(CancellationToken ct)
     {
         if (own.Mine is not { IsEmpty: false } lanes)
             return false;
@@ -70,8 +70,8 @@ internal abstract partial class FollowArrivals(
         if (scope.ServiceProvider.GetRequiredService<ClockHold>().IsHeld)
             return false;
         var db = scope.ServiceProvider.GetRequiredService<MonitoringDb>();
-        await using var mine = await turn.Take(db, lanes, stop);
-        var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, stop);
+        await using var mine = await turn.Take(db, lanes, ct);
+        var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, ct);
         var places = new LanePlaces(lanes, lane => Math.Max(states.GetValueOrDefault(cursor), states.GetValueOrDefault($"{cursor}-{lane}")));
         var waiting = Interlocked.Exchange(ref rest, null) is { } left && left.After == places.Least ? left.Changes : [];
         waiting.AddRange(readings.Changes(waiting is [.., var seen] ? seen.Position : places.Least, ChangesInView - waiting.Count));
@@ -79,7 +79,7 @@ internal abstract partial class FollowArrivals(
             return false;
         // The worker who filled them may have known a logger sooner.
         if (own.Shared && changes.Any(change => stations.Find(change.Mn) is null))
-            await stations.Reload(stop);
+            await stations.Reload(ct);
         var behind = places.Behind(last.Position);
         var keys = own.Shared ? behind.Numbers.Select(lane => $"{cursor}-{lane}") : [cursor];
         var today = BeijingTime.DayOf(clock.GetUtcNow());
@@ -89,7 +89,7 @@ internal abstract partial class FollowArrivals(
             if (stations.Find(change.Mn) is { } logger && !logger.Bindings.Any(binding => binding.Holds(today)) && behind.Carry(logger.MonitorId))
                 unbound.Add((logger, change));
         var ours = changes.Where(change => stations.Find(change.Mn)?.Bindings.Any(binding => behind.Carry(binding.OutletId)) == true);
-        await Work(new([.. ours], behind, states, [.. keys.Select(key => (key, last.Position))]) { Unbound = unbound }, scope.ServiceProvider, stop);
+        await Work(new([.. ours], behind, states, [.. keys.Select(key => (key, last.Position))]) { Unbound = unbound }, scope.ServiceProvider, ct);
         if (waiting.Count == ChangesInView || last.Position < waiting[^1].Position)
         {
             waiting.RemoveAll(change => change.Position <= last.Position);

@@ -33,24 +33,24 @@ internal sealed class JudgeArrivals(
         static (string, long) HourOf(ReadingChange change) => (change.Mn, change.Time.UtcTicks / TimeSpan.TicksPerHour);
     }
 
-    protected override async Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken stop)
+    protected override async Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken ct)
     {
         var changes = arrivals.Changes;
         var closed = arrivals.States.TryGetValue(JudgementState.ClosedDay, out var day) ? DateOnly.FromDayNumber((int)day) : DateOnly.MinValue;
         var touched = Wanted(changes, closed);
-        await services.GetRequiredService<NoticeFlags>().In(touched.Where(each => arrivals.Lanes.Carry(each.OutletId)), stop);
-        var wanted = await services.GetRequiredService<LaterDays>().With(touched, changes, closed, stop);
+        await services.GetRequiredService<NoticeFlags>().In(touched.Where(each => arrivals.Lanes.Carry(each.OutletId)), ct);
+        var wanted = await services.GetRequiredService<LaterDays>().With(touched, changes, closed, ct);
         List<UnjudgedDay> unjudged = [];
-        var judged = await services.GetRequiredService<JudgeDays>().Judge(wanted.FindAll(each => arrivals.Lanes.Carry(each.OutletId)), unjudged, stop);
+        var judged = await services.GetRequiredService<JudgeDays>().Judge(wanted.FindAll(each => arrivals.Lanes.Carry(each.OutletId)), unjudged, ct);
         // Noted before the position moves on, so that none is forgotten.
         if (arrivals.Unbound.Count > 0)
-            await services.GetRequiredService<NoteUnjudged>().WriteUnbound(arrivals.Unbound, stop);
-        var noted = unjudged.Count == 0 ? [] : await services.GetRequiredService<NoteUnjudged>().Write(unjudged, stop);
+            await services.GetRequiredService<NoteUnjudged>().WriteUnbound(arrivals.Unbound, ct);
+        var noted = unjudged.Count == 0 ? [] : await services.GetRequiredService<NoteUnjudged>().Write(unjudged, ct);
         await services
             .GetRequiredService<WriteVerdicts>()
-            .Write(judged, changes.Any(change => change.Late || change.Revised.Count > 0) ? "数据到达或者补传" : "数据到达", arrivals.Positions, stop);
+            .Write(judged, changes.Any(change => change.Late || change.Revised.Count > 0) ? "数据到达或者补传" : "数据到达", arrivals.Positions, ct);
         if (noted.Count > 0)
-            await services.GetRequiredService<JudgeWaiting>().OnArrival(noted, stop);
+            await services.GetRequiredService<JudgeWaiting>().OnArrival(noted, ct);
     }
 
     /// <summary>Which hours of which outlets the changes touch. A minute value counts only where it may alter an hour: one with the hour.</summary>

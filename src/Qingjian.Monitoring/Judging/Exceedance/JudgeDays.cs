@@ -39,33 +39,33 @@ internal sealed class JudgeDays(
     }
 
     /// <summary>The day of every monitored outlet, in as many parts as keep memory and transactions small.</summary>
-    public async IAsyncEnumerable<List<JudgedNow>> OfAll(DateOnly day, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<List<JudgedNow>> OfAll(DateOnly day, [EnumeratorCancellation] CancellationToken ct)
     {
-        foreach (var some in (await sources.MonitoredOutlets(stop)).Chunk(OutletsAtOnce))
-            yield return await Judge([.. some.Select(outlet => new Wanted(outlet.Id, day, [], true))], stop);
+        foreach (var some in (await sources.MonitoredOutlets(ct)).Chunk(OutletsAtOnce))
+            yield return await Judge([.. some.Select(outlet => new Wanted(outlet.Id, day, [], true))], ct);
     }
 
-    public Task<List<JudgedNow>> Judge(IReadOnlyCollection<Wanted> wanted, CancellationToken stop) => Judge(wanted, null, stop);
+    public Task<List<JudgedNow>> Judge(IReadOnlyCollection<Wanted> wanted, CancellationToken ct) => Judge(wanted, null, ct);
 
     /// <param name="wanted">What is to be judged.</param>
     /// <param name="unjudged">Is given the pollutants of these hours that could not be judged.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<JudgedNow>> Judge(IReadOnlyCollection<Wanted> wanted, List<UnjudgedDay>? unjudged, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<JudgedNow>> Judge(IReadOnlyCollection<Wanted> wanted, List<UnjudgedDay>? unjudged, CancellationToken ct)
     {
         var judged = new List<JudgedNow>();
         foreach (var day in WithValues(wanted).GroupBy(each => each.Day).OrderBy(group => group.Key))
         {
             var outlets = day.Select(each => each.OutletId).Distinct().ToList();
-            var duties = await sources.DutiesOf(outlets, day.Key, stop);
-            var decided = await DecisionsOf(outlets, day.Key, stop);
+            var duties = await sources.DutiesOf(outlets, day.Key, ct);
+            var decided = await DecisionsOf(outlets, day.Key, ct);
             var whole = JudgedRow.SlotOf(LimitPeriod.Day, day.Key.ToDateTime(TimeOnly.MinValue));
             // Most of what arrives belongs to a day that goes on: then none of these is asked for.
             var closed = day.Where(each => each.WholeDay).Select(each => each.OutletId).Distinct().ToList();
             var first = JudgedRow.SlotOf(LimitPeriod.Hour, day.Key.ToDateTime(TimeOnly.MinValue));
-            var known = closed.Count == 0 ? [] : await new JudgedRows(db).Read(LimitPeriod.Hour, closed, first, first + 23, stop);
+            var known = closed.Count == 0 ? [] : await new JudgedRows(db).Read(LimitPeriod.Hour, closed, first, first + 23, ct);
             var knownOf = known.Values.ToLookup(row => row.OutletId);
-            var stored = closed.Count == 0 ? [] : await new JudgedRows(db).Read(LimitPeriod.Day, closed, whole, whole, stop);
-            var marked = closed.Count == 0 ? null : await marking.Over(closed, day.Key, stop);
+            var stored = closed.Count == 0 ? [] : await new JudgedRows(db).Read(LimitPeriod.Day, closed, whole, whole, ct);
+            var marked = closed.Count == 0 ? null : await marking.Over(closed, day.Key, ct);
             var ahead = readings.Ahead(day.SelectMany(each => SpansOf(each, PeriodKind.Hour).Concat(SpansOf(each, PeriodKind.Minute))));
             var wholeDays = readings.Ahead(closed.SelectMany(outlet => gather.SpansOf(outlet, PeriodKind.Hour, day.Key, 0, 24)));
             foreach (var each in day)
@@ -103,7 +103,7 @@ internal sealed class JudgeDays(
                     .ToDictionary(row => row.Start);
                 var hours = gather.Of(law, 0, 24, decided(each.OutletId), (factor, hour) => MinutesOf(fresh, factor, hour), ahead: wholeDays);
                 if (
-                    JudgeOutlet.Day(law, hours, stored.ContainsKey((each.OutletId, whole)), [.. await furnaces.Of(law, stop), .. marked!(law, hours)]) is
+                    JudgeOutlet.Day(law, hours, stored.ContainsKey((each.OutletId, whole)), [.. await furnaces.Of(law, ct), .. marked!(law, hours)]) is
                     { } row
                 )
                     judged.Add(row);
@@ -128,8 +128,8 @@ internal sealed class JudgeDays(
         each.Hours.Count == 0 ? [] : gather.SpansOf(each.OutletId, kind, each.Day, each.Hours.Min(), each.Hours.Max() + 1);
 
     /// <summary>What people decided about a day, by outlet.</summary>
-    public Task<Func<string, Decisions>> DecisionsOf(IReadOnlyCollection<string> outlets, DateOnly day, CancellationToken stop) =>
-        DecisionsOf(outlets, day, book, day, stop);
+    public Task<Func<string, Decisions>> DecisionsOf(IReadOnlyCollection<string> outlets, DateOnly day, CancellationToken ct) =>
+        DecisionsOf(outlets, day, book, day, ct);
 
     /// <summary>The same, marks laid by the rules of another book as they stand on another day.</summary>
     public async Task<Func<string, Decisions>> DecisionsOf(
@@ -137,32 +137,32 @@ internal sealed class JudgeDays(
         DateOnly day,
         Rulebook by,
         DateOnly rulesOf,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (from, to) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
-        var marks = await lay.Over(outlets, day, by, rulesOf, stop);
+        var marks = await lay.Over(outlets, day, by, rulesOf, ct);
         var reviews = (
             await db
                 .Reviews.AsNoTracking()
                 .Where(review => outlets.Contains(review.OutletId) && review.StartAt >= from && review.StartAt < to)
                 .OrderByDescending(review => review.Position)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
             .DistinctBy(review => (review.OutletId, review.Factor, review.StartAt))
             .ToLookup(review => review.OutletId);
-        var files = await imported.Judged(outlets, from, to, stop);
+        var files = await imported.Judged(outlets, from, to, ct);
         return outlet => new(marks.GetValueOrDefault(outlet) ?? LaidMarks.None, [.. reviews[outlet]]) { Imported = [.. files[outlet]] };
     }
 
     /// <summary>Every decision about the hours of one factor and day, those that were replaced too.</summary>
-    public async Task<List<HourReview>> AllReviews(string outletId, string factor, DateOnly day, CancellationToken stop)
+    public async Task<List<HourReview>> AllReviews(string outletId, string factor, DateOnly day, CancellationToken ct)
     {
         var (from, to) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
         return await db
             .Reviews.AsNoTracking()
             .Where(review => review.OutletId == outletId && review.Factor == factor && review.StartAt >= from && review.StartAt < to)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
     }
 
     /// <summary>Valid minutes kept in a row.</summary>

@@ -20,14 +20,14 @@ internal sealed class JudgedRows(MonitoringDb db)
         IReadOnlyCollection<string>? outlets,
         int from,
         int through,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         ModuleDb.ReadsPlainly("monitoring_judged");
         var found = new Dictionary<(string, int), JudgedRow>();
         if (outlets is { Count: 0 } || through < from)
             return found;
-        await using var command = await Command("", stop);
+        await using var command = await Command("", ct);
         // Rows lie by slot. With the slots named, those of other outlets in between are not read; SQLite keeps the order of a cross join.
         var named = outlets is not null && (long)through - from < MostSlotsNamed;
         command.CommandText = $"""
@@ -40,8 +40,8 @@ internal sealed class JudgedRows(MonitoringDb db)
         Add(command, "@period", (int)period);
         Add(command, "@from", from);
         Add(command, "@through", through);
-        await using var reader = await command.ExecuteReaderAsync(stop);
-        while (await reader.ReadAsync(stop))
+        await using var reader = await command.ExecuteReaderAsync(ct);
+        while (await reader.ReadAsync(ct))
         {
             var row = JudgedRow.Read(reader.GetString(0), period, reader.GetInt32(1), reader.GetString(2), (byte[])reader.GetValue(3));
             found[(row.OutletId, row.Slot)] = row;
@@ -50,15 +50,15 @@ internal sealed class JudgedRows(MonitoringDb db)
     }
 
     /// <summary>Ids of the outlets that were ever judged.</summary>
-    public Task<List<string>> Outlets(CancellationToken stop) =>
-        db.Database.SqlQuery<string>($"SELECT outlet_id AS \"Value\" FROM monitoring_judged_outlet").ToListAsync(stop);
+    public Task<List<string>> Outlets(CancellationToken ct) =>
+        db.Database.SqlQuery<string>($"SELECT outlet_id AS \"Value\" FROM monitoring_judged_outlet").ToListAsync(ct);
 
     /// <summary>The first slot that has a row, or null.</summary>
-    public async Task<int?> First(LimitPeriod period, CancellationToken stop)
+    public async Task<int?> First(LimitPeriod period, CancellationToken ct)
     {
-        await using var command = await Command("SELECT min(slot) FROM monitoring_judged WHERE period = @period", stop);
+        await using var command = await Command("SELECT min(slot) FROM monitoring_judged WHERE period = @period", ct);
         Add(command, "@period", (int)period);
-        return await command.ExecuteScalarAsync(stop) is { } value and not DBNull
+        return await command.ExecuteScalarAsync(ct) is { } value and not DBNull
             ? Convert.ToInt32(value, System.Globalization.CultureInfo.InvariantCulture)
             : null;
     }
@@ -69,18 +69,18 @@ internal sealed class JudgedRows(MonitoringDb db)
     /// <param name="book">Digest of the rulebook.</param>
     /// <param name="root">Root over the digests of the verdicts.</param>
     /// <param name="verdicts">How many verdicts.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task Write(IReadOnlyList<JudgedRow> rows, string batch, string book, string root, int verdicts, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task Write(IReadOnlyList<JudgedRow> rows, string batch, string book, string root, int verdicts, CancellationToken ct)
     {
         if (rows.Count == 0)
             return;
-        var outlets = await Numbers("monitoring_judged_outlet", "outlet_id", rows.Select(row => row.OutletId), stop);
-        var layouts = await Numbers("monitoring_judged_layout", "codes", rows.Select(row => row.Layout), stop);
-        var number = await Batch(batch, book, root, verdicts, stop);
+        var outlets = await Numbers("monitoring_judged_outlet", "outlet_id", rows.Select(row => row.OutletId), ct);
+        var layouts = await Numbers("monitoring_judged_layout", "codes", rows.Select(row => row.Layout), ct);
+        var number = await Batch(batch, book, root, verdicts, ct);
         db.WrotePlainly("monitoring_judged");
         foreach (var some in rows.Chunk(RowsAtOnce))
         {
-            await using var command = await Command("", stop);
+            await using var command = await Command("", ct);
             var sql = new StringBuilder("INSERT INTO monitoring_judged (period, slot, outlet, layout, batch, body) VALUES ");
             for (var at = 0; at < some.Length; at++)
             {
@@ -94,32 +94,32 @@ internal sealed class JudgedRows(MonitoringDb db)
             }
             sql.Append(" ON CONFLICT (period, slot, outlet) DO UPDATE SET layout = excluded.layout, batch = excluded.batch, body = excluded.body");
             command.CommandText = sql.ToString();
-            await command.ExecuteNonQueryAsync(stop);
+            await command.ExecuteNonQueryAsync(ct);
         }
     }
 
     /// <summary>Removes rows. Call inside a transaction.</summary>
-    public async Task Remove(IReadOnlyList<JudgedRow> rows, CancellationToken stop)
+    public async Task Remove(IReadOnlyList<JudgedRow> rows, CancellationToken ct)
     {
-        var outlets = await Numbers("monitoring_judged_outlet", "outlet_id", rows.Select(row => row.OutletId), stop);
+        var outlets = await Numbers("monitoring_judged_outlet", "outlet_id", rows.Select(row => row.OutletId), ct);
         db.WrotePlainly("monitoring_judged");
         foreach (var same in rows.GroupBy(row => (row.Period, row.OutletId)))
         {
             await using var command = await Command(
                 $"DELETE FROM monitoring_judged WHERE period = @period AND outlet = @outlet AND slot IN ({string.Join(',', same.Select(row => row.Slot))})",
-                stop
+                ct
             );
             Add(command, "@period", (int)same.Key.Period);
             Add(command, "@outlet", outlets[same.Key.OutletId]);
-            await command.ExecuteNonQueryAsync(stop);
+            await command.ExecuteNonQueryAsync(ct);
         }
     }
 
-    private async Task<int> Batch(string batch, string book, string root, int verdicts, CancellationToken stop)
+    private async Task<int> Batch(string batch, string book, string root, int verdicts, CancellationToken ct)
     {
         await using var command = await Command(
             "INSERT INTO monitoring_judged_batch (object_id, book, root, verdicts, judged_at) VALUES (@id, @book, @root, @verdicts, @at) RETURNING no",
-            stop
+            ct
         );
         foreach (
             var (name, value) in new (string, object)[]
@@ -132,27 +132,27 @@ internal sealed class JudgedRows(MonitoringDb db)
             }
         )
             Add(command, name, value);
-        return Convert.ToInt32(await command.ExecuteScalarAsync(stop), System.Globalization.CultureInfo.InvariantCulture);
+        return Convert.ToInt32(await command.ExecuteScalarAsync(ct), System.Globalization.CultureInfo.InvariantCulture);
     }
 
     // Only what has no number is inserted: in PostgreSQL an insert that does nothing uses one up too, and they would run out.
-    private async Task<Dictionary<string, int>> Numbers(string table, string column, IEnumerable<string> values, CancellationToken stop)
+    private async Task<Dictionary<string, int>> Numbers(string table, string column, IEnumerable<string> values, CancellationToken ct)
     {
         var (numbers, wanted) = (new Dictionary<string, int>(StringComparer.Ordinal), values.Distinct().ToList());
         await Fetch();
         wanted.RemoveAll(numbers.ContainsKey);
         if (wanted.Count == 0)
             return numbers;
-        await db.Upsert($"{table} ({column})", wanted.ConvertAll<object?[]>(value => [value]), $"({column}) DO NOTHING", stop);
+        await db.Upsert($"{table} ({column})", wanted.ConvertAll<object?[]>(value => [value]), $"({column}) DO NOTHING", ct);
         await Fetch();
         return numbers;
 
         async Task Fetch()
         {
-            await using var select = await Command("", stop);
+            await using var select = await Command("", ct);
             select.CommandText = $"SELECT {column}, no FROM {table} WHERE {column} {Among(select, wanted)}";
-            await using var rows = await select.ExecuteReaderAsync(stop);
-            while (await rows.ReadAsync(stop))
+            await using var rows = await select.ExecuteReaderAsync(ct);
+            while (await rows.ReadAsync(ct))
                 numbers[rows.GetString(0)] = rows.GetInt32(1);
         }
     }
@@ -165,10 +165,10 @@ internal sealed class JudgedRows(MonitoringDb db)
         return postgres ? "= ANY(@among)" : "IN (SELECT value FROM json_each(@among))";
     }
 
-    private async Task<DbCommand> Command(string sql, CancellationToken stop)
+    private async Task<DbCommand> Command(string sql, CancellationToken ct)
     {
         if (db.Database.GetDbConnection().State != System.Data.ConnectionState.Open)
-            await db.Database.OpenConnectionAsync(stop);
+            await db.Database.OpenConnectionAsync(ct);
         var command = db.Database.GetDbConnection().CreateCommand();
         command.CommandText = sql;
         command.Transaction = db.Database.CurrentTransaction?.GetDbTransaction();

@@ -16,15 +16,15 @@ internal abstract class LaneLock(string name, Node node, Leases leases) : IDispo
 
     /// <summary>Waits for the turn at all outlets; it ends when the answer is disposed of.</summary>
     /// <param name="db">Writes in this turn.</param>
-    /// <param name="stop">Cancels.</param>
-    public Task<IAsyncDisposable> Take(MonitoringDb db, CancellationToken stop) => Take(db, Lanes.All, stop);
+    /// <param name="ct">Cancels.</param>
+    public Task<IAsyncDisposable> Take(MonitoringDb db, CancellationToken ct) => Take(db, Lanes.All, ct);
 
     /// <summary>The same for the outlets of some lanes.</summary>
-    public async Task<IAsyncDisposable> Take(MonitoringDb db, Lanes lanes, CancellationToken stop)
+    public async Task<IAsyncDisposable> Take(MonitoringDb db, Lanes lanes, CancellationToken ct)
     {
         if (!node.Clustered)
         {
-            await one.WaitAsync(stop);
+            await one.WaitAsync(ct);
             return new Alone(one);
         }
         var mine = new Leased(db);
@@ -32,7 +32,7 @@ internal abstract class LaneLock(string name, Node node, Leases leases) : IDispo
         {
             // Always in the same order, so no two wait for each other.
             foreach (var lane in lanes.Numbers)
-                mine.Leases.Add(await leases.Await($"{name}-turn-{lane}", stop));
+                mine.Leases.Add(await leases.Await($"{name}-turn-{lane}", ct));
             var keys = mine.Leases.Select(lease => lease.Name).ToArray();
             var numbers = await db
                 .Database.SqlQuery<long>(
@@ -41,7 +41,7 @@ internal abstract class LaneLock(string name, Node node, Leases leases) : IDispo
                     ON CONFLICT (key) DO UPDATE SET value = monitoring_judgement_state.value + 1 RETURNING value AS "Value"
                     """
                 )
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             db.Turn = (keys, numbers.Sum());
             return mine;
         }
@@ -80,38 +80,38 @@ internal abstract class LaneLock(string name, Node node, Leases leases) : IDispo
 internal static class LaneLocks
 {
     /// <summary>Waits for a lease.</summary>
-    public static async Task<Lease> Await(this Leases leases, string name, CancellationToken stop)
+    public static async Task<Lease> Await(this Leases leases, string name, CancellationToken ct)
     {
         while (true)
         {
-            if (await leases.TryTake(name, stop) is { } lease)
+            if (await leases.TryTake(name, ct) is { } lease)
                 return lease;
-            await Task.Delay(LaneLock.AskEvery, stop);
+            await Task.Delay(LaneLock.AskEvery, ct);
         }
     }
 
     /// <summary>Within a transaction: nobody can take the turn until it ends.</summary>
     /// <exception cref="DbUpdateConcurrencyException">Somebody has taken it.</exception>
-    public static async Task ProveTurn(this MonitoringDb db, CancellationToken stop)
+    public static async Task ProveTurn(this MonitoringDb db, CancellationToken ct)
     {
         if (db.Turn is not var (keys, sum))
             return;
         // Or one who freezes in here would hold the next up until he wakes.
-        await db.Database.ExecuteSqlAsync($"SET LOCAL idle_in_transaction_session_timeout = '60s'", stop);
+        await db.Database.ExecuteSqlAsync($"SET LOCAL idle_in_transaction_session_timeout = '60s'", ct);
         var numbers = await db
             .Database.SqlQuery<long>($"""SELECT value AS "Value" FROM monitoring_judgement_state WHERE key = ANY({keys}) FOR SHARE""")
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (numbers.Sum() != sum)
             throw new DbUpdateConcurrencyException("The turn has gone to another program.");
     }
 
     /// <summary>Writes something that has no transaction of its own, if the turn is still held.</summary>
-    public static async Task InTurn(this MonitoringDb db, Func<Task> write, CancellationToken stop)
+    public static async Task InTurn(this MonitoringDb db, Func<Task> write, CancellationToken ct)
     {
-        await using var transaction = db.Turn is null ? null : await db.Database.BeginTransactionAsync(stop);
-        await db.ProveTurn(stop);
+        await using var transaction = db.Turn is null ? null : await db.Database.BeginTransactionAsync(ct);
+        await db.ProveTurn(ct);
         await write();
         if (transaction is not null)
-            await transaction.CommitAsync(stop);
+            await transaction.CommitAsync(ct);
     }
 }

@@ -15,18 +15,18 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
     /// <param name="wanted">Hours and days that the changes touch.</param>
     /// <param name="changes">The changes.</param>
     /// <param name="closed">Last day closed.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<JudgeDays.Wanted>> With(List<JudgeDays.Wanted> wanted, IReadOnlyList<ReadingChange> changes, DateOnly closed, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<JudgeDays.Wanted>> With(List<JudgeDays.Wanted> wanted, IReadOnlyList<ReadingChange> changes, DateOnly closed, CancellationToken ct)
     {
         var late = LateHours(changes);
         if (late.Count == 0)
             return wanted;
         var more = new List<JudgeDays.Wanted>();
-        foreach (var (outlet, days) in await furnaces.After(late, BeijingTime.DayOf(clock.GetUtcNow()), stop))
+        foreach (var (outlet, days) in await furnaces.After(late, BeijingTime.DayOf(clock.GetUtcNow()), ct))
             more.AddRange(
                 days.Where(day => day.Value.Count > 0 || day.Key <= closed).Select(day => new JudgeDays.Wanted(outlet, day.Key, day.Value, day.Key <= closed))
             );
-        more.AddRange(await Silent(late, closed, stop));
+        more.AddRange(await Silent(late, closed, ct));
         return more.Count == 0
             ? wanted
             :
@@ -60,7 +60,7 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
     }
 
     // A day without any value has gaps to be marked where the outlet sent something in the days before it.
-    private async Task<List<JudgeDays.Wanted>> Silent(Dictionary<string, SortedSet<DateTime>> late, DateOnly closed, CancellationToken stop)
+    private async Task<List<JudgeDays.Wanted>> Silent(Dictionary<string, SortedSet<DateTime>> late, DateOnly closed, CancellationToken ct)
     {
         var silent = new List<JudgeDays.Wanted>();
         foreach (var (outlet, hours) in late)
@@ -81,7 +81,7 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
                 [outlet],
                 JudgedRow.SlotOf(LimitPeriod.Hour, from),
                 JudgedRow.SlotOf(LimitPeriod.Hour, until),
-                stop
+                ct
             );
             var sent = judged.Values.Select(row => DateOnly.FromDateTime(row.Start)).ToHashSet();
             silent.AddRange(days.Where(day => !sent.Contains(day)).Select(day => new JudgeDays.Wanted(outlet, day, [], true)));

@@ -7,14 +7,14 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 /// <summary>Puts on paper what the page of a verdict shows.</summary>
 internal sealed class PrintedVerdicts(MonitoringDb db, Rulebook book) : IPrintedVerdicts
 {
-    public async Task<IReadOnlyList<IReadOnlyList<Block>>> Of(IReadOnlyList<string> ids, CancellationToken stop)
+    public async Task<IReadOnlyList<IReadOnlyList<Block>>> Of(IReadOnlyList<string> ids, CancellationToken ct)
     {
         var found = await db
             .Verdicts.AsNoTracking()
             .Where(each => ids.Contains(each.Id))
             .OrderBy(each => each.StartAt)
             .ThenBy(each => each.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. found.Select(each => Blocks(each).ToList())];
     }
 

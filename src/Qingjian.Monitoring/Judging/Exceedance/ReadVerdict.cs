@@ -62,13 +62,13 @@ internal static class ReadVerdict
         SpanVerdicts spans,
         RuleConfirmations confirmations,
         FileStore files,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == id, stop) is not { } v)
+        if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == id, ct) is not { } v)
             return Problems.NotFound();
         var day = BeijingTime.DayOf(v.StartAt);
-        var orders = await db.Orders.AsNoTracking().Where(o => o.OutletId == v.OutletId && o.Factor == v.Factor && o.Day == day).ToListAsync(stop);
+        var orders = await db.Orders.AsNoTracking().Where(o => o.OutletId == v.OutletId && o.Factor == v.Factor && o.Day == day).ToListAsync(ct);
         var order = orders.FirstOrDefault(o => o.Occurrences.Any(each => each.VerdictId == id));
         return TypedResults.Ok(
             new VerdictFile(
@@ -102,12 +102,12 @@ internal static class ReadVerdict
                 order?.Id,
                 order?.Number,
                 v is { AwaitsReview: true, SupersededAt: null },
-                await Kept(v, book, replay, spans, confirmations, stop)
+                await Kept(v, book, replay, spans, confirmations, ct)
             )
             {
                 Files =
                     db.Caller.EnterpriseId is null && v.FileIds() is [_, ..] ids
-                        ? [.. (await files.FindNamed(ids, stop)).Select(file => new KeptFile(file.Id, file.Name))]
+                        ? [.. (await files.FindNamed(ids, ct)).Select(file => new KeptFile(file.Id, file.Name))]
                         : [],
             }
         );
@@ -120,10 +120,10 @@ internal static class ReadVerdict
         Replay replay,
         SpanVerdicts spans,
         RuleConfirmations confirmations,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == id, stop) is { } found
-            ? TypedResults.Ok(await Kept(found, book, replay, spans, confirmations, stop))
+        await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == id, ct) is { } found
+            ? TypedResults.Ok(await Kept(found, book, replay, spans, confirmations, ct))
             : Problems.NotFound();
 
     private static async Task<Results<Ok<VerdictWhy>, ProblemHttpResult>> WhyOf(
@@ -134,13 +134,13 @@ internal static class ReadVerdict
         Rulebook book,
         Replay replay,
         RuleConfirmations confirmations,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (period.Value is var kind && kind == LimitPeriod.Instant)
             return Refusal.OfField("period-unknown", "period", "均值只有 hour（小时）和 day（日）两种，请核对。").ToProblem();
         var clock = BeijingTime.ClockOf(start);
-        if (await replay.Day(outletId, DateOnly.FromDateTime(clock), null, stop) is not { } result)
+        if (await replay.Day(outletId, DateOnly.FromDateTime(clock), null, ct) is not { } result)
             return Problems.NotFound();
         var at = kind == LimitPeriod.Day ? clock.Date : clock.Date.AddHours(clock.Hour);
         var row = result.Now.FirstOrDefault(each => each.Row.Period == kind && each.Row.Start == at);
@@ -149,7 +149,7 @@ internal static class ReadVerdict
             return Refusal.Of("no-verdict", "这个时段没有收到该因子的数据，没有作出判定。").ToProblem(StatusCodes.Status404NotFound);
         var stored = result.Stored.GetValueOrDefault((kind, at));
         return TypedResults.Ok(
-            VerdictWhy.Of(verdict, row.Law, book, await confirmations.All(stop), [Same(stored?.Digest == row.Row.Digest, stored is not null)])
+            VerdictWhy.Of(verdict, row.Law, book, await confirmations.All(ct), [Same(stored?.Digest == row.Row.Digest, stored is not null)])
         );
     }
 
@@ -159,7 +159,7 @@ internal static class ReadVerdict
         Replay replay,
         SpanVerdicts spans,
         RuleConfirmations confirmations,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var notes = new List<string>();
@@ -168,12 +168,12 @@ internal static class ReadVerdict
         else if (SpanVerdict.Is(record.Factor))
         {
             var day = BeijingTime.DayOf(record.StartAt);
-            var again = (await spans.Of(day, day, record.EnterpriseId, SpanKinds.All, stop)).FirstOrDefault(each =>
+            var again = (await spans.Of(day, day, record.EnterpriseId, SpanKinds.All, ct)).FirstOrDefault(each =>
                 each.Verdict.Subject == record.OutletId && each.Verdict.Pollutant == record.Factor
             );
             notes.Add(Same(again?.Verdict.Digest() == record.Digest, true));
         }
-        else if (await replay.Day(record.OutletId, BeijingTime.DayOf(record.StartAt), null, stop) is { } result)
+        else if (await replay.Day(record.OutletId, BeijingTime.DayOf(record.StartAt), null, ct) is { } result)
         {
             var again = result
                 .Now.Where(each => each.Row.Period == record.Period && each.Row.Start == BeijingTime.ClockOf(record.StartAt))
@@ -181,7 +181,7 @@ internal static class ReadVerdict
                 .FirstOrDefault(verdict => verdict.Pollutant == record.Factor);
             notes.Add(Same(again?.Digest() == record.Digest, true));
         }
-        return VerdictWhy.Of(record, book, await confirmations.All(stop), notes);
+        return VerdictWhy.Of(record, book, await confirmations.All(ct), notes);
     }
 
     private static string Same(bool same, bool stored) =>

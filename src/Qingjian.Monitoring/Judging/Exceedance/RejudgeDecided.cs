@@ -12,35 +12,35 @@ internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerd
         IHear<HoursReviewed>,
         IHear<OutOfControlChanged>
 {
-    public Task Hear(MarkAccepted fact, CancellationToken stop)
+    public Task Hear(MarkAccepted fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
-        return Again(fact.MarkId, fact.OutletId, fact.From, fact.To, "标记采纳后重新判定", stop);
+        return Again(fact.MarkId, fact.OutletId, fact.From, fact.To, "标记采纳后重新判定", ct);
     }
 
-    public Task Hear(MarkEnded fact, CancellationToken stop)
+    public Task Hear(MarkEnded fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
-        return Again(fact.MarkId, fact.OutletId, fact.From, fact.To, "标记失效后重新判定", stop);
+        return Again(fact.MarkId, fact.OutletId, fact.From, fact.To, "标记失效后重新判定", ct);
     }
 
-    public Task Hear(HoursReviewed fact, CancellationToken stop)
+    public Task Hear(HoursReviewed fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
-        return Again(null, fact.OutletId, fact.From, fact.To, "人工审核后重新判定", stop);
+        return Again(null, fact.OutletId, fact.From, fact.To, "人工审核后重新判定", ct);
     }
 
-    public Task Hear(OutOfControlChanged fact, CancellationToken stop)
+    public Task Hear(OutOfControlChanged fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
-        return Again(null, fact.OutletId, fact.From, fact.To, "质控记录变更后重新判定", stop);
+        return Again(null, fact.OutletId, fact.From, fact.To, "质控记录变更后重新判定", ct);
     }
 
-    private async Task Again(string? markId, string outletId, DateTimeOffset fromAt, DateTimeOffset toAt, string why, CancellationToken stop)
+    private async Task Again(string? markId, string outletId, DateTimeOffset fromAt, DateTimeOffset toAt, string why, CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, stop);
+        await using var mine = await turn.Take(db, ct);
         // A day that still goes on has no mean yet: it is judged with the others when it is over.
-        var closed = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, stop) is { } known
+        var closed = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct) is { } known
             ? DateOnly.FromDayNumber((int)known.Value)
             : DateOnly.MinValue;
         var wanted = new List<JudgeDays.Wanted>();
@@ -51,7 +51,7 @@ internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerd
             var hours = Enumerable.Range(0, 24).Where(hour => midnight.AddHours(hour) < to && midnight.AddHours(hour + 1) > from).ToList();
             wanted.Add(new(outletId, day, hours, day <= closed));
         }
-        if (markId is not null && await spread.Of(markId, db.Today, stop) is { Count: > 0 } further)
+        if (markId is not null && await spread.Of(markId, db.Today, ct) is { Count: > 0 } further)
             wanted =
             [
                 .. wanted.Select(each => further.TryGetValue(each.Day, out var hours) ? each with { Hours = [.. each.Hours.Union(hours)] } : each),
@@ -59,6 +59,6 @@ internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerd
                     .Where(each => wanted.TrueForAll(known => known.Day != each.Key) && (each.Value.Count > 0 || each.Key <= closed))
                     .Select(each => new JudgeDays.Wanted(outletId, each.Key, each.Value, each.Key <= closed)),
             ];
-        await write.Write(await judge.Judge(wanted, stop), why, [], stop);
+        await write.Write(await judge.Judge(wanted, ct), why, [], ct);
     }
 }

@@ -19,24 +19,24 @@ internal sealed class RejudgeOutages(
 {
     public const string Why = "按平台中断记录重新判定";
 
-    public Task Run(CancellationToken stop) => recounts.WorkOff(RecountSubject.Verdicts, days => Again(days, stop), stop);
+    public Task Run(CancellationToken ct) => recounts.WorkOff(RecountSubject.Verdicts, days => Again(days, ct), ct);
 
-    private async Task Again(List<DateOnly> days, CancellationToken stop)
+    private async Task Again(List<DateOnly> days, CancellationToken ct)
     {
         for (var day = days[0]; QuarterOf(day) <= days[^1]; day = day.AddDays(1))
         {
             // The turn is taken for each day, so that arriving hours are judged in between.
-            await using var mine = await turn.Take(db, stop);
-            if (day.DayNumber > await db.States.Where(state => state.Key == JudgementState.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(stop))
+            await using var mine = await turn.Take(db, ct);
+            if (day.DayNumber > await db.States.Where(state => state.Key == JudgementState.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(ct))
                 return;
             if (days.Contains(day))
             {
-                await foreach (var judged in judge.OfAll(day, stop))
-                    await write.Write(judged, Why, [], stop);
+                await foreach (var judged in judge.OfAll(day, ct))
+                    await write.Write(judged, Why, [], ct);
                 continue;
             }
-            var furnaces = await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, stop);
-            await write.Write(await judge.Judge([.. furnaces.Select(outlet => new JudgeDays.Wanted(outlet, day, [], true))], stop), Why, [], stop);
+            var furnaces = await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, ct);
+            await write.Write(await judge.Judge([.. furnaces.Select(outlet => new JudgeDays.Wanted(outlet, day, [], true))], ct), Why, [], ct);
         }
     }
 

@@ -83,13 +83,13 @@ internal static class ReviewHours
         Replay replay,
         JudgeDays days,
         FileStore files,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await replay.Day(outletId, day, null, stop) is not { } result || HoursOf(result, factor) is not { Count: > 0 } hours)
+        if (await replay.Day(outletId, day, null, ct) is not { } result || HoursOf(result, factor) is not { Count: > 0 } hours)
             return Problems.NotFound();
-        var made = await days.AllReviews(outletId, factor, day, stop);
-        var kept = (await files.Find([.. made.SelectMany(each => each.FileIds).Distinct()], stop)).ToDictionary(file => file.Id);
+        var made = await days.AllReviews(outletId, factor, day, ct);
+        var kept = (await files.Find([.. made.SelectMany(each => each.FileIds).Distinct()], ct)).ToDictionary(file => file.Id);
         var outlet = result.Now[0].Law.Duties.Outlet;
         return TypedResults.Ok(
             new Sheet(
@@ -124,15 +124,15 @@ internal static class ReviewHours
         JudgeDays days,
         FileStore files,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await replay.Day(request.OutletId, request.Day, null, stop) is not { } result || HoursOf(result, request.Factor) is not { Count: > 0 } hours)
+        if (await replay.Day(request.OutletId, request.Day, null, ct) is not { } result || HoursOf(result, request.Factor) is not { Count: > 0 } hours)
             return Problems.NotFound();
         if (Fault(request, [.. hours.Select(each => each.Value.Start.Hour)]) is { } why)
             return why.ToProblem();
         var attached = (request.FileIds ?? []).Distinct().ToList();
-        if ((await files.Find(attached, stop)).Count != attached.Count)
+        if ((await files.Find(attached, ct)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。").ToProblem();
 
         var (law, reason) = (result.Now[0].Law, request.Reason.Trim());
@@ -184,9 +184,9 @@ internal static class ReviewHours
         }
         var start = BeijingTime.StartOf(request.Day);
         act.Tell(new HoursReviewed(request.OutletId, start.AddHours(clocks[0]), start.AddHours(clocks[^1] + 1)));
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
         live.Raise("inbox");
-        return await Show(request.OutletId, request.Factor, request.Day, db, replay, days, files, stop);
+        return await Show(request.OutletId, request.Factor, request.Day, db, replay, days, files, ct);
     }
 
     /// <summary>Pure: what is wrong with a decision; null when nothing is.</summary>

@@ -7,12 +7,12 @@ internal sealed class ReviewInbox(MonitoringDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["数据审核"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ReviewData))
             return InboxSlice.Empty;
         var waiting = db.Verdicts.AsNoTracking().Where(v => v.AwaitsReview && v.SupersededAt == null);
-        var some = await waiting.OrderBy(v => v.StartAt).ThenBy(v => v.Id).Take(most).ToListAsync(stop);
+        var some = await waiting.OrderBy(v => v.StartAt).ThenBy(v => v.Id).Take(most).ToListAsync(ct);
         return new(
             [
                 .. some.Select(v => new InboxItem(
@@ -31,7 +31,7 @@ internal sealed class ReviewInbox(MonitoringDb db) : IInboxSource
                     Matter = $"{v.FactorName}{JudgedReason.WordOf(v.Reason)}",
                 }),
             ],
-            await waiting.CountAsync(stop)
+            await waiting.CountAsync(ct)
         );
     }
 }

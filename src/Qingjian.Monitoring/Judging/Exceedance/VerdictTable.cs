@@ -24,17 +24,17 @@ internal static class VerdictTable
         MonitoringDb db,
         ISources sources,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (period.Value is var kind && kind == LimitPeriod.Instant)
             return Refusal.OfField("period-unknown", "period", "均值只有 hour（小时）和 day（日）两种，请核对。").ToProblem();
         if (to < from || to.DayNumber - from.DayNumber >= MostDays)
             return Refusal.OfField("period-too-long", "to", $"一次最多查看{MostDays}天，请缩短时段。").ToProblem();
-        if (await sources.Outlet(outletId, stop) is null)
+        if (await sources.Outlet(outletId, ct) is null)
             return Problems.NotFound();
         var (first, last) = (from.ToDateTime(TimeOnly.MinValue), to.ToDateTime(new TimeOnly(23, 0)));
-        var rows = await new JudgedRows(db).Read(kind, [outletId], JudgedRow.SlotOf(kind, first), JudgedRow.SlotOf(kind, last), stop);
+        var rows = await new JudgedRows(db).Read(kind, [outletId], JudgedRow.SlotOf(kind, first), JudgedRow.SlotOf(kind, last), ct);
         return TypedResults.Ok<IReadOnlyList<TableRow>>([
             .. rows
                 .Values.OrderBy(row => row.Start)

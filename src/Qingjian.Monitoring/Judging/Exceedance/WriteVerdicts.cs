@@ -11,14 +11,14 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     /// <param name="judged">Rows as judged now.</param>
     /// <param name="why">Why these periods were judged, Chinese: 数据到达, 日终判定, 补传后重新判定, …</param>
     /// <param name="state">Positions to remember with the same commit.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>Number of rows that changed.</returns>
-    public async Task<int> Write(IReadOnlyList<JudgedNow> judged, string why, IReadOnlyList<(string Key, long Value)> state, CancellationToken stop)
+    public async Task<int> Write(IReadOnlyList<JudgedNow> judged, string why, IReadOnlyList<(string Key, long Value)> state, CancellationToken ct)
     {
-        var changed = await Changed(judged, stop);
+        var changed = await Changed(judged, ct);
         foreach (var (key, value) in state)
         {
-            if (await db.States.FindAsync([key], stop) is { } known)
+            if (await db.States.FindAsync([key], ct) is { } known)
                 known.Value = value;
             else
                 db.States.Add(new JudgementState { Key = key, Value = value });
@@ -28,20 +28,20 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         var root = BatchRoot.Of(digests);
         if (changed.Count > 0)
         {
-            await Records(changed, why, act, stop);
+            await Records(changed, why, act, ct);
             act.Enter("reading.batch", root, digests.Count);
         }
         else if (state.Count == 0)
             return 0;
 
-        await using var transaction = await db.Database.BeginTransactionAsync(stop);
-        await db.ProveTurn(stop);
-        await new JudgedRows(db).Write([.. changed.Select(each => each.Row)], act.ObjectId, book.Digest, root, digests.Count, stop);
+        await using var transaction = await db.Database.BeginTransactionAsync(ct);
+        await db.ProveTurn(ct);
+        await new JudgedRows(db).Write([.. changed.Select(each => each.Row)], act.ObjectId, book.Digest, root, digests.Count, ct);
         if (changed.Count > 0)
-            await db.Commit(act, stop);
+            await db.Commit(act, ct);
         else
-            await Remember(state, stop);
-        await transaction.CommitAsync(stop);
+            await Remember(state, ct);
+        await transaction.CommitAsync(ct);
         db.ChangeTracker.Clear();
         if (changed.Count > 0)
         {
@@ -52,7 +52,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     }
 
     /// <summary>Takes away the verdicts on periods that have no values any more. Their records stay, superseded by nothing.</summary>
-    public async Task Withdraw(IReadOnlyList<JudgedRow> rows, string why, CancellationToken stop)
+    public async Task Withdraw(IReadOnlyList<JudgedRow> rows, string why, CancellationToken ct)
     {
         if (rows.Count == 0)
             return;
@@ -62,28 +62,28 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         var records = db
             .Verdicts.Where(VerdictRecord.IsSingle)
             .Where(v => v.SupersededAt == null && outlets.Contains(v.OutletId) && v.StartAt >= from && v.StartAt <= to);
-        foreach (var known in (await records.ToListAsync(stop)).Where(v => gone.Contains((v.OutletId, v.Period, v.StartAt))))
+        foreach (var known in (await records.ToListAsync(ct)).Where(v => gone.Contains((v.OutletId, v.Period, v.StartAt))))
         {
             (known.SupersededAt, known.SupersededWhy) = (db.Now, why);
             if (known.Outcome is VerdictOutcome.Exceeded or VerdictOutcome.Warning)
                 act.Tell(new ExceedanceEnded(known.OutletId, known.Factor, known.StartAt, $"{why}，这个时段不再有数据。", known.Id));
         }
-        await using var transaction = await db.Database.BeginTransactionAsync(stop);
-        await db.ProveTurn(stop);
-        await new JudgedRows(db).Remove(rows, stop);
-        await db.Commit(act, stop);
-        await transaction.CommitAsync(stop);
+        await using var transaction = await db.Database.BeginTransactionAsync(ct);
+        await db.ProveTurn(ct);
+        await new JudgedRows(db).Remove(rows, ct);
+        await db.Commit(act, ct);
+        await transaction.CommitAsync(ct);
         db.ChangeTracker.Clear();
         live.Raise("verdicts");
     }
 
-    private async Task Remember(IReadOnlyList<(string Key, long Value)> state, CancellationToken stop)
+    private async Task Remember(IReadOnlyList<(string Key, long Value)> state, CancellationToken ct)
     {
         foreach (var (key, value) in state)
-            await db.MoveTo(key, value, stop);
+            await db.MoveTo(key, value, ct);
     }
 
-    private async Task<List<JudgedNow>> Changed(IReadOnlyList<JudgedNow> judged, CancellationToken stop)
+    private async Task<List<JudgedNow>> Changed(IReadOnlyList<JudgedNow> judged, CancellationToken ct)
     {
         var changed = new List<JudgedNow>();
         foreach (var period in judged.GroupBy(each => each.Row.Period))
@@ -93,7 +93,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
                 [.. period.Select(each => each.Row.OutletId).Distinct()],
                 period.Min(each => each.Row.Slot),
                 period.Max(each => each.Row.Slot),
-                stop
+                ct
             );
             changed.AddRange(
                 period.Where(each =>
@@ -104,7 +104,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         return changed;
     }
 
-    private async Task Records(List<JudgedNow> changed, string why, Act act, CancellationToken stop)
+    private async Task Records(List<JudgedNow> changed, string why, Act act, CancellationToken ct)
     {
         var now = db.Now;
         var outlets = changed.Select(each => each.Row.OutletId).Distinct().ToList();
@@ -112,10 +112,10 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         var current = (
             await db
                 .Verdicts.Where(v => v.SupersededAt == null && outlets.Contains(v.OutletId) && v.StartAt >= from.AddHours(-24) && v.StartAt <= to)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToDictionary(v => (v.OutletId, v.Factor, v.Period, v.StartAt));
         var before = current.Values.ToLookup(v => (v.OutletId, v.Period, v.StartAt));
-        var after = await HoursAfter(changed, stop);
+        var after = await HoursAfter(changed, ct);
         foreach (var each in changed.OrderBy(each => each.Row.Start))
         {
             Gone(each, before[(each.Row.OutletId, each.Row.Period, Instant(each.Row))], current, why, act, now);
@@ -144,7 +144,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
     }
 
     // An hour that comes late may lie before one that is known to be within the limit: then its exceedance is over as it is told.
-    private async Task<HashSet<(string OutletId, string Factor, int Slot)>> HoursAfter(List<JudgedNow> changed, CancellationToken stop)
+    private async Task<HashSet<(string OutletId, string Factor, int Slot)>> HoursAfter(List<JudgedNow> changed, CancellationToken ct)
     {
         var over = changed.Where(each => each.Row.Period == LimitPeriod.Hour && each.Verdicts.Any(NeedsRecord)).Select(each => each.Row).ToList();
         if (over.Count == 0)
@@ -154,7 +154,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
             [.. over.Select(row => row.OutletId).Distinct()],
             over.Min(row => row.Slot) + 1,
             over.Max(row => row.Slot) + 1,
-            stop
+            ct
         );
         return
         [

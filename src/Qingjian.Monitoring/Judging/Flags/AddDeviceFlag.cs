@@ -20,7 +20,7 @@ internal static class AddDeviceFlag
         VisibleStations stations,
         Rulebook book,
         Desk<DeviceFlag> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -32,10 +32,10 @@ internal static class AddDeviceFlag
             flag = DataFlags.Capital(letter).ToString();
         if (NameIn(FlagTable.Of2017) is { } name && name == NameIn(FlagTable.Of2025))
             return Refusal.OfField("flag-standard", "flag", $"“{flag}”在各版标准里都是“{name}”，不能另作登记；设备用错的，请要求企业改正。").ToProblem();
-        if (await db.Set<DeviceFlag>().IgnoreQueryFilters().AnyAsync(each => each.Mn == station.Mn && each.Flag == flag, stop))
+        if (await db.Set<DeviceFlag>().IgnoreQueryFilters().AnyAsync(each => each.Mn == station.Mn && each.Flag == flag, ct))
             return Refusal.OfField("flag-twice", "flag", "这台数采仪的这个标记已经在列表里，请打开它登记含义。").ToProblem();
         var row = DeviceFlag.Of(station, flag, db.Now);
-        await desk.Commit(row, desk.Begin(row, "add", $"添加标记“{flag}”", stop));
+        await desk.Commit(row, desk.Begin(row, "add", $"添加标记“{flag}”", ct));
         return TypedResults.Ok(new Added(row.Id));
 
         string? NameIn(string edition) => book.FlagsOn(edition, db.Today)?.Flags.GetValueOrDefault(flag)?.Name;

@@ -15,7 +15,7 @@ internal sealed class FollowStates(MonitoringDb db, IReadingStore store, IStatio
     private const int HoursBack = 6,
         Hour = 3600;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var running = Beijing.LocalSeconds(db.Now) / Hour * Hour;
         for (var hour = running - HoursBack * Hour; hour < running; hour += Hour)
@@ -24,9 +24,9 @@ internal sealed class FollowStates(MonitoringDb db, IReadingStore store, IStatio
             var mns = store.ReadAll(PeriodKind.FacilityState, hour, hour + Hour).Where(NoticeFlags.ReportsState).Select(reading => reading.Mn).Distinct();
             foreach (var station in mns.Select(mn => stations.Find(mn)).OfType<Station>())
             {
-                await using var mine = await turn.Take(db, stop);
+                await using var mine = await turn.Take(db, ct);
                 foreach (var binding in station.Bindings.Where(each => each.Holds(BeijingTime.DayOf(start))))
-                    await states.Of(station, binding.OutletId, start, start.AddHours(1), stop);
+                    await states.Of(station, binding.OutletId, start, start.AddHours(1), ct);
                 db.ChangeTracker.Clear();
             }
         }

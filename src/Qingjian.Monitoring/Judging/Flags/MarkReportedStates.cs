@@ -13,16 +13,16 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
     public const string Maker = "数采仪自动标记";
 
     /// <summary>For some whole hours of one day. Doing it again adds nothing.</summary>
-    public async Task Of(Station station, string outletId, DateTimeOffset start, DateTimeOffset end, CancellationToken stop)
+    public async Task Of(Station station, string outletId, DateTimeOffset start, DateTimeOffset end, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(start);
-        if (await outlets.Find(outletId, null, day, stop) is not { } outlet || outlet.Catalogue.Marks.All(kind => kind.Level != MarkLevel.Source))
+        if (await outlets.Find(outletId, null, day, ct) is not { } outlet || outlet.Catalogue.Marks.All(kind => kind.Level != MarkLevel.Source))
             return;
         var minutes = reported.Of(station, outletId, start, end);
         // What people have marked, withdrawn or refused is not marked again.
         var known = await db
             .Marks.Where(mark => mark.OutletId == outletId && mark.Level == MarkLevel.Source && mark.FromAt < end && mark.ToAt >= start)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         for (var at = 0; at < minutes.Length; at++)
         {
             var time = start.AddMinutes(at);
@@ -41,12 +41,12 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
                 continue;
             var mark = Row(station, outlet, kind, state, (start.AddMinutes(first), start.AddMinutes(next)), due);
             var before = known.Find(each => each.MadeBy == Maker && each.Kind == mark.Kind && each.ToAt == mark.FromAt);
-            mark.Doubts = await outlets.Doubts(mark, outlet, stop);
+            mark.Doubts = await outlets.Doubts(mark, outlet, ct);
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
             var disputed =
                 mark.Doubtful || state.OneOfSeveral || before is { State: MarkState.Refused or MarkState.Withdrawn } or { WantsReview: true, Late: false };
             mark.State =
-                mark.Late || kind.ReviewNeeded || kind.ProofNeeded || disputed || await RenewsAllowance(mark, before, kind, stop)
+                mark.Late || kind.ReviewNeeded || kind.ProofNeeded || disputed || await RenewsAllowance(mark, before, kind, ct)
                     ? MarkState.Waiting
                     : MarkState.Standing;
             if (
@@ -56,34 +56,34 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             )
             {
                 (before.ToAt, before.DueAt) = (mark.ToAt, due);
-                await Keep(before, mark.FromAt, desk.BeginChange(before, "extend", $"数采仪继续上报，延长为{before.Span}", stop), outlet);
+                await Keep(before, mark.FromAt, desk.BeginChange(before, "extend", $"数采仪继续上报，延长为{before.Span}", ct), outlet);
                 continue;
             }
             known.Add(mark);
-            await Keep(mark, mark.FromAt, desk.Begin(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.Said(mark)}", stop).Because(mark.Note), outlet);
+            await Keep(mark, mark.FromAt, desk.Begin(mark, "make", $"标记“{mark.Name}” {mark.Span}{MakeMark.Said(mark)}", ct).Because(mark.Note), outlet);
         }
 
         (string?, bool, bool?) Alike(ReportedState? state) => (state?.Meaning.Standard, state?.Value.ReceivedAt > due, state?.OneOfSeveral);
     }
 
     /// <summary>Withdraws the marks that came of a logger's flag under another meaning than its present one, unless an officer has accepted them.</summary>
-    public async Task WithdrawOutdated(string mn, FlagMeaning present, CancellationToken stop)
+    public async Task WithdrawOutdated(string mn, FlagMeaning present, CancellationToken ct)
     {
         var (logger, flag, word) = ($"数采仪{mn}上报", $"（{present.Sent}），", $"工况{present.Word}");
         var marks = await db
             .Marks.Where(mark => mark.MadeBy == Maker && mark.ReviewedAt == null && (mark.State == MarkState.Standing || mark.State == MarkState.Waiting))
             .Where(mark => mark.Note.Contains(logger) && mark.Note.Contains(flag) && !mark.Note.Contains(word))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var mark in marks)
-            await desk.Take<WithdrawMark, Reasoned>(mark, new(mark.Version, $"设备自定标记“{present.Sent}”的含义已经变更"), stop);
+            await desk.Take<WithdrawMark, Reasoned>(mark, new(mark.Version, $"设备自定标记“{present.Sent}”的含义已经变更"), ct);
     }
 
     // The longest event counts for each mark. A state that flickers, or whose hours come out of order, must not get it several times over.
-    private async Task<bool> RenewsAllowance(Mark mark, Mark? before, MarkDefinition kind, CancellationToken stop)
+    private async Task<bool> RenewsAllowance(Mark mark, Mark? before, MarkDefinition kind, CancellationToken ct)
     {
         if (kind is not { EndsAtEventHours: true, EventHours: { } longest })
             return false;
-        var near = await outlets.OfSameEvent(mark, longest, stop);
+        var near = await outlets.OfSameEvent(mark, longest, ct);
         return near.Exists(each => each != before || each.ReviewedAt is not null)
             && near.Append(mark).Sum(each => (each.ToAt - each.FromAt).TotalHours) > longest;
     }

@@ -22,7 +22,7 @@ internal sealed class NoticeFlags(
     // A logger that sends garbage must not fill the inbox.
     private const int MostOfLogger = 20;
 
-    public async Task In(IEnumerable<JudgeDays.Wanted> wanted, CancellationToken stop)
+    public async Task In(IEnumerable<JudgeDays.Wanted> wanted, CancellationToken ct)
     {
         var stretches = wanted
             .Where(each => each.Hours.Count > 0)
@@ -30,20 +30,20 @@ internal sealed class NoticeFlags(
         foreach (var outlets in stretches.OrderBy(each => each.Key))
         {
             var midnight = BeijingTime.StartOf(outlets.Key.Day);
-            await In([.. outlets], midnight.AddHours(outlets.Key.First), midnight.AddHours(outlets.Key.Last + 1), stop);
+            await In([.. outlets], midnight.AddHours(outlets.Key.First), midnight.AddHours(outlets.Key.Last + 1), ct);
         }
     }
 
     public static bool ReportsState(StoredReading reading) => reading.Parts.Any(part => part.Layout.Factors.Any(factor => factor.Code == PackPacket.StateCode));
 
-    private async Task In(List<string> outlets, DateTimeOffset start, DateTimeOffset end, CancellationToken stop)
+    private async Task In(List<string> outlets, DateTimeOffset start, DateTimeOffset end, CancellationToken ct)
     {
         var mns = outlets.SelectMany(stations.SpeakingFor).Select(station => station.Mn).ToHashSet(StringComparer.Ordinal);
         var reporting = Read(PeriodKind.FacilityState).Where(ReportsState).Select(reading => reading.Mn).ToHashSet();
         var flagged = Read(PeriodKind.Hour).Concat(Read(PeriodKind.Minute)).Where(reading => reading.MayBeFlagged).ToList();
         // Another process may have registered a meaning a moment ago.
         if (flagged.Count > 0)
-            await registered.Renew(stop);
+            await registered.Renew(ct);
         var unknown = new HashSet<(string Mn, string Flag)>();
         foreach (var reading in flagged)
         foreach (var cell in reading.Cells().Where(cell => !cell.Marks.HasFlag(FactorMarks.CutFlag)))
@@ -54,24 +54,24 @@ internal sealed class NoticeFlags(
             else if (meaning is { StateMarks.Count: > 0 })
                 reporting.Add(reading.Mn);
         }
-        await AskEngineers(unknown, stop);
+        await AskEngineers(unknown, ct);
         foreach (var outlet in outlets)
         foreach (var station in stations.SpeakingFor(outlet).Where(station => reporting.Contains(station.Mn)))
-            await damaged.PassOver(() => states.Of(station, outlet, start, end, stop));
+            await damaged.PassOver(() => states.Of(station, outlet, start, end, ct));
 
         IReadOnlyList<StoredReading> Read(PeriodKind kind) =>
             damaged.OrNull(() => store.ReadAll(kind, Beijing.LocalSeconds(start), Beijing.LocalSeconds(end), mns)) ?? [];
     }
 
-    private async Task AskEngineers(HashSet<(string Mn, string Flag)> unknown, CancellationToken stop)
+    private async Task AskEngineers(HashSet<(string Mn, string Flag)> unknown, CancellationToken ct)
     {
         foreach (var flags in unknown.GroupBy(each => each.Mn, each => each.Flag))
         {
             if (stations.Find(flags.Key) is not { } station)
                 continue;
-            var known = await db.Set<DeviceFlag>().Where(each => each.Mn == station.Mn).Select(each => each.Flag).ToListAsync(stop);
+            var known = await db.Set<DeviceFlag>().Where(each => each.Mn == station.Mn).Select(each => each.Flag).ToListAsync(ct);
             foreach (var row in flags.Except(known).Take(MostOfLogger - known.Count).Select(flag => DeviceFlag.Of(station, flag, db.Now)))
-                await desk.Commit(row, desk.Begin(row, "find", $"收到标准以外的标记“{row.Flag}”，登记含义之前按存疑处理", stop));
+                await desk.Commit(row, desk.Begin(row, "find", $"收到标准以外的标记“{row.Flag}”，登记含义之前按存疑处理", ct));
         }
     }
 }

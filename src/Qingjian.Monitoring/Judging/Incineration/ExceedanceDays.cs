@@ -9,10 +9,10 @@ namespace Qingjian.Monitoring.Judging.Incineration;
 internal sealed class ExceedanceDays(MonitoringDb db, ISources sources, JudgeFurnace furnaces)
 {
     /// <summary>From the first of the month to the end of <paramref name="day"/>.</summary>
-    public async Task<int> Through(string enterpriseId, DateOnly day, CancellationToken stop) => (await In(enterpriseId, day, stop)).Count;
+    public async Task<int> Through(string enterpriseId, DateOnly day, CancellationToken ct) => (await In(enterpriseId, day, ct)).Count;
 
     /// <summary>Those from the first of the month on.</summary>
-    public async Task<List<DateOnly>> In(string enterpriseId, DateOnly day, CancellationToken stop)
+    public async Task<List<DateOnly>> In(string enterpriseId, DateOnly day, CancellationToken ct)
     {
         var (from, to) = (BeijingTime.StartOf(new(day.Year, day.Month, 1)), BeijingTime.StartOf(day.AddDays(1)));
         var exceeded = await db
@@ -32,11 +32,11 @@ internal sealed class ExceedanceDays(MonitoringDb db, ISources sources, JudgeFur
                 verdict.Factor,
                 verdict.StartAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var days = new SortedSet<DateOnly>();
         foreach (var outlets in exceeded.GroupBy(verdict => BeijingTime.DayOf(verdict.StartAt)))
         {
-            var duties = await sources.DutiesOf([.. outlets.Select(verdict => verdict.OutletId).Distinct()], outlets.Key, stop);
+            var duties = await sources.DutiesOf([.. outlets.Select(verdict => verdict.OutletId).Distinct()], outlets.Key, ct);
             if (
                 outlets.Any(verdict =>
                     duties.TryGetValue(verdict.OutletId, out var duty) && furnaces.RuleOf(duty)?.Rule.DayFactors.Contains(verdict.Factor) == true

@@ -11,20 +11,20 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
     /// <summary>Days to judge anew with the hours of each that differ; empty for an outlet without furnace.</summary>
     /// <param name="markId">A mark that began or ceased to hold.</param>
     /// <param name="last">Last day that was judged.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<IReadOnlyDictionary<DateOnly, HashSet<int>>> Of(string markId, DateOnly last, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<IReadOnlyDictionary<DateOnly, HashSet<int>>> Of(string markId, DateOnly last, CancellationToken ct)
     {
         var days = new SortedDictionary<DateOnly, HashSet<int>>();
-        if (await db.Marks.AsNoTracking().FirstOrDefaultAsync(mark => mark.Id == markId, stop) is not { } mark)
+        if (await db.Marks.AsNoTracking().FirstOrDefaultAsync(mark => mark.Id == markId, ct) is not { } mark)
             return days;
         var first = BeijingTime.DayOf(mark.FromAt);
-        if (await sources.DutiesOf(mark.OutletId, first, stop) is not { } duties || furnaces.RuleOf(duties) is not var (catalogue, rule))
+        if (await sources.DutiesOf(mark.OutletId, first, ct) is not { } duties || furnaces.RuleOf(duties) is not var (catalogue, rule))
             return days;
         for (var year = first.Year; year <= BeijingTime.DayOf(mark.ToAt.AddTicks(-1)).Year; year++)
         {
             var end = last.Year > year ? new(year, 12, 31) : last;
             if (end.Year == year)
-                foreach (var hour in await Differing(mark, catalogue, rule, end, stop))
+                foreach (var hour in await Differing(mark, catalogue, rule, end, ct))
                     Add(days, hour, end);
         }
         return days;
@@ -34,17 +34,17 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
     /// only.</summary>
     /// <param name="late">Hours by outlet, Beijing clock.</param>
     /// <param name="last">Last day that was judged.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     public async Task<IReadOnlyDictionary<string, IReadOnlyDictionary<DateOnly, HashSet<int>>>> After(
         IReadOnlyDictionary<string, SortedSet<DateTime>> late,
         DateOnly last,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var found = new Dictionary<string, IReadOnlyDictionary<DateOnly, HashSet<int>>>(StringComparer.Ordinal);
         foreach (var outlets in late.GroupBy(each => DateOnly.FromDateTime(each.Value.Min)))
         {
-            var all = await sources.DutiesOf([.. outlets.Select(each => each.Key)], outlets.Key, stop);
+            var all = await sources.DutiesOf([.. outlets.Select(each => each.Key)], outlets.Key, ct);
             foreach (var (outlet, hours) in outlets)
             {
                 if (!all.TryGetValue(outlet, out var duties) || furnaces.RuleOf(duties) is not var (catalogue, rule))
@@ -55,7 +55,7 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
                     var end = last.Year > year.Key ? new(year.Key, 12, 31) : last;
                     foreach (var day in year.Select(DateOnly.FromDateTime).Distinct())
                         AddDays(days, day, end);
-                    foreach (var hour in await Dependent(outlet, [.. year], catalogue, rule, end, stop))
+                    foreach (var hour in await Dependent(outlet, [.. year], catalogue, rule, end, ct))
                         Add(days, hour, end);
                 }
                 found[outlet] = days;
@@ -71,12 +71,12 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
         MarkCatalogue catalogue,
         IncinerationRule rule,
         DateOnly end,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!rule.Accounts.Any(account => account.ParticulateThrough is not null))
             return [];
-        var marked = (await years.Of(outlet, catalogue, rule, end, stop))
+        var marked = (await years.Of(outlet, catalogue, rule, end, ct))
             .Hours.Values.Where(hour => hour.Kind != FurnaceHourKind.Stopped)
             .Select(hour => hour.Start)
             .ToList();
@@ -84,10 +84,10 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
         return first == default ? [] : marked.FindAll(hour => hour > first);
     }
 
-    private async Task<List<DateTime>> Differing(Mark mark, MarkCatalogue catalogue, IncinerationRule rule, DateOnly end, CancellationToken stop)
+    private async Task<List<DateTime>> Differing(Mark mark, MarkCatalogue catalogue, IncinerationRule rule, DateOnly end, CancellationToken ct)
     {
         var (from, to) = (BeijingTime.StartOf(new(end.Year, 1, 1)), BeijingTime.StartOf(end.AddDays(1)));
-        var near = await db.Marks.AsNoTracking().Where(each => each.OutletId == mark.OutletId && each.FromAt < to && each.ToAt > from).ToListAsync(stop);
+        var near = await db.Marks.AsNoTracking().Where(each => each.OutletId == mark.OutletId && each.FromAt < to && each.ToAt > from).ToListAsync(ct);
         var now = near.FindAll(each => each.State == MarkState.Standing);
         // A change ends one mark and begins another at once: before it the earlier stood alone.
         var before =

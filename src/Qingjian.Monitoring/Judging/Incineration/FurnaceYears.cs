@@ -13,13 +13,13 @@ internal sealed class FurnaceYears(MonitoringDb db, ReadSource read)
     public static string? CodeOf(MarkCatalogue catalogue, string kind) => catalogue.Find(kind) is not { } found ? null : found.CountsAs ?? found.Code;
 
     /// <summary>The year up to the end of <paramref name="day"/>.</summary>
-    public async Task<FurnaceYear> Of(string outletId, MarkCatalogue catalogue, IncinerationRule rule, DateOnly day, CancellationToken stop)
+    public async Task<FurnaceYear> Of(string outletId, MarkCatalogue catalogue, IncinerationRule rule, DateOnly day, CancellationToken ct)
     {
         var (from, to) = (BeijingTime.StartOf(new(day.Year, 1, 1)), BeijingTime.StartOf(day.AddDays(1)));
         var marks = await db
             .Marks.AsNoTracking()
             .Where(mark => mark.OutletId == outletId && mark.State == MarkState.Standing && mark.FromAt < to && mark.ToAt > from)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return Of(outletId, marks, catalogue, rule, day);
     }
 

@@ -21,27 +21,27 @@ internal sealed class JudgeFurnace(MonitoringDb db, Rulebook book, FurnaceYears 
             : null;
 
     /// <summary>The verdicts of a day; none for an outlet without furnace.</summary>
-    public Task<IReadOnlyList<Verdict>> Of(OutletLaw law, CancellationToken stop) => Of(law, RuleOf(law.Duties), stop);
+    public Task<IReadOnlyList<Verdict>> Of(OutletLaw law, CancellationToken ct) => Of(law, RuleOf(law.Duties), ct);
 
     /// <summary>The verdicts of a day by a rule.</summary>
-    public async Task<IReadOnlyList<Verdict>> Of(OutletLaw law, (MarkCatalogue Catalogue, IncinerationRule Rule)? rules, CancellationToken stop)
+    public async Task<IReadOnlyList<Verdict>> Of(OutletLaw law, (MarkCatalogue Catalogue, IncinerationRule Rule)? rules, CancellationToken ct)
     {
         if (rules is not var (catalogue, rule))
             return [];
         var (outlet, day) = (law.Duties.Outlet.Id, law.Duties.Day);
-        var year = await years.Of(outlet, catalogue, rule, day, stop);
+        var year = await years.Of(outlet, catalogue, rule, day, ct);
         var verdicts = new List<Verdict>
         {
-            FurnaceVerdict.Of(outlet, FurnaceTemperature.Judge(day, slots.Of(outlet, day, await Spare(outlet, stop)), year, rule), rule),
+            FurnaceVerdict.Of(outlet, FurnaceTemperature.Judge(day, slots.Of(outlet, day, await Spare(outlet, ct)), year, rule), rule),
         };
-        if (Upkeep(law, year, rule, await outages.Excused(stop)) is { } upkeep)
+        if (Upkeep(law, year, rule, await outages.Excused(ct)) is { } upkeep)
             verdicts.Add(FurnaceVerdict.Of(outlet, upkeep, rule));
         return verdicts;
     }
 
     /// <summary>Probes of a furnace that are not used.</summary>
-    public async Task<IReadOnlyCollection<string>> Spare(string outlet, CancellationToken stop) =>
-        (await db.Furnaces.AsNoTracking().FirstOrDefaultAsync(furnace => furnace.OutletId == outlet, stop))?.SpareProbes ?? [];
+    public async Task<IReadOnlyCollection<string>> Spare(string outlet, CancellationToken ct) =>
+        (await db.Furnaces.AsNoTracking().FirstOrDefaultAsync(furnace => furnace.OutletId == outlet, ct))?.SpareProbes ?? [];
 
     /// <summary>Hours of the quarter without valid data up to the end of the day; null where the rule has no such allowance, or nothing came yet.</summary>
     private CemsUpkeep? Upkeep(OutletLaw law, FurnaceYear year, IncinerationRule rule, ExcusedHours excused)

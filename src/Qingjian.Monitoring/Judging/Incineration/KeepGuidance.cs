@@ -42,18 +42,18 @@ internal static class KeepGuidance
         incineration.MapPost("/plants/{enterpriseId}/guidance", Add).Requires(Duty.CheckOrders).WithSummary("登记一次云端帮扶");
     }
 
-    private static async Task<Results<Ok<Log>, ProblemHttpResult>> Read(string enterpriseId, MonitoringDb db, ISources sources, CancellationToken stop) =>
-        await sources.Enterprise(enterpriseId, stop) is null ? Problems.NotFound() : TypedResults.Ok(await LogOf(enterpriseId, db, stop));
+    private static async Task<Results<Ok<Log>, ProblemHttpResult>> Read(string enterpriseId, MonitoringDb db, ISources sources, CancellationToken ct) =>
+        await sources.Enterprise(enterpriseId, ct) is null ? Problems.NotFound() : TypedResults.Ok(await LogOf(enterpriseId, db, ct));
 
     private static async Task<Results<Ok<Log>, ProblemHttpResult>> Add(
         string enterpriseId,
         Request request,
         MonitoringDb db,
         ISources sources,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.Enterprise(enterpriseId, stop) is not { } firm)
+        if (await sources.Enterprise(enterpriseId, ct) is not { } firm)
             return Problems.NotFound();
         if (request.Day > db.Today)
             return Refusal.OfField("guidance-future", "day", "帮扶日期不能晚于今天。").ToProblem();
@@ -76,18 +76,18 @@ internal static class KeepGuidance
             At = db.Now,
         };
         db.Guidances.Add(line);
-        await db.Commit(new Act("guidance.add", "guidance", line.Id, $"云端帮扶 {firm.Name} {line.Day:yyyy-MM-dd}：{line.Topic}"), stop);
-        return TypedResults.Ok(await LogOf(enterpriseId, db, stop));
+        await db.Commit(new Act("guidance.add", "guidance", line.Id, $"云端帮扶 {firm.Name} {line.Day:yyyy-MM-dd}：{line.Topic}"), ct);
+        return TypedResults.Ok(await LogOf(enterpriseId, db, ct));
     }
 
-    private static async Task<Log> LogOf(string enterpriseId, MonitoringDb db, CancellationToken stop)
+    private static async Task<Log> LogOf(string enterpriseId, MonitoringDb db, CancellationToken ct)
     {
         var lines = await db
             .Guidances.AsNoTracking()
             .Where(line => line.EnterpriseId == enterpriseId)
             .OrderByDescending(line => line.Day)
             .ThenByDescending(line => line.At)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return new(
             [.. lines.Select(line => new Line(line.Id, line.Day, line.Topic, line.Found, line.Advice, line.DataCount, line.PersonName, line.Post, line.At))],
             lines.Sum(line => line.DataCount),

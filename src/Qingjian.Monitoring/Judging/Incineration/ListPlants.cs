@@ -64,12 +64,12 @@ internal static class ListPlants
         ISources sources,
         Rulebook book,
         MonitoringDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var day = db.Today;
         var area = string.IsNullOrEmpty(query.Division) ? "" : DivisionScope.Prefix(query.Division);
-        var plants = (await sources.DutiesOf(await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, stop), day, stop))
+        var plants = (await sources.DutiesOf(await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, ct), day, ct))
             .Values.Where(duty =>
                 duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal)
                 && query.Says(duty.Outlet.EnterpriseName)
@@ -78,9 +78,9 @@ internal static class ListPlants
             .Select(duty => duty.Outlet.EnterpriseId)
             .Distinct()
             .ToList();
-        var (rows, conditions) = (new List<Row>(), await rooms.Worst(plants, stop));
+        var (rows, conditions) = (new List<Row>(), await rooms.Worst(plants, ct));
         foreach (var plant in plants)
-            if (await watch.Of(plant, day, stop) is { } view)
+            if (await watch.Of(plant, day, ct) is { } view)
                 rows.Add(
                     new(
                         view.EnterpriseId,

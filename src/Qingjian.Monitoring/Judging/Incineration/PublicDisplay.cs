@@ -36,16 +36,16 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
 
     public static void Map(RouteGroupBuilder incineration)
     {
-        incineration.MapGet("/", (PublicDisplay display, CancellationToken stop) => display.Names(stop)).Open().WithSummary("列出公开数据的垃圾焚烧厂");
+        incineration.MapGet("/", (PublicDisplay display, CancellationToken ct) => display.Names(ct)).Open().WithSummary("列出公开数据的垃圾焚烧厂");
         incineration
-            .MapGet("/{id}", (string id, PublicDisplay display, CancellationToken stop) => display.Plant(id, stop))
+            .MapGet("/{id}", (string id, PublicDisplay display, CancellationToken ct) => display.Plant(id, ct))
             .Open()
             .WithSummary("垃圾焚烧厂的公开数据");
     }
 
-    private async Task<Ok<IReadOnlyList<PublicName>>> Names(CancellationToken stop) => TypedResults.Ok(await names.Of(() => Gather(stop), stop));
+    private async Task<Ok<IReadOnlyList<PublicName>>> Names(CancellationToken ct) => TypedResults.Ok(await names.Of(() => Gather(ct), ct));
 
-    private async Task<IReadOnlyList<PublicName>> Gather(CancellationToken stop)
+    private async Task<IReadOnlyList<PublicName>> Gather(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var (sources, book, divisions) = (
@@ -56,7 +56,7 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
         var day = BeijingTime.DayOf(clock.GetUtcNow());
         return
         [
-            .. (await sources.DutiesOf(await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, stop), day, stop))
+            .. (await sources.DutiesOf(await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, ct), day, ct))
                 .Values.Where(duty => book.MarksOn([.. duty.Standards.Select(standard => standard.StandardNo)], day)?.Incineration is not null)
                 .Select(duty => new PublicName(duty.Outlet.EnterpriseId, duty.Outlet.EnterpriseName, divisions.NameOf(duty.Outlet.Division)))
                 .DistinctBy(name => name.Id)
@@ -65,19 +65,19 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
     }
 
     // Only plants of the list are looked up and kept: any other id costs nothing.
-    private async Task<Results<Ok<PublicPlant>, ProblemHttpResult>> Plant(string id, CancellationToken stop) =>
-        (await names.Of(() => Gather(stop), stop)).Any(name => name.Id == id) && await plants.Of(id, () => Look(id, clock.GetUtcNow(), stop), stop) is { } plant
+    private async Task<Results<Ok<PublicPlant>, ProblemHttpResult>> Plant(string id, CancellationToken ct) =>
+        (await names.Of(() => Gather(ct), ct)).Any(name => name.Id == id) && await plants.Of(id, () => Look(id, clock.GetUtcNow(), ct), ct) is { } plant
             ? TypedResults.Ok(plant)
             : Problems.NotFound();
 
-    private async Task<PublicPlant?> Look(string id, DateTimeOffset now, CancellationToken stop)
+    private async Task<PublicPlant?> Look(string id, DateTimeOffset now, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var watch = scope.ServiceProvider.GetRequiredService<WatchPlant>();
         var day = BeijingTime.DayOf(now);
-        if (await watch.Of(id, day, stop) is not { } today)
+        if (await watch.Of(id, day, ct) is not { } today)
             return null;
-        var before = await watch.Of(id, day.AddDays(-1), stop);
+        var before = await watch.Of(id, day.AddDays(-1), ct);
         return new(
             today.EnterpriseId,
             today.EnterpriseName,

@@ -21,17 +21,17 @@ internal static class SetFurnace
         ISources sources,
         JudgeFurnace furnaces,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await sources.DutiesOf(outletId, db.Today, stop) is not { } duties || furnaces.RuleOf(duties) is null)
+        if (await sources.DutiesOf(outletId, db.Today, ct) is not { } duties || furnaces.RuleOf(duties) is null)
             return Problems.NotFound();
         if (string.IsNullOrWhiteSpace(request.Name) || request.Name.Trim().Length > 40)
             return Refusal.OfField("furnace-name", "name", "请填写焚烧炉名称，不超过40字，例如：1号焚烧炉。").ToProblem();
         var spare = request.SpareProbes.Select(code => code.Trim()).Where(code => code.Length > 0).Distinct().Order(StringComparer.Ordinal).ToList();
         if (spare.Find(code => code.Length != 6 || !code.StartsWith("i333", StringComparison.Ordinal)) is { } strange)
             return Refusal.OfField("furnace-probe", "spareProbes", $"“{strange}”不是炉温测点的编码，应为 i3331x（上部）或者 i3332x（中部）。").ToProblem();
-        var row = await db.Furnaces.FirstOrDefaultAsync(furnace => furnace.OutletId == outletId, stop);
+        var row = await db.Furnaces.FirstOrDefaultAsync(furnace => furnace.OutletId == outletId, ct);
         if (row is null)
             db.Furnaces.Add(
                 row = new()
@@ -54,7 +54,7 @@ internal static class SetFurnace
                     + (spare.Count > 0 ? $"，不用测点{string.Join('、', spare)}" : "")
                     + (row.Shown ? "" : "，不公开")
             ),
-            stop
+            ct
         );
         live.Raise("marks");
         return TypedResults.NoContent();

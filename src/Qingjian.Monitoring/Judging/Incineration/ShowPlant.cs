@@ -10,7 +10,7 @@ internal static class ShowPlant
         string enterpriseId,
         WatchPlant watch,
         TimeProvider clock,
-        CancellationToken stop,
+        CancellationToken ct,
         DateOnly? day = null
-    ) => await watch.Of(enterpriseId, day ?? BeijingTime.DayOf(clock.GetUtcNow()), stop) is { } plant ? TypedResults.Ok(plant) : Problems.NotFound();
+    ) => await watch.Of(enterpriseId, day ?? BeijingTime.DayOf(clock.GetUtcNow()), ct) is { } plant ? TypedResults.Ok(plant) : Problems.NotFound();
 }

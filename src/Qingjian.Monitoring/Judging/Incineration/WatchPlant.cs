@@ -27,18 +27,18 @@ internal sealed class WatchPlant(
     private static readonly TimeSpan Lately = TimeSpan.FromMinutes(30);
 
     /// <summary>Null when the enterprise is unknown to the caller or has no furnace.</summary>
-    public async Task<PlantView?> Of(string enterpriseId, DateOnly day, CancellationToken stop)
+    public async Task<PlantView?> Of(string enterpriseId, DateOnly day, CancellationToken ct)
     {
-        if (await sources.Enterprise(enterpriseId, stop) is not { } firm)
+        if (await sources.Enterprise(enterpriseId, ct) is not { } firm)
             return null;
         var found = new List<PlantView.FurnaceView>();
         int? limit = null;
-        foreach (var outlet in (await sources.OutletsOf(enterpriseId, stop)).Where(outlet => !outlet.Closed))
+        foreach (var outlet in (await sources.OutletsOf(enterpriseId, ct)).Where(outlet => !outlet.Closed))
         {
-            if (await sources.DutiesOf(outlet.Id, day, stop) is not { } duties || furnaces.RuleOf(duties) is not var (catalogue, rule))
+            if (await sources.DutiesOf(outlet.Id, day, ct) is not { } duties || furnaces.RuleOf(duties) is not var (catalogue, rule))
                 continue;
             limit ??= rule.ExceedanceDaysAMonth;
-            found.Add(await View(duties, catalogue, rule, stop));
+            found.Add(await View(duties, catalogue, rule, ct));
         }
         return found.Count == 0
             ? null
@@ -49,17 +49,17 @@ internal sealed class WatchPlant(
                 divisions.NameOf(firm.Division),
                 firm.Address,
                 db.Now,
-                await exceedances.Through(enterpriseId, day, stop),
+                await exceedances.Through(enterpriseId, day, ct),
                 limit,
                 found
             );
     }
 
-    private async Task<PlantView.FurnaceView> View(OutletDuties duties, MarkCatalogue catalogue, IncinerationRule rule, CancellationToken stop)
+    private async Task<PlantView.FurnaceView> View(OutletDuties duties, MarkCatalogue catalogue, IncinerationRule rule, CancellationToken ct)
     {
         var (outlet, day) = (duties.Outlet, duties.Day);
-        var set = await db.Furnaces.AsNoTracking().FirstOrDefaultAsync(furnace => furnace.OutletId == outlet.Id, stop);
-        var year = await years.Of(outlet.Id, catalogue, rule, day, stop);
+        var set = await db.Furnaces.AsNoTracking().FirstOrDefaultAsync(furnace => furnace.OutletId == outlet.Id, ct);
+        var year = await years.Of(outlet.Id, catalogue, rule, day, ct);
         var means = slots.Of(outlet.Id, day, set?.SpareProbes ?? []);
         var low = FurnaceTemperature.Judge(day, means, year, rule);
         var (from, to) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
@@ -67,7 +67,7 @@ internal sealed class WatchPlant(
             .Marks.AsNoTracking()
             .Where(mark => mark.OutletId == outlet.Id && mark.FromAt < to && mark.ToAt > from)
             .OrderBy(mark => mark.FromAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var now = db.Now;
         var condition = marks
             .Where(mark => mark.State == MarkState.Standing && mark.Level == MarkLevel.Source && mark.FromAt <= now && mark.ToAt > now)
@@ -94,9 +94,9 @@ internal sealed class WatchPlant(
             low.Outcome,
             low.Because,
             condition,
-            law is null ? [] : await Pollutants(law, rule, stop),
+            law is null ? [] : await Pollutants(law, rule, ct),
             Accounts(year, rule, day),
-            await MarkView.Of(marks, desk, stop),
+            await MarkView.Of(marks, desk, ct),
             set?.Shown ?? true,
             set?.SpareProbes ?? [],
             set?.Version ?? 0
@@ -134,14 +134,14 @@ internal sealed class WatchPlant(
         return null;
     }
 
-    private async Task<List<PlantView.Pollutant>> Pollutants(OutletLaw law, IncinerationRule rule, CancellationToken stop)
+    private async Task<List<PlantView.Pollutant>> Pollutants(OutletLaw law, IncinerationRule rule, CancellationToken ct)
     {
         var (outlet, day) = (law.Duties.Outlet.Id, law.Duties.Day);
         if (read.Find(outlet, null) is not { } source)
             return [];
         var live = read.Read(source, PeriodKind.Realtime, db.Now - Lately, db.Now.AddMinutes(10)) is [.., var newest] ? newest : null;
         var hours = read.Read(source, PeriodKind.Hour, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
-        var laid = (await lay.Over([outlet], day, stop)).GetValueOrDefault(outlet) ?? LaidMarks.None;
+        var laid = (await lay.Over([outlet], day, ct)).GetValueOrDefault(outlet) ?? LaidMarks.None;
         var found = new List<PlantView.Pollutant>();
         foreach (var factor in law.Factors.Where(factor => rule.DayFactors.Contains(factor.Code)))
         {

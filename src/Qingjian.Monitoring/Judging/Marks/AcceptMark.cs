@@ -11,7 +11,7 @@ internal sealed class AcceptMark(MonitoringDb db) : ActOn<Mark, Reasoned>
         (thing.ReviewedAt, thing.ReviewReason, thing.AcceptedBy, thing.AcceptedAt) = (work.Now, work.Act.Reason, work.Caller.Name, work.Now);
         // A reviewed mark can do more than one that only stands, so it is told even when it stood.
         work.Say($"采纳标记“{thing.Name}” {thing.Span}").Keep(thing.Kept()).Stands(thing);
-        return thing.Replaces is { } id && await db.Marks.FirstOrDefaultAsync(mark => mark.Id == id, work.Stop) is { State: MarkState.Standing } earlier
+        return thing.Replaces is { } id && await db.Marks.FirstOrDefaultAsync(mark => mark.Id == id, work.Cancellation) is { State: MarkState.Standing } earlier
             ? await work.Along<Mark, GiveWay, GiveWay.To>(earlier, new(thing))
             : null;
     }

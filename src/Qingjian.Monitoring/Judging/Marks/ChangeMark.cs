@@ -25,9 +25,9 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : ActOn<M
     public override async Task<Refusal?> Do(Mark thing, Request ask, Work work)
     {
         var wish = new MarkWish(ask.Kind, ask.From, ask.To, ask.Factors, ask.Reason, ask.FileIds);
-        if (await outlets.Find(thing.OutletId, null, DateOnly.FromDateTime(wish.Wanted.From), work.Stop) is not { } outlet)
+        if (await outlets.Find(thing.OutletId, null, DateOnly.FromDateTime(wish.Wanted.From), work.Cancellation) is not { } outlet)
             return Refusal.OfField("outlet-not-marked", "from", "排放口在这一天没有绑定监测设备，不能标记；请核对日期。");
-        if (!(await place.Rows(outlet, wish, null, thing, work.Stop)).Try(out var rows, out var why))
+        if (!(await place.Rows(outlet, wish, null, thing, work.Cancellation)).Try(out var rows, out var why))
             return why;
 
         var now = rows[0];

@@ -11,7 +11,7 @@ internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook 
     private static readonly TimeSpan Again = TimeSpan.FromMinutes(30);
     private static readonly TimeSpan Longest = TimeSpan.FromDays(3);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var (now, recent, before) = (db.Now, db.Now - Longest, db.Now - Again);
         var due = await db
@@ -24,24 +24,24 @@ internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook 
             )
             .OrderBy(mark => mark.LookedAt)
             .Take(AtOnce)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var mark in due)
         {
-            if (await outlets.Find(mark.OutletId, null, BeijingTime.DayOf(mark.FromAt), stop) is not { } outlet)
+            if (await outlets.Find(mark.OutletId, null, BeijingTime.DayOf(mark.FromAt), ct) is not { } outlet)
                 continue;
-            var doubts = await outlets.Doubts(mark, outlet, stop);
+            var doubts = await outlets.Doubts(mark, outlet, ct);
             mark.LookedAt = now;
             var more = doubts.Where(doubt => mark.Doubts.All(known => known.Code != doubt.Code)).ToList();
             // What was pointed out stays pointed out, also when late data seem to heal it: an officer judges that.
             if (more.Count == 0)
             {
                 db.Entry(mark).State = EntityState.Unchanged;
-                await db.Marks.Where(each => each.Id == mark.Id).ExecuteUpdateAsync(set => set.SetProperty(each => each.LookedAt, now), stop);
+                await db.Marks.Where(each => each.Id == mark.Id).ExecuteUpdateAsync(set => set.SetProperty(each => each.LookedAt, now), ct);
                 continue;
             }
             mark.Doubts = [.. mark.Doubts, .. more];
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
-            var work = desk.BeginChange(mark, "doubt", $"标记“{mark.Name}” {mark.Span}发现疑点：{string.Join("；", more.Select(doubt => doubt.Say))}", stop)
+            var work = desk.BeginChange(mark, "doubt", $"标记“{mark.Name}” {mark.Span}发现疑点：{string.Join("；", more.Select(doubt => doubt.Say))}", ct)
                 .Keep(mark.Kept());
             work.Act.Doubted(mark, more, now, outlet.Catalogue.Rule.Trust, book.TriggersOn(BeijingTime.DayOf(now)));
             await desk.Commit(mark, work);

@@ -13,13 +13,13 @@ internal sealed class CloseMarking(MonitoringDb db, Rulebook book, JudgeDays jud
 
     private const int DaysAtOnce = 7;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        await using var mine = await turn.Take(db, stop);
+        await using var mine = await turn.Take(db, ct);
         var states = await db
             .States.AsNoTracking()
             .Where(state => state.Key == MarkedDay || state.Key == JudgementState.ClosedDay)
-            .ToDictionaryAsync(state => state.Key, state => DateOnly.FromDayNumber((int)state.Value), stop);
+            .ToDictionaryAsync(state => state.Key, state => DateOnly.FromDayNumber((int)state.Value), ct);
         var now = BeijingTime.ClockOf(clock.GetUtcNow());
         var last = DateOnly.FromDateTime(now).AddDays(-1);
         while (book.CataloguesOn(last).Any(catalogue => now <= catalogue.DueFor(last)))
@@ -34,9 +34,9 @@ internal sealed class CloseMarking(MonitoringDb db, Rulebook book, JudgeDays jud
             first = last.AddDays(1 - DaysAtOnce);
         for (var day = first; day <= last; day = day.AddDays(1))
         {
-            await foreach (var judged in judge.OfAll(day, stop))
-                await write.Write(judged, "标记时限届满", [], stop);
-            await write.Write([], "标记时限届满", [(MarkedDay, day.DayNumber)], stop);
+            await foreach (var judged in judge.OfAll(day, ct))
+                await write.Write(judged, "标记时限届满", [], ct);
+            await write.Write([], "标记时限届满", [(MarkedDay, day.DayNumber)], ct);
         }
     }
 }

@@ -17,7 +17,7 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
     public async Task<Func<OutletLaw, IReadOnlyDictionary<string, List<HourValue>>, IReadOnlyList<Verdict>>> Over(
         IReadOnlyCollection<string> outlets,
         DateOnly day,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (from, to) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
@@ -30,9 +30,9 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
                     && mark.FromAt < to
                     && mark.ToAt > from
                 )
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(mark => mark.OutletId);
-        var excused = await outages.Excused(stop);
+        var excused = await outages.Excused(ct);
         return (law, hours) => Of(law, hours, marks[law.Duties.Outlet.Id], excused);
     }
 

@@ -10,8 +10,8 @@ namespace Qingjian.Monitoring.Judging.Marks;
 internal sealed class LayMarks(MonitoringDb db, Rulebook book, ISources sources, FurnaceYears furnaces, LayOutOfControl control)
 {
     /// <summary>By outlet; an outlet without a mark on the day is left out.</summary>
-    public Task<Dictionary<string, LaidMarks>> Over(IReadOnlyCollection<string> outlets, DateOnly day, CancellationToken stop) =>
-        Over(outlets, day, book, day, stop);
+    public Task<Dictionary<string, LaidMarks>> Over(IReadOnlyCollection<string> outlets, DateOnly day, CancellationToken ct) =>
+        Over(outlets, day, book, day, ct);
 
     /// <summary>The same by the rules of another book, as they stand on another day.</summary>
     public async Task<Dictionary<string, LaidMarks>> Over(
@@ -19,7 +19,7 @@ internal sealed class LayMarks(MonitoringDb db, Rulebook book, ISources sources,
         DateOnly day,
         Rulebook by,
         DateOnly rulesOf,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (from, to) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
@@ -28,18 +28,18 @@ internal sealed class LayMarks(MonitoringDb db, Rulebook book, ISources sources,
             .Where(mark => outlets.Contains(mark.OutletId) && mark.State == MarkState.Standing && mark.FromAt < to && mark.ToAt > from)
             .OrderBy(mark => mark.FromAt)
             .ThenBy(mark => mark.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var laid = new Dictionary<string, LaidMarks>();
         foreach (var group in touching.GroupBy(mark => mark.OutletId))
-            laid[group.Key] = await Lay(group.Key, [.. group], day, by, rulesOf, stop);
-        await control.Over(laid, outlets, day, by, rulesOf, stop);
+            laid[group.Key] = await Lay(group.Key, [.. group], day, by, rulesOf, ct);
+        await control.Over(laid, outlets, day, by, rulesOf, ct);
         return laid;
     }
 
-    private async Task<LaidMarks> Lay(string outletId, List<Mark> marks, DateOnly day, Rulebook by, DateOnly rulesOf, CancellationToken stop)
+    private async Task<LaidMarks> Lay(string outletId, List<Mark> marks, DateOnly day, Rulebook by, DateOnly rulesOf, CancellationToken ct)
     {
         if (
-            await sources.DutiesOf(outletId, day, stop) is not { } duties
+            await sources.DutiesOf(outletId, day, ct) is not { } duties
             || by.MarksOn([.. duties.Standards.Select(standard => standard.StandardNo)], rulesOf) is not { } catalogue
         )
             return Plain(marks, null);
@@ -51,7 +51,7 @@ internal sealed class LayMarks(MonitoringDb db, Rulebook book, ISources sources,
             marks = await db
                 .Marks.AsNoTracking()
                 .Where(mark => mark.OutletId == outletId && mark.State == MarkState.Standing && mark.FromAt < next && mark.ToAt > first)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
         }
         return rule is null ? Plain(marks, catalogue) : Furnace(outletId, marks, catalogue, rule, day);
     }

@@ -39,27 +39,27 @@ internal static class MakeMark
         OutletMarks outlets,
         PlaceMark place,
         Desk<Mark> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var wish = new MarkWish(request.Kind, request.From, request.To, request.Factors, request.Reason, request.FileIds);
-        if (await outlets.Find(request.OutletId, request.Mn, DateOnly.FromDateTime(wish.Wanted.From), stop) is not { } outlet)
+        if (await outlets.Find(request.OutletId, request.Mn, DateOnly.FromDateTime(wish.Wanted.From), ct) is not { } outlet)
             return Problems.NotFound();
         var key = Typed.Optional(request.Key);
         if (key?.Length > 64)
             return Refusal.OfField("mark-key", "key", "key 不超过64个字符。").ToProblem();
-        if (key is not null && await Known(key, outlet, db, stop) is { Count: > 0 } known)
+        if (key is not null && await Known(key, outlet, db, ct) is { Count: > 0 } known)
             return
                 known[0].Kind == request.Kind
                 && known.Min(mark => mark.FromAt) == BeijingTime.InstantOf(wish.Wanted.From)
                 && known.Max(mark => mark.ToAt) == BeijingTime.InstantOf(wish.Wanted.To)
-                ? TypedResults.Ok(new Made(await MarkView.Of(known, desk, stop), "这次请求此前已经收到，没有重复标记。", true))
+                ? TypedResults.Ok(new Made(await MarkView.Of(known, desk, ct), "这次请求此前已经收到，没有重复标记。", true))
                 : Refusal.OfField("mark-key-used", "key", "同一个 key 已经用于另一项标记；每项标记请用不同的 key。").ToProblem();
 
-        if (!(await place.Rows(outlet, wish, key, null, stop)).Try(out var rows, out var why))
+        if (!(await place.Rows(outlet, wish, key, null, ct)).Try(out var rows, out var why))
             return why.ToProblem();
         db.NameForSigner(rows[0].OutletId, rows[0].OutletName);
-        var work = desk.Begin(rows[0], "make", Line(rows[0]), stop).Because(rows[0].Note).Keep(rows[0].Kept());
+        var work = desk.Begin(rows[0], "make", Line(rows[0]), ct).Because(rows[0].Note).Keep(rows[0].Kept());
         foreach (var row in rows.Skip(1))
             work.Begins(row, "make", Line(row), row.Kept());
         foreach (var row in rows.Where(row => row.State == MarkState.Standing))
@@ -67,15 +67,15 @@ internal static class MakeMark
         foreach (var row in rows)
             outlets.Events(work.Act, row, outlet);
         await desk.Commit(rows[0], work);
-        return TypedResults.Ok(new Made(await MarkView.Of(rows, desk, stop), Sentence(rows), false));
+        return TypedResults.Ok(new Made(await MarkView.Of(rows, desk, ct), Sentence(rows), false));
     }
 
-    private static Task<List<Mark>> Known(string key, MarkedOutlet outlet, MonitoringDb db, CancellationToken stop) =>
+    private static Task<List<Mark>> Known(string key, MarkedOutlet outlet, MonitoringDb db, CancellationToken ct) =>
         db
             .Marks.AsNoTracking()
             .Where(mark => mark.ClientKey == key && mark.OutletId == outlet.Outlet.Id && mark.Replaces == null)
             .OrderBy(mark => mark.FromAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     private static string Line(Mark mark) => $"标记“{mark.Name}” {mark.Span}{Said(mark)}";
 

@@ -9,7 +9,7 @@ internal sealed class MarkOverlays(MonitoringDb db) : IOverlays
         IReadOnlyCollection<string>? outletIds,
         DateTimeOffset from,
         DateTimeOffset? until,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         await db
             .Marks.AsNoTracking()
@@ -21,5 +21,5 @@ internal sealed class MarkOverlays(MonitoringDb db) : IOverlays
             )
             .OrderBy(mark => mark.FromAt)
             .Select(mark => new Overlay(mark.OutletId, mark.Name, mark.Note, mark.Factors, mark.FromAt, mark.ToAt, mark.Effect, mark.MadeBy, mark.AcceptedBy))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 }

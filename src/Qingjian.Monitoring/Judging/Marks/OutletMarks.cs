@@ -19,11 +19,11 @@ internal sealed record MarkedOutlet(OutletDuties Duties, MarkCatalogue Catalogue
 internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sources, VisibleStations stations, MarkSamples samples, FurnaceYears furnaces)
 {
     /// <summary>An outlet by id, or by the MN of the logger that speaks for it; null when missing or foreign.</summary>
-    public async Task<MarkedOutlet?> Find(string? outletId, string? mn, DateOnly day, CancellationToken stop)
+    public async Task<MarkedOutlet?> Find(string? outletId, string? mn, DateOnly day, CancellationToken ct)
     {
         if (string.IsNullOrEmpty(outletId) && !string.IsNullOrEmpty(mn))
             outletId = stations.OfMn(mn)?.Bindings.FirstOrDefault(binding => binding.Holds(day))?.OutletId;
-        if (string.IsNullOrEmpty(outletId) || await sources.DutiesOf(outletId, day, stop) is not { } duties)
+        if (string.IsNullOrEmpty(outletId) || await sources.DutiesOf(outletId, day, ct) is not { } duties)
             return null;
         return Of(duties) is { } catalogue ? new(duties, catalogue) : null;
     }
@@ -32,36 +32,36 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
     public MarkCatalogue? Of(OutletDuties duties) => book.MarksOn([.. duties.Standards.Select(standard => standard.StandardNo)], duties.Day);
 
     /// <summary>Marks that take effect, touching a stretch.</summary>
-    public Task<List<Mark>> Standing(string outletId, DateTimeOffset from, DateTimeOffset to, CancellationToken stop) =>
+    public Task<List<Mark>> Standing(string outletId, DateTimeOffset from, DateTimeOffset to, CancellationToken ct) =>
         db
             .Marks.Where(mark => mark.OutletId == outletId && mark.State == MarkState.Standing && mark.FromAt < to && mark.ToAt > from)
             .OrderBy(mark => mark.FromAt)
             .ThenBy(mark => mark.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     /// <summary>Standing marks of the same kind that lie within its longest duration of a mark, and so may be of the same start or stop.</summary>
-    public async Task<List<Mark>> OfSameEvent(Mark mark, int longest, CancellationToken stop) =>
-        (await Standing(mark.OutletId, mark.FromAt.AddHours(-longest), mark.ToAt.AddHours(longest), stop)).FindAll(each =>
+    public async Task<List<Mark>> OfSameEvent(Mark mark, int longest, CancellationToken ct) =>
+        (await Standing(mark.OutletId, mark.FromAt.AddHours(-longest), mark.ToAt.AddHours(longest), ct)).FindAll(each =>
             each.Kind == mark.Kind && each.Id != mark.Replaces
         );
 
     /// <summary>What does not fit about a mark: among the others, and against the data that are here.</summary>
-    public async Task<IReadOnlyList<MarkDoubt>> Doubts(Mark mark, MarkedOutlet outlet, CancellationToken stop)
+    public async Task<IReadOnlyList<MarkDoubt>> Doubts(Mark mark, MarkedOutlet outlet, CancellationToken ct)
     {
         if (book.MarkChecksOn(BeijingTime.DayOf(mark.FromAt)) is not { } checks || outlet.Catalogue.Find(mark.Kind) is not { } kind)
             return [];
-        var near = (await Standing(mark.OutletId, mark.FromAt.AddDays(-10), mark.ToAt.AddDays(10), stop))
+        var near = (await Standing(mark.OutletId, mark.FromAt.AddDays(-10), mark.ToAt.AddDays(10), ct))
             .Where(other => other.Id != mark.Replaces)
             .Select(other => other.Placed);
         return
         [
             .. MarkOrder.Doubts(mark.Placed, near, outlet.Catalogue, checks, BeijingTime.ClockOf(db.Now)),
             .. samples.Against(mark, kind, outlet.Duties, checks),
-            .. await Quota(mark, outlet, checks, stop),
+            .. await Quota(mark, outlet, checks, ct),
         ];
     }
 
-    private async Task<IReadOnlyList<MarkDoubt>> Quota(Mark mark, MarkedOutlet outlet, MarkChecks checks, CancellationToken stop)
+    private async Task<IReadOnlyList<MarkDoubt>> Quota(Mark mark, MarkedOutlet outlet, MarkChecks checks, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(mark.ToAt.AddTicks(-1));
         if (
@@ -71,7 +71,7 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
             || rule.Kind(code)?.Account is null
         )
             return [];
-        var others = (await Standing(mark.OutletId, BeijingTime.StartOf(new(day.Year, 1, 1)), BeijingTime.StartOf(day.AddDays(1)), stop))
+        var others = (await Standing(mark.OutletId, BeijingTime.StartOf(new(day.Year, 1, 1)), BeijingTime.StartOf(day.AddDays(1)), ct))
             .Where(other => other.Id != mark.Id && other.Id != mark.Replaces)
             .ToList();
         FurnaceYear Year(IEnumerable<Mark> marks) => furnaces.Of(mark.OutletId, marks, outlet.Catalogue, rule, day);

@@ -35,17 +35,17 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
     /// <param name="wish">What is asked for.</param>
     /// <param name="clientKey">The plant system's own id.</param>
     /// <param name="before">The mark this one is to stand in place of.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<Outcome<IReadOnlyList<Mark>>> Rows(MarkedOutlet outlet, MarkWish wish, string? clientKey, Mark? before, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<Outcome<IReadOnlyList<Mark>>> Rows(MarkedOutlet outlet, MarkWish wish, string? clientKey, Mark? before, CancellationToken ct)
     {
         var (wanted, now) = (wish.Wanted, BeijingTime.ClockOf(db.Now));
         if (!StateMark.Check(wanted, outlet.Catalogue, outlet.Factors, now).Try(out var kind, out var why))
             return why;
         var attached = (wish.FileIds ?? []).Distinct().ToList();
-        if ((await files.Find(attached, stop)).Count != attached.Count)
+        if ((await files.Find(attached, ct)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
         var (from, to) = (BeijingTime.InstantOf(wanted.From), BeijingTime.InstantOf(wanted.To));
-        await db.ClaimUnique(["mark", outlet.Outlet.Id, kind.Code, $"{from:O}"], stop);
+        await db.ClaimUnique(["mark", outlet.Outlet.Id, kind.Code, $"{from:O}"], ct);
         var same = await db
             .Marks.AsNoTracking()
             .Where(mark =>
@@ -55,7 +55,7 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
                 && mark.ToAt == to
                 && (mark.State == MarkState.Standing || mark.State == MarkState.Waiting)
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (same.Exists(mark => mark.Id != before?.Id && mark.Factors.Order().SequenceEqual(wanted.Factors.Order())))
             return Refusal.OfField("mark-twice", "from", $"这段时间已经标记为“{kind.Name}”，不用重复标记；要改起止时间，请在原标记上“修改”。");
 
@@ -66,10 +66,10 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
         foreach (var part in parts)
         {
             var mark = Row(outlet, kind, wish, wanted, part, attached, clientKey, before);
-            mark.Doubts = await marks.Doubts(mark, outlet, stop);
+            mark.Doubts = await marks.Doubts(mark, outlet, ct);
             mark.Doubtful = mark.Doubts.Any(doubt => doubt.Doubtful);
             mark.State = part.Late || kind.ReviewNeeded || mark.Doubtful ? MarkState.Waiting : MarkState.Standing;
-            if (await RenewsAllowance(mark, kind, outlet, stop) is { } renewed)
+            if (await RenewsAllowance(mark, kind, outlet, ct) is { } renewed)
             {
                 mark.Doubts = [.. mark.Doubts.Where(doubt => doubt.Code != renewed.Code), renewed];
                 (mark.Doubtful, mark.State) = (true, MarkState.Waiting);
@@ -81,14 +81,14 @@ internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks mark
     }
 
     // Judging gives each mark the longest duration anew. Whether marks close together are one event or several is for an officer to say.
-    private async Task<MarkDoubt?> RenewsAllowance(Mark mark, MarkDefinition kind, MarkedOutlet outlet, CancellationToken stop)
+    private async Task<MarkDoubt?> RenewsAllowance(Mark mark, MarkDefinition kind, MarkedOutlet outlet, CancellationToken ct)
     {
         if (
             kind is not { EndsAtEventHours: true, EventHours: { } longest }
             || book.MarkChecksOn(BeijingTime.DayOf(mark.FromAt))?.Find("event-long") is not { } check
         )
             return null;
-        var pieces = MarksInForce.Of((await marks.OfSameEvent(mark, longest, stop)).Append(mark).Select(each => each.Placed), outlet.Catalogue);
+        var pieces = MarksInForce.Of((await marks.OfSameEvent(mark, longest, ct)).Append(mark).Select(each => each.Placed), outlet.Catalogue);
         if (MarksInForce.Granted(pieces, outlet.Catalogue).Sum(piece => (piece.To - piece.From).TotalMinutes) <= longest * 60)
             return null;
         return new(check.Code, check.Key, true, mark.Placed.From, $"与前后的“{kind.Name}”标记合计超过单次允许的{longest}小时，属于同一次的应在原标记上修改");

@@ -20,29 +20,29 @@ internal static class ReadMark
         MonitoringDb db,
         FileStore files,
         Desk<Mark> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Marks.AsNoTracking().FirstOrDefaultAsync(mark => mark.Id == id, stop) is not { } mark)
+        if (await db.Marks.AsNoTracking().FirstOrDefaultAsync(mark => mark.Id == id, ct) is not { } mark)
             return Problems.NotFound();
         var chain = new List<string> { id };
         for (var earlier = mark.Replaces; earlier is not null && !chain.Contains(earlier) && chain.Count < 50; )
         {
             chain.Add(earlier);
-            earlier = await db.Marks.AsNoTracking().Where(each => each.Id == earlier).Select(each => each.Replaces).FirstOrDefaultAsync(stop);
+            earlier = await db.Marks.AsNoTracking().Where(each => each.Id == earlier).Select(each => each.Replaces).FirstOrDefaultAsync(ct);
         }
-        var steps = await db.Steps.AsNoTracking().Where(step => chain.Contains(step.ObjectId)).OrderByDescending(step => step.Position).ToListAsync(stop);
+        var steps = await db.Steps.AsNoTracking().Where(step => chain.Contains(step.ObjectId)).OrderByDescending(step => step.Position).ToListAsync(ct);
         var later = await db
             .Marks.AsNoTracking()
             .Where(each => each.Replaces == id && each.State != MarkState.Refused && each.State != MarkState.Withdrawn)
             .OrderByDescending(each => each.Position)
             .ThenByDescending(each => each.MadeAt)
             .Select(each => each.Id)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         return TypedResults.Ok(
             new MarkFile(
-                MarkView.Of(mark, await desk.Next(mark, stop)),
-                [.. (await files.Find([.. mark.FileIds], stop)).Select(file => new FileLine(file.Id, file.Name, file.Type, file.Size))],
+                MarkView.Of(mark, await desk.Next(mark, ct)),
+                [.. (await files.Find([.. mark.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type, file.Size))],
                 [.. steps.Select(step => new StepView(step.Id, step.At, step.PersonName, step.Post, step.Kind, step.Title, step.Reason))],
                 later
             )

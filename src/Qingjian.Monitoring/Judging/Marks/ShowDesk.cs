@@ -95,12 +95,12 @@ internal static class ShowDesk
         MonitoringDb db,
         OutletMarks outlets,
         Desk<Mark> desk,
-        CancellationToken stop,
+        CancellationToken ct,
         DateOnly? day = null
     )
     {
         var wanted = day ?? db.Today;
-        if (await outlets.Find(outletId, null, wanted, stop) is not { } found)
+        if (await outlets.Find(outletId, null, wanted, ct) is not { } found)
             return Problems.NotFound();
         var (from, to) = (BeijingTime.StartOf(wanted), BeijingTime.StartOf(wanted.AddDays(1)));
         var marks = await db
@@ -108,7 +108,7 @@ internal static class ShowDesk
             .Where(mark => mark.OutletId == outletId && mark.FromAt < to && mark.ToAt > from)
             .OrderBy(mark => mark.FromAt)
             .ThenBy(mark => mark.MadeAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var (catalogue, due) = (found.Catalogue, BeijingTime.InstantOf(found.Catalogue.DueFor(wanted)));
         return TypedResults.Ok(
             new Desk(
@@ -142,7 +142,7 @@ internal static class ShowDesk
                         mark.Meaning
                     )),
                 ],
-                await MarkView.Of(marks, desk, stop),
+                await MarkView.Of(marks, desk, ct),
                 db.Caller.May(Duty.MarkData)
             )
         );

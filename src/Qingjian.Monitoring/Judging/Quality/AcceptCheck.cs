@@ -6,7 +6,7 @@ internal sealed class AcceptCheck(QualityEffect effect) : ActOn<QualityCheck, Re
     public override async Task<Refusal?> Do(QualityCheck thing, Reasoned ask, Work work)
     {
         (thing.AcceptedAt, thing.ReviewedBy, thing.ReviewReason) = (work.Now, work.Caller.Name, work.Act.Reason);
-        await effect.Tell(work.Act, thing, work.Stop);
+        await effect.Tell(work.Act, thing, work.Cancellation);
         return null;
     }
 }

@@ -16,7 +16,7 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !(db.Caller.May(Duty.ManageMonitors) || db.Caller.May(Duty.MarkData)))
             return InboxSlice.Empty;
@@ -24,12 +24,12 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
         var entered = db.Set<QualityCheck>().AsNoTracking().Where(check => check.State != QualityState.Refused && check.MadeOn > since);
         var latest = await MayBeDue(entered)
             .Where(a => !entered.Any(b => b.OutletId == a.OutletId && b.Factor == a.Factor && b.Kind == a.Kind && b.MadeOn > a.MadeOn))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var due = latest.Select(ItemOf).OfType<InboxItem>().OrderBy(item => item.DueAt).ThenBy(item => item.Path, StringComparer.Ordinal).ToList();
         if (due.Count == 0)
             return InboxSlice.Empty;
-        var outlets = await sources.Outlets([.. due.Select(item => item.Id).Distinct()], stop);
-        var firms = await sources.Enterprises([.. outlets.Values.Select(outlet => outlet.EnterpriseId).Distinct()], stop);
+        var outlets = await sources.Outlets([.. due.Select(item => item.Id).Distinct()], ct);
+        var firms = await sources.Enterprises([.. outlets.Values.Select(outlet => outlet.EnterpriseId).Distinct()], ct);
         var items = due.GroupBy(item => item.Id)
             .Where(same =>
                 outlets.GetValueOrDefault(same.Key) is { Closed: false } open && firms.GetValueOrDefault(open.EnterpriseId)?.State == EnterpriseState.Operating

@@ -37,17 +37,17 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
 
     public static void Map(RouteGroupBuilder checks)
     {
-        static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(Request request, EnterCheck act, CancellationToken stop) =>
-            (await act.Enter(request, stop)).ToAnswer();
+        static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(Request request, EnterCheck act, CancellationToken ct) =>
+            (await act.Enter(request, ct)).ToAnswer();
         checks.MapPost("/", Handle).Requires(Duty.ManageMonitors).WithSummary("登记质控记录");
         checks.MapPost("/own", Handle).Requires(Duty.MarkData).WithSummary("企业报送质控记录");
     }
 
     /// <summary>A new record.</summary>
-    public async Task<Outcome<Entered>> Enter(Request request, CancellationToken stop)
+    public async Task<Outcome<Entered>> Enter(Request request, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(request.MadeOn);
-        if (await sources.DutiesOf(request.OutletId, day, stop) is not { } duties)
+        if (await sources.DutiesOf(request.OutletId, day, ct) is not { } duties)
             return Refusal.OfField("outlet-unknown", "outletId", "没有找到这个排放口，请从列表中选择。");
         if (book.InstrumentsOn(duties.Outlet.Medium, day) is not { } rule)
             return Refusal.Of("control-rule", "该日期没有校准校验规则，不能登记。");
@@ -55,7 +55,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
         if (Fault(request, duties, rule, figures, db.Now) is { } fault)
             return fault;
         var attached = (request.FileIds ?? []).Distinct().ToList();
-        if ((await files.Find(attached, stop)).Count != attached.Count)
+        if ((await files.Find(attached, ct)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
         if (
             await db.Set<QualityCheck>()
@@ -66,7 +66,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
                         && each.Kind == request.Kind
                         && each.MadeOn == request.MadeOn
                         && each.State != QualityState.Refused,
-                    stop
+                    ct
                 )
         )
             return Refusal.OfField("check-twice", "madeOn", "这个因子在同一时间的同类记录已经登记，不用重复登记。");
@@ -102,7 +102,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
         db.NameForSigner(check.Factor, check.FactorName);
         db.NameForSigner(check.Kind.ToString(), ListQualityChecks.WordOf(check.Kind, duties.Outlet.Medium));
         db.Add(check);
-        var work = desk.Begin(check, "enter", $"登记质控记录：{say}", stop)
+        var work = desk.Begin(check, "enter", $"登记质控记录：{say}", ct)
             .Keep(
                 new
                 {
@@ -118,7 +118,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
                 }
             );
         if (!own)
-            await effect.Tell(work.Act, check, stop);
+            await effect.Tell(work.Act, check, ct);
         await desk.Commit(check, work);
         return new Entered(
             check.Id,

@@ -20,7 +20,7 @@ internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
         DateOnly day,
         Rulebook by,
         DateOnly rulesOf,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (from, to) = (BeijingTime.StartOf(day.AddDays(-HistoryDays)), BeijingTime.StartOf(day.AddDays(1)));
@@ -30,7 +30,7 @@ internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
             .Where(check =>
                 outlets.Contains(check.OutletId) && check.State == QualityState.Standing && check.MadeOn > from && check.MadeOn < to.AddDays(HistoryDays)
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var group in checks.GroupBy(check => check.OutletId))
             if (RuleOf([.. group], by, rulesOf) is { } rule)
                 laid[group.Key] = With(laid.GetValueOrDefault(group.Key), [.. group], rule, day);

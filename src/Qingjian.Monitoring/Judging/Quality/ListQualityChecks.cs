@@ -114,12 +114,12 @@ internal static class ListQualityChecks
         ListQuery query,
         Desk<QualityCheck> desk,
         Rulebook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var rows = new List<Row>();
         foreach (var check in checks)
-            rows.Add(View(check) with { NextDue = check.NextDue(book), Next = query.Whole ? [] : await desk.Next(check, stop) });
+            rows.Add(View(check) with { NextDue = check.NextDue(book), Next = query.Whole ? [] : await desk.Next(check, ct) });
         return rows;
     }
 
@@ -129,18 +129,18 @@ internal static class ListQualityChecks
         ISources sources,
         Rulebook book,
         LayOutOfControl lay,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = db.Today;
-        if (await sources.DutiesOf(outletId, today, stop) is not { } duties)
+        if (await sources.DutiesOf(outletId, today, ct) is not { } duties)
             return Problems.NotFound();
         if (book.InstrumentsOn(duties.Outlet.Medium, today) is not { } rule)
             return Refusal.Of("control-rule", "今天没有生效的校准校验规则。").ToProblem();
         var checks = await db.Set<QualityCheck>()
             .AsNoTracking()
             .Where(check => check.OutletId == outletId && check.State == QualityState.Standing)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var periods = lay.PeriodsOf(checks, BeijingTime.ClockOf(db.Now))
             .OrderByDescending(period => period.From)
             .Select(period => new Period(

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Judging.Quality;
 internal sealed class QualityEffect(MonitoringDb db, LayOutOfControl lay)
 {
     /// <summary>Notes on the record what it changed, and tells it so that the hours are judged anew.</summary>
-    public async Task Tell(Act act, QualityCheck check, CancellationToken stop)
+    public async Task Tell(Act act, QualityCheck check, CancellationToken ct)
     {
         var now = BeijingTime.ClockOf(db.Now);
         var others = await db.Set<QualityCheck>()
@@ -19,7 +19,7 @@ internal sealed class QualityEffect(MonitoringDb db, LayOutOfControl lay)
                 && each.State == QualityState.Standing
                 && each.Id != check.Id
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (Changed(lay.PeriodsOf(others, now), lay.PeriodsOf([.. others, check], now), now) is not var (from, to))
             return;
         (check.TouchedFrom, check.TouchedTo) = (BeijingTime.InstantOf(from), BeijingTime.InstantOf(to));

@@ -7,7 +7,7 @@ internal sealed class RefuseCheck(QualityEffect effect) : ActOn<QualityCheck, Re
     {
         (thing.EndedAt, thing.ReviewedBy, thing.ReviewReason) = (work.Now, work.Caller.Name, work.Act.Reason);
         if (thing.State == QualityState.Standing)
-            await effect.Tell(work.Act, thing, work.Stop);
+            await effect.Tell(work.Act, thing, work.Cancellation);
         return null;
     }
 }

@@ -10,7 +10,7 @@ internal sealed class SeedQuality(MonitoringDb db, ISources sources, EnterCheck 
 {
     private const int Most = 4;
 
-    public static async Task Run(IServiceProvider services, CancellationToken stop)
+    public static async Task Run(IServiceProvider services, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System with
@@ -18,30 +18,30 @@ internal sealed class SeedQuality(MonitoringDb db, ISources sources, EnterCheck 
             Name = "市局监控中心",
             Division = DivisionScope.Prefix("611000"),
         };
-        await ActivatorUtilities.CreateInstance<SeedQuality>(scope.ServiceProvider).Seed(stop);
+        await ActivatorUtilities.CreateInstance<SeedQuality>(scope.ServiceProvider).Seed(ct);
     }
 
-    private async Task Seed(CancellationToken stop)
+    private async Task Seed(CancellationToken ct)
     {
-        if (await db.Set<QualityCheck>().AnyAsync(stop))
+        if (await db.Set<QualityCheck>().AnyAsync(ct))
             return;
         var today = db.Today;
-        var outlets = (await sources.MonitoredDuties(today, stop))
+        var outlets = (await sources.MonitoredDuties(today, ct))
             .Values.Where(duty => duty.Outlet.Medium == Medium.Air && duty.Factors.Any(factor => factor.Code == "a21002"))
             .OrderBy(duty => duty.Outlet.Id, StringComparer.Ordinal)
             .Take(Most)
             .ToList();
         foreach (var (duty, at) in outlets.Select((duty, at) => (duty, at)))
         {
-            await Verify(duty, today.AddDays(-12 - at), 9, 4.2m + at, stop);
+            await Verify(duty, today.AddDays(-12 - at), 9, 4.2m + at, ct);
             if (at != 0)
                 continue;
-            await Verify(duty, today.AddDays(-3), 6, 17.8m, stop);
-            await Verify(duty, today.AddDays(-3), 16, 5.1m, stop);
+            await Verify(duty, today.AddDays(-3), 6, 17.8m, ct);
+            await Verify(duty, today.AddDays(-3), 16, 5.1m, ct);
         }
     }
 
-    private async Task Verify(OutletDuties duty, DateOnly day, int hour, decimal error, CancellationToken stop)
+    private async Task Verify(OutletDuties duty, DateOnly day, int hour, decimal error, CancellationToken ct)
     {
         if (
             !(
@@ -57,7 +57,7 @@ internal sealed class SeedQuality(MonitoringDb db, ISources sources, EnterCheck 
                         "第三方运维人员",
                         "与参比方法同步比对9对数据"
                     ),
-                    stop
+                    ct
                 )
             ).Try(out _, out var why)
         )

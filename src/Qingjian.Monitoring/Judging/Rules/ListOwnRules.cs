@@ -15,11 +15,11 @@ internal static class ListOwnRules
 
     public static void Map(RouteGroupBuilder rules) => rules.MapGet("/own", Handle).Requires(Duty.ReadReadings).WithSummary("本单位适用的规则");
 
-    private static async Task<Ok<List<OwnRule>>> Handle(ISources sources, Rulebook book, TimeProvider clock, CancellationToken stop)
+    private static async Task<Ok<List<OwnRule>>> Handle(ISources sources, Rulebook book, TimeProvider clock, CancellationToken ct)
     {
         var today = BeijingTime.DayOf(clock.GetUtcNow());
-        var outlets = (await sources.AllOutlets(stop)).Take(MostOutlets).Select(outlet => outlet.Id).ToList();
-        var duties = (await sources.DutiesOf(outlets, today, stop)).Values.OrderBy(each => each.Outlet.Code, StringComparer.Ordinal).ToList();
+        var outlets = (await sources.AllOutlets(ct)).Take(MostOutlets).Select(outlet => outlet.Id).ToList();
+        var duties = (await sources.DutiesOf(outlets, today, ct)).Values.OrderBy(each => each.Outlet.Code, StringComparer.Ordinal).ToList();
         var why = new Dictionary<string, List<string>>();
         foreach (var each in duties)
         {

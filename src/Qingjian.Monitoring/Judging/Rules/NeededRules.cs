@@ -12,17 +12,17 @@ namespace Qingjian.Monitoring.Judging.Rules;
 internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sources, IRuleConfirmations confirmations, IOffice office) : IOpeningSource
 {
     /// <summary>Those of them that need a confirmation, whether they have it or not.</summary>
-    public async Task<IReadOnlyList<Rule>> All(CancellationToken stop)
+    public async Task<IReadOnlyList<Rule>> All(CancellationToken ct)
     {
-        var awaited = (await db.Set<HeldOrder>().AsNoTracking().ToListAsync(stop)).SelectMany(held => held.Standards).ToHashSet();
-        return [.. book.Rules.Where(rule => awaited.Contains(rule.Digest)).Union(await OfOutlets(stop))];
+        var awaited = (await db.Set<HeldOrder>().AsNoTracking().ToListAsync(ct)).SelectMany(held => held.Standards).ToHashSet();
+        return [.. book.Rules.Where(rule => awaited.Contains(rule.Digest)).Union(await OfOutlets(ct))];
     }
 
-    private async Task<IReadOnlyList<Rule>> OfOutlets(CancellationToken stop)
+    private async Task<IReadOnlyList<Rule>> OfOutlets(CancellationToken ct)
     {
-        if (await office.HasNoLoggers(stop))
+        if (await office.HasNoLoggers(ct))
             return [];
-        var (monitored, standards) = await sources.MonitoredUnder(db.Today, stop);
+        var (monitored, standards) = await sources.MonitoredUnder(db.Today, ct);
         // Before the first logger is connected, the first case may be of either medium.
         string[] media = monitored.Count == 0 ? ["water", "air"] : [.. monitored.Select(medium => medium == Medium.Water ? "water" : "air")];
         var burnsWaste = standards.Any(number => number.StartsWith("GB 18485", StringComparison.Ordinal));
@@ -41,10 +41,10 @@ internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sourc
             };
     }
 
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
-        var needed = await All(stop);
-        var waiting = await confirmations.Missing([.. needed.Select(rule => rule.Digest)], stop);
+        var needed = await All(ct);
+        var waiting = await confirmations.Missing([.. needed.Select(rule => rule.Digest)], ct);
         List<OpeningLack> lacks = [];
         if (waiting.Count > 0)
             lacks.Add(
@@ -59,7 +59,7 @@ internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sourc
                     Stops = TrialStage.Notice,
                 }
             );
-        var drafts = await db.Set<RuleDraft>().CountAsync(each => each.State == DraftState.Draft && each.Path.StartsWith(OwnLaw.Folder), stop);
+        var drafts = await db.Set<RuleDraft>().CountAsync(each => each.State == DraftState.Draft && each.Path.StartsWith(OwnLaw.Folder), ct);
         if (drafts > 0)
             lacks.Add(
                 new(

@@ -46,12 +46,12 @@ internal sealed class RuleConfirmation
 /// <summary>Answers whether rules were confirmed.</summary>
 internal sealed class RuleConfirmations(MonitoringDb db, Rulebook book) : IRuleConfirmations
 {
-    public async Task<bool> IsConfirmed(string digest, CancellationToken stop) => (await All(stop)).ContainsKey(digest);
+    public async Task<bool> IsConfirmed(string digest, CancellationToken ct) => (await All(ct)).ContainsKey(digest);
 
-    public async Task<IReadOnlyList<UnconfirmedRule>> Missing(IReadOnlyCollection<string> digests, CancellationToken stop)
+    public async Task<IReadOnlyList<UnconfirmedRule>> Missing(IReadOnlyCollection<string> digests, CancellationToken ct)
     {
         var weak = book.Rules.Where(rule => rule.NeedsConfirming && digests.Contains(rule.Digest)).ToList();
-        var known = await All(stop);
+        var known = await All(ct);
         return
         [
             .. weak.Where(rule => !known.ContainsKey(rule.Digest))
@@ -60,6 +60,6 @@ internal sealed class RuleConfirmations(MonitoringDb db, Rulebook book) : IRuleC
         ];
     }
 
-    public async Task<IReadOnlyDictionary<string, RuleConfirmation>> All(CancellationToken stop) =>
-        (await db.Confirmations.AsNoTracking().ToListAsync(stop)).Where(c => !c.HasLapsed(book)).ToDictionary(c => c.Digest);
+    public async Task<IReadOnlyDictionary<string, RuleConfirmation>> All(CancellationToken ct) =>
+        (await db.Confirmations.AsNoTracking().ToListAsync(ct)).Where(c => !c.HasLapsed(book)).ToDictionary(c => c.Digest);
 }

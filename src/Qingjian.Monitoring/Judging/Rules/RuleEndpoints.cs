@@ -114,10 +114,10 @@ internal static class RuleEndpoints
         MonitoringDb db,
         Rulebook book,
         RuleConfirmations confirmations,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var rows = Found(query, filter, db, book, await confirmations.All(stop));
+        var rows = Found(query, filter, db, book, await confirmations.All(ct));
         return InState(rows, query).ToPage(query, rows.CountBy(row => row.State).ToDictionary());
     }
 
@@ -129,19 +129,19 @@ internal static class RuleEndpoints
         Rulebook book,
         NeededRules needed,
         RuleConfirmations confirmations,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (known, editions) = (await confirmations.All(stop), Editions(db, book));
-        return TypedResults.Ok((await needed.All(stop)).Select(rule => Row(rule, known, editions)).ToList());
+        var (known, editions) = (await confirmations.All(ct), Editions(db, book));
+        return TypedResults.Ok((await needed.All(ct)).Select(rule => Row(rule, known, editions)).ToList());
     }
 
-    private static async Task<Ok<Drafts.RuleArea.Answer>> Area(Drafts.RuleArea area, CancellationToken stop) =>
-        TypedResults.Ok(new Drafts.RuleArea.Answer((await area.NotCovered(stop))?.Message));
+    private static async Task<Ok<Drafts.RuleArea.Answer>> Area(Drafts.RuleArea area, CancellationToken ct) =>
+        TypedResults.Ok(new Drafts.RuleArea.Answer((await area.NotCovered(ct))?.Message));
 
-    private static async Task<Ok<List<RuleRow>>> Uploaded(MonitoringDb db, Rulebook book, RuleConfirmations confirmations, CancellationToken stop)
+    private static async Task<Ok<List<RuleRow>>> Uploaded(MonitoringDb db, Rulebook book, RuleConfirmations confirmations, CancellationToken ct)
     {
-        var (known, editions) = (await confirmations.All(stop), Editions(db, book));
+        var (known, editions) = (await confirmations.All(ct), Editions(db, book));
         return TypedResults.Ok(book.Rules.Where(rule => OwnLaw.Has(rule.Path)).Select(rule => Row(rule, known, editions)).ToList());
     }
 
@@ -176,11 +176,11 @@ internal static class RuleEndpoints
         Rulebook book,
         LawInForce law,
         RuleConfirmations confirmations,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         book.Find(digest) is { } rule && db.Caller.Reads(rule)
             ? TypedResults.Ok(
-                new RuleFile(Row(rule, await confirmations.All(stop), Editions(db, book)), rule.Origin, rule.Note, law.TextOf(rule))
+                new RuleFile(Row(rule, await confirmations.All(ct), Editions(db, book)), rule.Origin, rule.Note, law.TextOf(rule))
                 {
                     Changed = book.ChangedInWords(rule),
                     Checked = rule.Checked,
@@ -195,7 +195,7 @@ internal static class RuleEndpoints
         Rulebook book,
         RuleConfirmations confirmations,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (book.Find(digest) is not { } rule)
@@ -204,7 +204,7 @@ internal static class RuleEndpoints
             return Refusal.OfField("source-missing", "source", "请写明对照的是哪份文件，例如：生态环境部公告2014年第35号原文。").ToProblem();
         if (string.IsNullOrWhiteSpace(request.Note))
             return Refusal.OfField("note-missing", "note", "请写明核对的内容和结论，例如：逐项核对表4各限值，与原文一致。").ToProblem();
-        var before = await db.Confirmations.FindAsync([digest], stop);
+        var before = await db.Confirmations.FindAsync([digest], ct);
         if (before?.HasLapsed(book) == false)
             return Refusal
                 .Of("already-confirmed", $"“{rule.Title}”已由{before.PersonName}于{BeijingTime.ClockOf(before.ConfirmedAt):yyyy-MM-dd}确认，不需要再次确认。")
@@ -227,11 +227,11 @@ internal static class RuleEndpoints
                     at = db.Now,
                 }
             ),
-            stop
+            ct
         );
         live.Raise("rules");
         live.Raise("inbox");
-        return TypedResults.Ok(Row(rule, await confirmations.All(stop), Editions(db, book)));
+        return TypedResults.Ok(Row(rule, await confirmations.All(ct), Editions(db, book)));
     }
 
     private static LawEditions Editions(MonitoringDb db, Rulebook book) => new(book, db.Today);

@@ -8,11 +8,11 @@ internal sealed class RuleInbox(MonitoringDb db, NeededRules needed, RuleConfirm
 {
     public IReadOnlyList<string> Kinds { get; } = ["规则确认"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules))
             return InboxSlice.Empty;
-        var waiting = await confirmations.Missing([.. (await needed.All(stop)).Select(rule => rule.Digest)], stop);
+        var waiting = await confirmations.Missing([.. (await needed.All(ct)).Select(rule => rule.Digest)], ct);
         if (waiting.Count == 0)
             return InboxSlice.Empty;
         // It tells how things stand, so it is of now; without a due day it comes after what is due.

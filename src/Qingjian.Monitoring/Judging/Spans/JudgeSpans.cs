@@ -23,9 +23,9 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(10);
     private const int DaysAtOnce = 31;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, stop);
+        var states = await db.States.AsNoTracking().ToDictionaryAsync(state => state.Key, state => state.Value, ct);
         if (!states.TryGetValue(JudgementState.ClosedDay, out var closed))
             return;
         var (now, last, rules) = (db.Now, DateOnly.FromDayNumber((int)closed), BitConverter.ToInt64(Convert.FromHexString(book.Digest)));
@@ -38,24 +38,24 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
             // Days closed since then end spans of their own. With them the year is held against the permits as they are now: those carry no day of their own.
             if (DateOnly.FromDayNumber((int)states[Closed]).AddDays(1) is var next && next <= last)
             {
-                await Judge(new(null, next, last, SpanKinds.Persistence | SpanKinds.Stops), stop);
-                await Judge(new(null, new(last.Year, 1, 1), last, SpanKinds.Totals), stop);
+                await Judge(new(null, next, last, SpanKinds.Persistence | SpanKinds.Stops), ct);
+                await Judge(new(null, new(last.Year, 1, 1), last, SpanKinds.Totals), ct);
             }
-            foreach (var each in await due.Since((since < now ? since : now) - Overlap, last, stop))
-                await Judge(each, stop);
+            foreach (var each in await due.Since((since < now ? since : now) - Overlap, last, ct))
+                await Judge(each, ct);
         }
         // Rules that are new here may speak of any day.
-        else if (await due.First(stop) is { } first)
+        else if (await due.First(ct) is { } first)
         {
-            await Judge(new(null, first, last, SpanKinds.Persistence | SpanKinds.Stops), stop);
+            await Judge(new(null, first, last, SpanKinds.Persistence | SpanKinds.Stops), ct);
             for (var year = first.Year; year <= last.Year; year++)
-                await Judge(new(null, year == first.Year ? first : new(year, 1, 1), year == last.Year ? last : new(year, 12, 31), SpanKinds.Totals), stop);
+                await Judge(new(null, year == first.Year ? first : new(year, 1, 1), year == last.Year ? last : new(year, 12, 31), SpanKinds.Totals), ct);
         }
         foreach (var (key, value) in new[] { (Followed, now.ToUnixTimeMilliseconds()), (Closed, closed), (Rules, rules) })
-            await db.MoveTo(key, value, stop);
+            await db.MoveTo(key, value, ct);
     }
 
-    private async Task Judge(SpansDue.Due each, CancellationToken stop)
+    private async Task Judge(SpansDue.Due each, CancellationToken ct)
     {
         // Amounts are summed from the beginning of the year anyway.
         var days = each.Kinds == SpanKinds.Totals ? each.To.DayNumber - each.From.DayNumber + 1 : DaysAtOnce;
@@ -63,12 +63,12 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
         {
             var to = from.AddDays(days - 1) < each.To ? from.AddDays(days - 1) : each.To;
             // New rules go over all the years; what arrives meanwhile is judged between two stretches.
-            await using var mine = await turn.Take(db, stop);
-            await Compare(each with { From = from, To = to }, await spans.Of(from, to, each.EnterpriseId, each.Kinds, stop), stop);
+            await using var mine = await turn.Take(db, ct);
+            await Compare(each with { From = from, To = to }, await spans.Of(from, to, each.EnterpriseId, each.Kinds, ct), ct);
         }
     }
 
-    private async Task Compare(SpansDue.Due due, List<SpanJudged> judged, CancellationToken stop)
+    private async Task Compare(SpansDue.Due due, List<SpanJudged> judged, CancellationToken ct)
     {
         var (since, until, enterprise) = (BeijingTime.StartOf(due.From), BeijingTime.StartOf(due.To.AddDays(1)), due.EnterpriseId);
         var reasons = SpanVerdict.Reasons.Where(reason => due.Kinds.HasFlag(KindOf(reason))).ToList();
@@ -81,7 +81,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
                     && v.StartAt < until
                     && (enterprise == null || v.EnterpriseId == enterprise)
                 )
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToDictionary(v => (v.OutletId, v.Factor, v.StartAt));
         var (act, supervision) = (new Act("verdict.judge", "verdict", NewId.Make(), ""), book.SupervisionOn(db.Today));
         var (digests, gone) = (new List<string>(), 0);
@@ -109,7 +109,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
             return;
         if (digests.Count > 0)
             act.Enter("reading.batch", BatchRoot.Of(digests), digests.Count);
-        await db.InTurn(() => db.Commit(act with { Title = $"累计判定：{digests.Count}项" + (gone > 0 ? $"，{gone}项不再达到" : "") }, stop), stop);
+        await db.InTurn(() => db.Commit(act with { Title = $"累计判定：{digests.Count}项" + (gone > 0 ? $"，{gone}项不再达到" : "") }, ct), ct);
         db.ChangeTracker.Clear();
         live.Raise("verdicts");
     }

@@ -9,16 +9,16 @@ namespace Qingjian.Monitoring.Judging.Spans;
 internal sealed class SpanReplay(MonitoringDb db, SpanVerdicts spans, ISources sources)
 {
     /// <summary>Lines for the answer of 重新判定, and whether all are as kept.</summary>
-    public async Task<(IReadOnlyList<Rejudge.Line> Lines, bool Same)> Day(string outletId, DateOnly day, CancellationToken stop)
+    public async Task<(IReadOnlyList<Rejudge.Line> Lines, bool Same)> Day(string outletId, DateOnly day, CancellationToken ct)
     {
-        if (await sources.Outlet(outletId, stop) is not { } outlet)
+        if (await sources.Outlet(outletId, ct) is not { } outlet)
             return ([], true);
         var (at, reasons) = (BeijingTime.StartOf(day), SpanVerdict.Reasons);
         var kept = await db
             .Verdicts.AsNoTracking()
             .Where(v => v.OutletId == outletId && v.SupersededAt == null && v.StartAt == at && reasons.Contains(v.Reason))
-            .ToListAsync(stop);
-        var now = (await spans.Of(day, day, outlet.EnterpriseId, SpanKinds.All, stop)).Where(each => each.Outlet.Id == outletId).ToList();
+            .ToListAsync(ct);
+        var now = (await spans.Of(day, day, outlet.EnterpriseId, SpanKinds.All, ct)).Where(each => each.Outlet.Id == outletId).ToList();
         var lines = now.ConvertAll(each => new Rejudge.Line(
             LimitPeriod.Day,
             at,

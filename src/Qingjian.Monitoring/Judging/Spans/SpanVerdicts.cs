@@ -18,18 +18,18 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
     /// <param name="to">Last day; it must be closed.</param>
     /// <param name="enterpriseId">One enterprise; null for all.</param>
     /// <param name="kinds">Which.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<SpanJudged>> Of(DateOnly from, DateOnly to, string? enterpriseId, SpanKinds kinds, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<SpanJudged>> Of(DateOnly from, DateOnly to, string? enterpriseId, SpanKinds kinds, CancellationToken ct)
     {
         if (to < from)
             return [];
         var (law, judged) = (SpanLaw.Of(book), new List<SpanJudged>());
         if (kinds.HasFlag(SpanKinds.Persistence))
-            judged.AddRange(await Persistent(from, to, enterpriseId, law, stop));
+            judged.AddRange(await Persistent(from, to, enterpriseId, law, ct));
         if (kinds.HasFlag(SpanKinds.Totals))
-            judged.AddRange(await totals.Of(from, to, enterpriseId, law, stop));
+            judged.AddRange(await totals.Of(from, to, enterpriseId, law, ct));
         if (kinds.HasFlag(SpanKinds.Stops))
-            judged.AddRange(await stops.Of(from, to, enterpriseId, law, stop));
+            judged.AddRange(await stops.Of(from, to, enterpriseId, law, ct));
         return
         [
             .. judged
@@ -39,7 +39,7 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
         ];
     }
 
-    private async Task<List<SpanJudged>> Persistent(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken stop)
+    private async Task<List<SpanJudged>> Persistent(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken ct)
     {
         var (since, until) = (
             BeijingTime.StartOf(Enumerable.Range(0, to.DayNumber - from.DayNumber + 1).Min(n => law.BackFrom(from.AddDays(n)))),
@@ -70,7 +70,7 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
                     v.Unit,
                     v.Digest,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ConvertAll(v => new SpanExceedance(
             v.EnterpriseId!,
             v.OutletId,
@@ -79,8 +79,8 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
         ));
         if (found.Count == 0)
             return [];
-        var outlets = await sources.Outlets([.. found.Select(each => each.OutletId).Distinct()], stop);
-        var standards = await Standards(found, from, to, law, stop);
+        var outlets = await sources.Outlets([.. found.Select(each => each.OutletId).Distinct()], ct);
+        var standards = await Standards(found, from, to, law, ct);
         return PersistentSpans.Of(found, from, to, outlets, (outlet, day) => standards.GetValueOrDefault((outlet, day)) ?? [], law);
     }
 
@@ -90,7 +90,7 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
         DateOnly from,
         DateOnly to,
         SpanLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var periods = Enumerable
@@ -102,7 +102,7 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
         var standards = new Dictionary<(string, DateOnly), IReadOnlyCollection<string>>();
         foreach (var day in found.Where(each => periods.Contains(each.Period)).GroupBy(each => each.Day))
         {
-            foreach (var (outlet, duties) in await sources.DutiesOf([.. day.Select(each => each.OutletId).Distinct()], day.Key, stop))
+            foreach (var (outlet, duties) in await sources.DutiesOf([.. day.Select(each => each.OutletId).Distinct()], day.Key, ct))
                 standards[(outlet, day.Key)] = [.. duties.Standards.Select(standard => standard.StandardNo)];
         }
         return standards;

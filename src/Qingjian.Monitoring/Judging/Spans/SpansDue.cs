@@ -20,7 +20,7 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
     private sealed record Touched(string EnterpriseId, DateOnly From, DateOnly To);
 
     /// <summary>What changed since a moment, on days up to the last closed one.</summary>
-    public async Task<List<Due>> Since(DateTimeOffset since, DateOnly last, CancellationToken stop)
+    public async Task<List<Due>> Since(DateTimeOffset since, DateOnly last, CancellationToken ct)
     {
         var (law, until) = (SpanLaw.Of(book), BeijingTime.StartOf(last.AddDays(1)));
         // Asked by the moment of the change alone: with a further condition, or for distinct rows, the store would go through all years.
@@ -29,20 +29,20 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
             .Where(v => v.JudgedAt >= since)
             .Select(v => new { v.EnterpriseId, v.StartAt })
             .Concat(exceeded.Where(v => v.SupersededAt >= since).Select(v => new { v.EnterpriseId, v.StartAt }))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         verdicts = [.. verdicts.Where(v => v.StartAt < until).Distinct()];
         var amounts = await db
             .DayAmounts.AsNoTracking()
             .Where(row => (row.CountedAt >= since || row.SupersededAt >= since) && row.Day <= last)
             .Select(row => new { row.EnterpriseId, row.Day })
             .Distinct()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var days = await db.Set<ControlDay>()
             .AsNoTracking()
             .Where(day => day.AssessedAt >= since && day.Day <= last)
             .Select(day => new { day.EnterpriseId, day.Day })
             .Distinct()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. Joined(
@@ -60,7 +60,7 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
     }
 
     /// <summary>The first day anything is kept that spans are made of; null for none.</summary>
-    public async Task<DateOnly?> First(CancellationToken stop)
+    public async Task<DateOnly?> First(CancellationToken ct)
     {
         var days = new List<DateOnly>();
         if (
@@ -68,13 +68,13 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
                 .Verdicts.AsNoTracking()
                 .Where(v => v.Outcome == VerdictOutcome.Exceeded && v.Reason == "exceeded")
                 .OrderBy(v => v.StartAt)
-                .FirstOrDefaultAsync(stop) is
+                .FirstOrDefaultAsync(ct) is
             { } verdict
         )
             days.Add(BeijingTime.DayOf(verdict.StartAt));
-        if (await db.DayAmounts.AsNoTracking().Where(row => row.SupersededAt == null).OrderBy(row => row.Day).FirstOrDefaultAsync(stop) is { } amount)
+        if (await db.DayAmounts.AsNoTracking().Where(row => row.SupersededAt == null).OrderBy(row => row.Day).FirstOrDefaultAsync(ct) is { } amount)
             days.Add(amount.Day);
-        if (await db.Set<ControlDay>().AsNoTracking().OrderBy(day => day.Day).FirstOrDefaultAsync(stop) is { } control)
+        if (await db.Set<ControlDay>().AsNoTracking().OrderBy(day => day.Day).FirstOrDefaultAsync(ct) is { } control)
             days.Add(control.Day);
         return days.Count == 0 ? null : days.Min();
     }

@@ -13,8 +13,8 @@ internal sealed class StopSpans(MonitoringDb db, ISources sources)
     /// <param name="to">Last day.</param>
     /// <param name="enterpriseId">One enterprise; null for all.</param>
     /// <param name="law">The rules.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<SpanJudged>> Of(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<SpanJudged>> Of(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken ct)
     {
         var days = await db.Set<ControlDay>()
             .AsNoTracking()
@@ -24,16 +24,16 @@ internal sealed class StopSpans(MonitoringDb db, ISources sources)
                 && (law.Anew || day.Result == ControlResult.NotExecuted || day.Result == ControlResult.Partly)
                 && (enterpriseId == null || day.EnterpriseId == enterpriseId)
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var judged = new List<SpanJudged>();
         foreach (var group in days.GroupBy(day => (day.OrderId, day.TargetId)))
         {
             // Meters belong to the enterprise, verdicts to an outlet: the stack stands for it where there is one.
-            var all = await sources.OutletsOf(group.First().EnterpriseId!, stop);
+            var all = await sources.OutletsOf(group.First().EnterpriseId!, ct);
             if ((all.FirstOrDefault(each => each is { Closed: false, Medium: Medium.Air }) ?? all.FirstOrDefault(each => !each.Closed)) is not { } outlet)
                 continue;
-            var order = await db.Set<ControlOrder>().AsNoTracking().SingleAsync(each => each.Id == group.Key.OrderId, stop);
-            var target = await db.Set<ControlTarget>().AsNoTracking().SingleAsync(each => each.Id == group.Key.TargetId, stop);
+            var order = await db.Set<ControlOrder>().AsNoTracking().SingleAsync(each => each.Id == group.Key.OrderId, ct);
+            var target = await db.Set<ControlTarget>().AsNoTracking().SingleAsync(each => each.Id == group.Key.TargetId, ct);
             if (law.Electricity(BeijingTime.DayOf(order.FromAt)) is not { } rule)
                 continue;
             var measure = ControlWords.Measure(order.Measure, order.LimitShare);

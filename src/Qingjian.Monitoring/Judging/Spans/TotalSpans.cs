@@ -12,8 +12,8 @@ internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
     /// <param name="to">Last day.</param>
     /// <param name="enterpriseId">One enterprise; null for all.</param>
     /// <param name="law">The rules.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<SpanJudged>> Of(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<SpanJudged>> Of(DateOnly from, DateOnly to, string? enterpriseId, SpanLaw law, CancellationToken ct)
     {
         var judged = new List<SpanJudged>();
         for (var year = from.Year; year <= to.Year; year++)
@@ -23,9 +23,9 @@ internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
             if (rules.Count == 0)
                 continue;
             var least = rules.Min(rule => rule.WarnShares.Append(1m).Min());
-            var sums = await amounts.Sums(first, last, enterpriseId, stop);
+            var sums = await amounts.Sums(first, last, enterpriseId, ct);
             // An outlet that is closed by now keeps what was judged of it.
-            var duties = await sources.DutiesOf([.. sums.Select(sum => sum.OutletId).Distinct()], last, stop);
+            var duties = await sources.DutiesOf([.. sums.Select(sum => sum.OutletId).Distinct()], last, ct);
             foreach (var sum in sums)
             {
                 if (
@@ -38,7 +38,7 @@ internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
                     continue;
                 var name = Pollutants.Find(sum.Factor)?.NameZh ?? sum.Factor;
                 var (measured, substituted) = (0m, 0m);
-                foreach (var row in await amounts.Days(sum.OutletId, sum.Factor, first, last, stop))
+                foreach (var row in await amounts.Days(sum.OutletId, sum.Factor, first, last, ct))
                 {
                     var before = measured + substituted;
                     (measured, substituted) = (measured + row.Measured, substituted + row.Substituted);

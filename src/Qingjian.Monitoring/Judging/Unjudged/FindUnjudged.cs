@@ -32,25 +32,25 @@ internal sealed record UnjudgedSubject(
 internal sealed class FindUnjudged(MonitoringDb db, ISources sources, VisibleStations stations, Rulebook book, IEnumerable<IInletLoggers> inlets)
 {
     /// <summary>Those of an area that wait for somebody.</summary>
-    public async Task<List<UnjudgedSubject>> Open(string? division, CancellationToken stop)
+    public async Task<List<UnjudgedSubject>> Open(string? division, CancellationToken ct)
     {
         var area = DivisionScope.Prefix(division ?? "");
-        return (await Of(null, stop)).FindAll(one => one.IsOpen && one.Division.StartsWith(area, StringComparison.Ordinal));
+        return (await Of(null, ct)).FindAll(one => one.IsOpen && one.Division.StartsWith(area, StringComparison.Ordinal));
     }
 
     /// <param name="ids">Outlets or loggers; null for all.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<UnjudgedSubject>> Of(IReadOnlyCollection<string>? ids, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<UnjudgedSubject>> Of(IReadOnlyCollection<string>? ids, CancellationToken ct)
     {
         var stored = db.Set<UnjudgedFactor>().AsNoTracking();
-        var rows = await (ids is null ? stored : stored.Where(row => ids.Contains(row.SubjectId))).ToListAsync(stop);
+        var rows = await (ids is null ? stored : stored.Where(row => ids.Contains(row.SubjectId))).ToListAsync(ct);
         if (rows.Count == 0)
             return [];
-        var today = await sources.DutiesOf([.. rows.Select(row => row.SubjectId).Distinct()], db.Today, stop);
+        var today = await sources.DutiesOf([.. rows.Select(row => row.SubjectId).Distinct()], db.Today, ct);
         var then = new Dictionary<DateOnly, IReadOnlyDictionary<string, OutletDuties>> { [db.Today] = today };
         foreach (var day in rows.Where(row => today.ContainsKey(row.SubjectId)).GroupBy(row => row.LastDay).Where(day => !then.ContainsKey(day.Key)))
-            then[day.Key] = await sources.DutiesOf([.. day.Select(row => row.SubjectId).Distinct()], day.Key, stop);
-        var loggers = rows.TrueForAll(row => today.ContainsKey(row.SubjectId)) ? [] : (await Loggers(stop)).ToDictionary(station => station.MonitorId);
+            then[day.Key] = await sources.DutiesOf([.. day.Select(row => row.SubjectId).Distinct()], day.Key, ct);
+        var loggers = rows.TrueForAll(row => today.ContainsKey(row.SubjectId)) ? [] : (await Loggers(ct)).ToDictionary(station => station.MonitorId);
 
         List<UnjudgedSubject> found = [];
         foreach (var same in rows.OrderBy(row => row.Code, StringComparer.Ordinal).GroupBy(row => row.SubjectId))
@@ -82,11 +82,11 @@ internal sealed class FindUnjudged(MonitoringDb db, ISources sources, VisibleSta
     }
 
     /// <summary>The loggers in use whose values belong to an outlet, or should.</summary>
-    public async Task<List<Station>> Loggers(CancellationToken stop)
+    public async Task<List<Station>> Loggers(CancellationToken ct)
     {
         var others = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
         foreach (var some in inlets)
-            others.UnionWith(await some.Mns(stop));
+            others.UnionWith(await some.Mns(ct));
         return [.. stations.All.Where(station => station.State == MonitorState.Active && !others.Contains(station.Mn))];
     }
 

@@ -32,52 +32,52 @@ internal sealed class JudgeWaiting(
         DaysAtOnce = 31,
         DaysOnArrival = 3;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        var ids = round.Next(await db.Set<UnjudgedFactor>().Select(row => row.SubjectId).Distinct().ToListAsync(stop));
-        var subjects = await find.Of(ids, stop);
+        var ids = round.Next(await db.Set<UnjudgedFactor>().Select(row => row.SubjectId).Distinct().ToListAsync(ct));
+        var subjects = await find.Of(ids, ct);
         if (Bound(subjects) is { Count: > 0 } bound)
         {
-            await using var mine = await turn.Take(db, stop);
-            await HandToOutlets(bound, stop);
-            subjects = await find.Of(ids, stop);
+            await using var mine = await turn.Take(db, ct);
+            await HandToOutlets(bound, ct);
+            subjects = await find.Of(ids, ct);
         }
-        foreach (var some in Ready(await WithFactors(subjects, ids, stop)).Chunk(OutletsAtOnce))
+        foreach (var some in Ready(await WithFactors(subjects, ids, ct)).Chunk(OutletsAtOnce))
         {
-            await using var mine = await turn.Take(db, stop);
-            await Judge(some, DaysAtOnce, stop);
+            await using var mine = await turn.Take(db, ct);
+            await Judge(some, DaysAtOnce, ct);
         }
     }
 
     /// <summary>In the turn in which values arrived: an outlet that lacked only its factors is judged at once.</summary>
-    public async Task OnArrival(IReadOnlyCollection<string> outlets, CancellationToken stop)
+    public async Task OnArrival(IReadOnlyCollection<string> outlets, CancellationToken ct)
     {
-        foreach (var some in Ready(await WithFactors(await find.Of(outlets, stop), outlets, stop)).Chunk(OutletsAtOnce))
-            await Judge(some, DaysOnArrival, stop);
+        foreach (var some in Ready(await WithFactors(await find.Of(outlets, ct), outlets, ct)).Chunk(OutletsAtOnce))
+            await Judge(some, DaysOnArrival, ct);
     }
 
-    private async Task<List<UnjudgedSubject>> WithFactors(List<UnjudgedSubject> subjects, IReadOnlyCollection<string>? ids, CancellationToken stop) =>
-        await take.Of(subjects, confirmed: false, stop) > 0 ? await find.Of(ids, stop) : subjects;
+    private async Task<List<UnjudgedSubject>> WithFactors(List<UnjudgedSubject> subjects, IReadOnlyCollection<string>? ids, CancellationToken ct) =>
+        await take.Of(subjects, confirmed: false, ct) > 0 ? await find.Of(ids, ct) : subjects;
 
     private static IEnumerable<string> Ready(List<UnjudgedSubject> subjects) =>
         subjects.Where(one => one.Factors.Any(each => each.Reason == UnjudgedReason.Waiting)).Select(one => one.Id);
 
     // Each row goes back from its last day until a day on which the factor still has no limit.
-    private async Task Judge(string[] outlets, int mostDays, CancellationToken stop)
+    private async Task Judge(string[] outlets, int mostDays, CancellationToken ct)
     {
-        var closed = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, stop) is { } known
+        var closed = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct) is { } known
             ? DateOnly.FromDayNumber((int)known.Value)
             : DateOnly.MinValue;
         var duties = new Dictionary<DateOnly, IReadOnlyDictionary<string, OutletDuties>>();
         var days = new HashSet<(string Outlet, DateOnly Day)>();
         var left = new Dictionary<(string, string), DateOnly>();
-        foreach (var row in await Rows(outlets).AsNoTracking().ToListAsync(stop))
+        foreach (var row in await Rows(outlets).AsNoTracking().ToListAsync(ct))
         {
             var day = row.LastDay;
             for (; day >= row.FirstDay && day > row.LastDay.AddDays(-mostDays); day = day.AddDays(-1))
             {
                 if (!duties.TryGetValue(day, out var ofDay))
-                    duties[day] = ofDay = await sources.DutiesOf(outlets, day, stop);
+                    duties[day] = ofDay = await sources.DutiesOf(outlets, day, ct);
                 if (!ofDay.TryGetValue(row.SubjectId, out var duty) || OutletLaw.Of(book, duty)?.Judges(row.Code) != true)
                     break;
                 days.Add((row.SubjectId, day));
@@ -87,17 +87,17 @@ internal sealed class JudgeWaiting(
         if (days.Count == 0)
             return;
         List<int> hours = [.. Enumerable.Range(0, 24)];
-        await flags.In(days.Select(each => new JudgeDays.Wanted(each.Outlet, each.Day, hours, false)), stop);
+        await flags.In(days.Select(each => new JudgeDays.Wanted(each.Outlet, each.Day, hours, false)), ct);
         foreach (var day in days.GroupBy(each => each.Day).OrderBy(day => day.Key))
             await write.Write(
-                await judge.Judge([.. day.Select(each => new JudgeDays.Wanted(each.Outlet, day.Key, hours, day.Key <= closed))], stop),
+                await judge.Judge([.. day.Select(each => new JudgeDays.Wanted(each.Outlet, day.Key, hours, day.Key <= closed))], ct),
                 "登记因子或者限值后补判",
                 [],
-                stop
+                ct
             );
-        foreach (var row in await Rows(outlets).ToListAsync(stop))
+        foreach (var row in await Rows(outlets).ToListAsync(ct))
             Shorten(row, left.GetValueOrDefault((row.SubjectId, row.Code), row.LastDay));
-        await Commit($"补判{days.DistinctBy(each => each.Outlet).Count()}个排放口，共{days.Count}天", stop);
+        await Commit($"补判{days.DistinctBy(each => each.Outlet).Count()}个排放口，共{days.Count}天", ct);
     }
 
     private List<Station> Bound(List<UnjudgedSubject> subjects)
@@ -107,21 +107,21 @@ internal sealed class JudgeWaiting(
     }
 
     // The days of a logger that has been bound since become days of its outlet.
-    private async Task HandToOutlets(List<Station> loggers, CancellationToken stop)
+    private async Task HandToOutlets(List<Station> loggers, CancellationToken ct)
     {
         foreach (var logger in loggers)
         {
-            foreach (var row in await Rows([logger.MonitorId]).ToListAsync(stop))
+            foreach (var row in await Rows([logger.MonitorId]).ToListAsync(ct))
             {
                 if (logger.OutletOf(row.Code, row.LastDay) is not { } binding)
                     continue;
                 var first = binding.From > row.FirstDay ? binding.From : row.FirstDay;
-                note.Widen(await db.Set<UnjudgedFactor>().FindAsync([binding.OutletId, row.Code], stop), binding.OutletId, row.Code, first, row.LastDay);
+                note.Widen(await db.Set<UnjudgedFactor>().FindAsync([binding.OutletId, row.Code], ct), binding.OutletId, row.Code, first, row.LastDay);
                 var days = $"{JudgementState.BoundLate} {binding.OutletId} {first.DayNumber} {row.LastDay.DayNumber}";
-                await db.MoveTo(days, db.Now.ToUnixTimeMilliseconds(), stop);
+                await db.MoveTo(days, db.Now.ToUnixTimeMilliseconds(), ct);
                 Shorten(row, first.AddDays(-1));
             }
-            await Commit($"数采仪{logger.Mn}绑定前收到的数据转给排放口", stop);
+            await Commit($"数采仪{logger.Mn}绑定前收到的数据转给排放口", ct);
         }
     }
 
@@ -135,9 +135,9 @@ internal sealed class JudgeWaiting(
             (row.LastDay, row.PastOnly) = (last, row.WaivedBy is not null);
     }
 
-    private async Task Commit(string title, CancellationToken stop)
+    private async Task Commit(string title, CancellationToken ct)
     {
-        await db.InTurn(() => db.Commit(new Act("verdict.catch-up", "verdict", NewId.Make(), title), stop), stop);
+        await db.InTurn(() => db.Commit(new Act("verdict.catch-up", "verdict", NewId.Make(), title), ct), ct);
         db.ChangeTracker.Clear();
         live.Raise("verdicts");
     }

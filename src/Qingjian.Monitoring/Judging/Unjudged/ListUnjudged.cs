@@ -84,6 +84,6 @@ internal static class ListUnjudged
         );
     }
 
-    private static async Task<List<Row>> Found(Filter filter, FindUnjudged find, CancellationToken stop) =>
-        [.. (await find.Of(null, stop)).Select(Show).AsQueryable().Being(row => row.Reason, filter.Reason).Being(row => row.EnterpriseId, filter.EnterpriseId)];
+    private static async Task<List<Row>> Found(Filter filter, FindUnjudged find, CancellationToken ct) =>
+        [.. (await find.Of(null, ct)).Select(Show).AsQueryable().Being(row => row.Reason, filter.Reason).Being(row => row.EnterpriseId, filter.EnterpriseId)];
 }

@@ -29,12 +29,12 @@ internal static class MendUnjudged
         FindUnjudged find,
         TakeFactors take,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await Found(request.Ids, find, stop)).Try(out var subjects, out var why))
+        if (!(await Found(request.Ids, find, ct)).Try(out var subjects, out var why))
             return why.ToProblem();
-        if (await take.Of(subjects, confirmed: true, stop) is not (> 0 and var outlets))
+        if (await take.Of(subjects, confirmed: true, ct) is not (> 0 and var outlets))
             return Refusal.Of("unjudged-no-factor", "所选排放口没有已有限值、等待登记的因子；请先指定执行标准或者登记限值。").ToProblem();
         live.Raise("verdicts");
         return TypedResults.Ok(new Mended(outlets));
@@ -45,16 +45,16 @@ internal static class MendUnjudged
         FindUnjudged find,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
-    ) => AskedFields.Fault(request) is { } fault ? fault.ToProblem() : await Set(request.Ids, request.Reason.Trim(), find, db, live, stop);
+        CancellationToken ct
+    ) => AskedFields.Fault(request) is { } fault ? fault.ToProblem() : await Set(request.Ids, request.Reason.Trim(), find, db, live, ct);
 
     private static Task<Results<Ok<Mended>, ProblemHttpResult>> Resume(
         Chosen request,
         FindUnjudged find,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
-    ) => Set(request.Ids, null, find, db, live, stop);
+        CancellationToken ct
+    ) => Set(request.Ids, null, find, db, live, ct);
 
     // With a reason the factors that wait are waived; without one those that were waived wait again.
     private static async Task<Results<Ok<Mended>, ProblemHttpResult>> Set(
@@ -63,12 +63,12 @@ internal static class MendUnjudged
         FindUnjudged find,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await Found(ids, find, stop)).Try(out var subjects, out var why))
+        if (!(await Found(ids, find, ct)).Try(out var subjects, out var why))
             return why.ToProblem();
-        var rows = await db.Set<UnjudgedFactor>().Where(row => ids.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), stop);
+        var rows = await db.Set<UnjudgedFactor>().Where(row => ids.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), ct);
         List<Act> acts = [];
         foreach (var one in subjects)
         {
@@ -91,13 +91,13 @@ internal static class MendUnjudged
         }
         if (acts.Count == 0)
             return Refusal.Of("unjudged-done", "所选的行已经这样处理过了，请刷新页面。").ToProblem();
-        await db.CommitAll(acts, stop);
+        await db.CommitAll(acts, ct);
         live.Raise("verdicts");
         return TypedResults.Ok(new Mended(acts.Count));
     }
 
-    private static async Task<Outcome<List<UnjudgedSubject>>> Found(IReadOnlyList<string> ids, FindUnjudged find, CancellationToken stop) =>
+    private static async Task<Outcome<List<UnjudgedSubject>>> Found(IReadOnlyList<string> ids, FindUnjudged find, CancellationToken ct) =>
         ids.Count is 0 or > Most ? Refusal.OfField("unjudged-count", "ids", $"请选择1至{Most}行。")
-        : await find.Of(ids, stop) is [_, ..] found ? found
+        : await find.Of(ids, ct) is [_, ..] found ? found
         : Refusal.Of("unjudged-gone", "所选的行已经不在未判定的数据里，请刷新页面。");
 }

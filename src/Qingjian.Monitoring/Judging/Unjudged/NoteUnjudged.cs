@@ -31,12 +31,12 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
 
     /// <summary>Call in the turn of judging.</summary>
     /// <returns>The subjects of which something new was written.</returns>
-    public async Task<List<string>> Write(IReadOnlyCollection<UnjudgedDay> found, CancellationToken stop)
+    public async Task<List<string>> Write(IReadOnlyCollection<UnjudgedDay> found, CancellationToken ct)
     {
         if (found.Count == 0)
             return [];
         var subjects = found.Select(each => each.SubjectId).Distinct().ToList();
-        var known = await db.Set<UnjudgedFactor>().Where(row => subjects.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), stop);
+        var known = await db.Set<UnjudgedFactor>().Where(row => subjects.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), ct);
         HashSet<string> changed = [];
         var factors = found.GroupBy(each => (each.SubjectId, each.Code), each => each.Day).ToList();
         var ahead = readings.Ahead(
@@ -49,12 +49,12 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
         {
             var (subject, code, first, last) = (same.Key.SubjectId, same.Key.Code, same.Min(), same.Max());
             var row = known.GetValueOrDefault(same.Key);
-            if (Widen(row, subject, code, row is null ? await FirstDay(subject, code, first, ahead, stop) : first, last))
+            if (Widen(row, subject, code, row is null ? await FirstDay(subject, code, first, ahead, ct) : first, last))
                 changed.Add(subject);
         }
         if (changed.Count > 0)
         {
-            await db.Commit(new Act("verdict.unjudged", "verdict", NewId.Make(), $"{changed.Count}个排放口或者数采仪有数据没有判定"), stop);
+            await db.Commit(new Act("verdict.unjudged", "verdict", NewId.Make(), $"{changed.Count}个排放口或者数采仪有数据没有判定"), ct);
             live.Raise("verdicts");
         }
         db.ChangeTracker.Clear();
@@ -62,12 +62,12 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
     }
 
     /// <summary>The same for hours that came from loggers without an outlet.</summary>
-    public async Task WriteUnbound(IReadOnlyList<(Station Logger, ReadingChange Change)> arrived, CancellationToken stop)
+    public async Task WriteUnbound(IReadOnlyList<(Station Logger, ReadingChange Change)> arrived, CancellationToken ct)
     {
         var hours = arrived.Where(each => each.Change.Kind == PeriodKind.Hour).ToList();
         if (hours.Count == 0)
             return;
-        var inUse = (await find.Loggers(stop)).Select(logger => logger.MonitorId).ToHashSet();
+        var inUse = (await find.Loggers(ct)).Select(logger => logger.MonitorId).ToHashSet();
         var days =
             from each in hours.Select(hour => (hour.Logger, Day: BeijingTime.DayOf(hour.Change.Time))).DistinctBy(one => (one.Logger.MonitorId, one.Day))
             where inUse.Contains(each.Logger.MonitorId)
@@ -76,7 +76,7 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
             from factor in reading.Factors
             where UnjudgedFactor.IsPollutant(factor.Code) && each.Logger.OutletOf(factor.Code, each.Day) is null
             select new UnjudgedDay(each.Logger.MonitorId, factor.Code, each.Day);
-        await Write([.. days], stop);
+        await Write([.. days], ct);
     }
 
     /// <summary>Lets a row cover some days, or adds it; the caller commits. False when it did already.</summary>
@@ -108,7 +108,7 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
         new(station.Mn, PeriodKind.Hour, BeijingTime.StartOf(day.AddDays(-DaysBack)), BeijingTime.StartOf(day));
 
     // Values may have come before anybody looked: since the last hour that was judged, or for a month.
-    private async Task<DateOnly> FirstDay(string subject, string code, DateOnly seen, ReadAhead ahead, CancellationToken stop)
+    private async Task<DateOnly> FirstDay(string subject, string code, DateOnly seen, ReadAhead ahead, CancellationToken ct)
     {
         var loggers = stations.SpeakingFor(subject) is [_, ..] bound ? bound : [.. stations.All.Where(station => station.MonitorId == subject)];
         if (loggers.All(station => damaged.OrNull(() => ahead.Of(Before(station, seen)))?.All(reading => reading.Find(code) is null) == true))
@@ -119,7 +119,7 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
             [subject],
             JudgedRow.SlotOf(LimitPeriod.Hour, since),
             JudgedRow.SlotOf(LimitPeriod.Hour, until) - 1,
-            stop
+            ct
         );
         if (judged.Values.Where(row => row.Factors.Any(each => each.Factor == code)).MaxBy(row => row.Start) is { } latest)
             since = latest.Start.Date.AddDays(1);

@@ -7,22 +7,22 @@ namespace Qingjian.Monitoring.Judging.Unjudged;
 /// <summary>The step 排放口和数采仪 of the opening guide: of the outlets with a logger, how many send hours, and how many of those are judged.</summary>
 internal sealed class OutletsOpening(ISources sources, IStations stations, IReadings readings, FindUnjudged find, TimeProvider clock) : IOpeningSource
 {
-    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var (today, since) = (BeijingTime.DayOf(now), now.AddDays(-Marks.JudgeMarking.ConnectedDays));
-        var loggers = (await sources.MonitoredOutlets(stop))
+        var loggers = (await sources.MonitoredOutlets(ct))
             .Select(outlet => (outlet.Id, Loggers: InUse(outlet.Id)))
             .Where(each => each.Loggers.Count > 0)
             .ToList();
         var connected = loggers.Where(each => each.Loggers.Exists(Sends)).Select(each => each.Id).ToHashSet();
-        var unjudged = await find.Open(null, stop);
+        var unjudged = await find.Open(null, ct);
         var judged = connected.Except(unjudged.Select(one => one.Id)).Count();
 
         List<OpeningLack> lacks = [.. unjudged.CountBy(one => one.Reason).OrderBy(each => each.Key).Select(each => Lack(each.Key, each.Value))];
         if (loggers.Count == 0)
             lacks.Add(
-                (await sources.AllOutlets(stop)).Count == 0
+                (await sources.AllOutlets(ct)).Count == 0
                     ? new("还没有排放口", "排放口和它的执行标准决定数据按什么限值判定。", "导入排放口", "/sources/import?kind=outlets", Duty.EditSources)
                     : new("排放口还没有数采仪", "登记了设备标识MN，平台才接收它的数据。", "导入监测设备", "/sources/import?kind=monitors", Duty.ManageMonitors)
             );

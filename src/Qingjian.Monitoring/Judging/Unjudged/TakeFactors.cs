@@ -10,9 +10,9 @@ internal sealed class TakeFactors(IOutletFactors factors, GatherHours gather, Da
 {
     /// <param name="subjects">What is not judged.</param>
     /// <param name="confirmed">A person asked for it; see <see cref="IOutletFactors.Take"/>.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>Number of outlets that changed.</returns>
-    public async Task<int> Of(IEnumerable<UnjudgedSubject> subjects, bool confirmed, CancellationToken stop)
+    public async Task<int> Of(IEnumerable<UnjudgedSubject> subjects, bool confirmed, CancellationToken ct)
     {
         List<SentFactor> sent = [];
         foreach (var outlet in subjects.Where(one => one.IsOpen && one.Reason == UnjudgedReason.NoFactor))
@@ -27,6 +27,6 @@ internal sealed class TakeFactors(IOutletFactors factors, GatherHours gather, Da
                     .Select(code => new SentFactor(outlet.Id, code, rows.Min(row => row.FirstDay)))
             );
         }
-        return sent.Count == 0 ? 0 : await factors.Take(sent, confirmed, stop);
+        return sent.Count == 0 ? 0 : await factors.Take(sent, confirmed, ct);
     }
 }

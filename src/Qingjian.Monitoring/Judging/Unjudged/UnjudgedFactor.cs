@@ -66,5 +66,5 @@ internal readonly record struct UnjudgedDay(string SubjectId, string Code, DateO
 internal interface IInletLoggers
 {
     /// <summary>Their MNs.</summary>
-    Task<List<string>> Mns(CancellationToken stop);
+    Task<List<string>> Mns(CancellationToken ct);
 }

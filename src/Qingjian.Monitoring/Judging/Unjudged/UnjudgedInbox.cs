@@ -19,11 +19,11 @@ internal sealed class UnjudgedInbox(MonitoringDb db, FindUnjudged find) : IInbox
             _ => "指定标准",
         };
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.EditSources))
             return InboxSlice.Empty;
-        var waiting = (await find.Open(null, stop)).FindAll(one => one.Reason != UnjudgedReason.Waiting);
+        var waiting = (await find.Open(null, ct)).FindAll(one => one.Reason != UnjudgedReason.Waiting);
         var items = waiting.Select(one => new InboxItem(
             Kind,
             one.Id,

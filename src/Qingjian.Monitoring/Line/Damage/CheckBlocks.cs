@@ -11,14 +11,14 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
 {
     private const int DigestsAtOnce = 50_000;
 
-    public async Task Check(RowCheck check, CancellationToken stop)
+    public async Task Check(RowCheck check, CancellationToken ct)
     {
-        await ReadPackets(check, stop);
-        var damaged = DescribeDamage.Of(stored.Packets, stored.Packets.Damaged.OrderBy(chunk => chunk.First), db.Now, stop).ToList();
+        await ReadPackets(check, ct);
+        var damaged = DescribeDamage.Of(stored.Packets, stored.Packets.Damaged.OrderBy(chunk => chunk.First), db.Now, ct).ToList();
         damaged.ForEach(block => chunks.Found.Enqueue(block.Start));
         for (var after = 0L; stored.StartAfter(after) is { } start; after = start)
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             foreach (var block in stored.Hours(start).Where(block => !block.Sound).Select(block => new DamagedBlockException(block.Mn, start)))
             {
                 hours.Met(block);
@@ -28,7 +28,7 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
         var acknowledged = await db.Set<DamagedBlock>()
             .Where(block => block.State == DamagedBlockState.Acknowledged)
             .Select(block => block.Name)
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         foreach (var block in damaged)
         {
             var fault = new HouseFault($"{block.Month} {block.Kind.InChinese()}", null, $"读不出{block.Sentence()}");
@@ -39,33 +39,33 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
         }
     }
 
-    private async Task ReadPackets(RowCheck check, CancellationToken stop)
+    private async Task ReadPackets(RowCheck check, CancellationToken ct)
     {
         var (digests, last, began) = (new List<(long Id, string Digest)>(), 0L, db.Now.ToUnixTimeMilliseconds());
-        var lastSealed = await gateway.RawSeals.MaxAsync(seal => (long?)seal.LastPacket, stop) ?? 0;
+        var lastSealed = await gateway.RawSeals.MaxAsync(seal => (long?)seal.LastPacket, ct) ?? 0;
         // It does not run after the packets that come meanwhile.
         foreach (var chunk in stored.Chunks(0).TakeWhile(chunk => chunk.ReceivedUntil <= began || chunk.First <= new RawId(lastSealed).Chunk))
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             if (!chunk.HasSum)
                 foreach (var packet in chunk)
                     if (packet.Id.Chunk > last && packet.Id.Value <= lastSealed)
                         digests.Add((packet.Id.Value, PacketDigest.Of(packet)));
             last = chunk.Last;
             if (digests.Count >= DigestsAtOnce)
-                await Compare(digests, check, stop);
+                await Compare(digests, check, ct);
         }
-        await Compare(digests, check, stop);
+        await Compare(digests, check, ct);
     }
 
     // Compares the seals whose packets are all among the digests, and leaves those digests that lie behind the last of them.
-    private async Task Compare(List<(long Id, string Digest)> digests, RowCheck check, CancellationToken stop)
+    private async Task Compare(List<(long Id, string Digest)> digests, RowCheck check, CancellationToken ct)
     {
         if (digests is not [var (first, _), ..])
             return;
         var (last, at) = (digests[^1].Id, 0);
         var seals = gateway.RawSeals.AsNoTracking().Where(seal => seal.LastPacket >= first && seal.LastPacket <= last).OrderBy(seal => seal.LastPacket);
-        await foreach (var seal in seals.AsAsyncEnumerable().WithCancellation(stop))
+        await foreach (var seal in seals.AsAsyncEnumerable().WithCancellation(ct))
         {
             var own = new List<string>();
             for (; at < digests.Count && digests[at].Id <= seal.LastPacket; at++)

@@ -7,9 +7,9 @@ internal sealed class DamagePart(MonitoringDb db) : IHealthSource
 {
     private const int MostNamed = 3;
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop)
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
     {
-        var all = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable).ToListAsync(stop);
+        var all = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State != DamagedBlockState.Readable).ToListAsync(ct);
         if (all.Count == 0)
             return [];
         var named = string.Join('、', all.OrderBy(block => block.State).ThenBy(block => block.FromAt).Take(MostNamed).Select(block => block.Sentence()));

@@ -9,9 +9,9 @@ internal static class DescribeDamage
 {
     private const int CountedAtOnce = 200;
 
-    public static IEnumerable<DamagedBlock> Of(RawBlocks blocks, IEnumerable<RawChunk> chunks, DateTimeOffset now, CancellationToken stop) =>
+    public static IEnumerable<DamagedBlock> Of(RawBlocks blocks, IEnumerable<RawChunk> chunks, DateTimeOffset now, CancellationToken ct) =>
         from some in chunks.Chunk(CountedAtOnce)
-        let counts = PacketsByCommit(blocks, some, stop)
+        let counts = PacketsByCommit(blocks, some, ct)
         from chunk in some
         let place = blocks.PlaceOf(chunk)
         let packets = counts.Where(commit => commit.Key >= chunk.First && commit.Key <= chunk.Last).Sum(commit => commit.Value)
@@ -43,11 +43,11 @@ internal static class DescribeDamage
             FoundAt = now,
         };
 
-    private static List<KeyValuePair<long, int>> PacketsByCommit(RawBlocks blocks, RawChunk[] chunks, CancellationToken stop)
+    private static List<KeyValuePair<long, int>> PacketsByCommit(RawBlocks blocks, RawChunk[] chunks, CancellationToken ct)
     {
         try
         {
-            return [.. blocks.IdsIn(chunks, stop).CountBy(id => id.Chunk)];
+            return [.. blocks.IdsIn(chunks, ct).CountBy(id => id.Chunk)];
         }
         catch (Exception fault) when (fault.IsDamage())
         {

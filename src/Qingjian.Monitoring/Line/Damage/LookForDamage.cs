@@ -15,22 +15,22 @@ internal sealed class LookForDamage(MonitoringDb db, Desk<DamagedBlock> desk, IR
     // The commits of the last day are many and small, and are all read when they are packed.
     private static readonly TimeSpan Young = TimeSpan.FromDays(1);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var cursors = await db
             .States.AsNoTracking()
             .Where(state => state.Key == PacketCursor || state.Key == HourCursor)
-            .ToDictionaryAsync(state => state.Key, state => state.Value, stop);
-        await db.MoveTo(PacketCursor, ReadPackets(cursors.GetValueOrDefault(PacketCursor)), stop);
+            .ToDictionaryAsync(state => state.Key, state => state.Value, ct);
+        await db.MoveTo(PacketCursor, ReadPackets(cursors.GetValueOrDefault(PacketCursor)), ct);
 
         var start = stored.StartAfter(cursors.GetValueOrDefault(HourCursor));
         foreach (var (mn, _) in start is null ? [] : stored.Hours(start.Value).FindAll(block => !block.Sound))
             hours.Met(new(mn, start!.Value));
-        await db.MoveTo(HourCursor, start ?? 0, stop);
+        await db.MoveTo(HourCursor, start ?? 0, ct);
 
         // Readers do not go back for what they passed over, so no record ends before the administrator has seen it.
-        var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State == DamagedBlockState.Acknowledged).ToListAsync(stop);
-        await desk.Each<EndDamage, Plain>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), stop);
+        var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State == DamagedBlockState.Acknowledged).ToListAsync(ct);
+        await desk.Each<EndDamage, Plain>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), ct);
     }
 
     // Returns where the next run goes on.

@@ -26,7 +26,7 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
             return Refusal.OfField("enrolment-unregistered", "mn", $"本辖区没有 MN 为 {mn} 的在用数采仪。请先登记或者导入它，再来同意。");
         if (
             await db.Set<LoggerEnrolment>()
-                .AnyAsync(other => other.Mn == station.Mn && other.State == LoggerEnrolmentState.Assigned && other.Id != thing.Id, work.Stop)
+                .AnyAsync(other => other.Mn == station.Mn && other.State == LoggerEnrolmentState.Assigned && other.Id != thing.Id, work.Cancellation)
         )
             return Refusal.OfField("enrolment-taken", "mn", "这个 MN 已经分给另一份入网申请，请先改正那一份。");
         if (thing.Mn != station.Mn && work.Now - links.Find(station.Mn)?.LastPacketAt < TimeSpan.FromMinutes(10))

@@ -10,15 +10,15 @@ internal sealed class EnrolLoggers(IServiceScopeFactory scopes, HouseStore house
 {
     private bool? unconfirmed;
 
-    protected override async Task Step(CancellationToken stop)
+    protected override async Task Step(CancellationToken ct)
     {
-        unconfirmed ??= await house.Any("SELECT 1 FROM monitoring_logger_enrolment WHERE state = 'Assigned' AND sent_at IS NOT NULL", stop);
+        unconfirmed ??= await house.Any("SELECT 1 FROM monitoring_logger_enrolment WHERE state = 'Assigned' AND sent_at IS NOT NULL", ct);
         var applicants = links.Applicants.All;
         if (applicants.Count == 0 && unconfirmed == false)
             return;
         unconfirmed = true;
         await using var scope = scopes.AsHouse();
-        await scope.ServiceProvider.GetRequiredService<RecordApplicants>().Run([.. applicants.Where(each => !each.IsStored)], stop);
-        unconfirmed = await scope.ServiceProvider.GetRequiredService<DeliverMns>().Run(stop);
+        await scope.ServiceProvider.GetRequiredService<RecordApplicants>().Run([.. applicants.Where(each => !each.IsStored)], ct);
+        unconfirmed = await scope.ServiceProvider.GetRequiredService<DeliverMns>().Run(ct);
     }
 }

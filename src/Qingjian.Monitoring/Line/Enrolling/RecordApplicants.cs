@@ -5,13 +5,13 @@ namespace Qingjian.Monitoring.Line.Enrolling;
 /// <summary>Stores the request of each new applicant and has it answered. Beyond the bounds it goes to the quarantine unanswered.</summary>
 internal sealed class RecordApplicants(MonitoringDb db, Desk<LoggerEnrolment> desk, LinkBoard links, IOptions<GatewayOptions> options)
 {
-    public async Task Run(IReadOnlyList<Applicant> applicants, CancellationToken stop)
+    public async Task Run(IReadOnlyList<Applicant> applicants, CancellationToken ct)
     {
         if (applicants.Count == 0)
             return;
         var prints = applicants.Select(each => each.Hardware.Fingerprint).ToList();
-        var known = await db.Set<LoggerEnrolment>().Where(row => prints.Contains(row.ProposedMn)).ToDictionaryAsync(row => row.ProposedMn, stop);
-        var waiting = await db.Set<LoggerEnrolment>().Where(row => row.State == LoggerEnrolmentState.Waiting).Select(row => row.Peer).ToListAsync(stop);
+        var known = await db.Set<LoggerEnrolment>().Where(row => prints.Contains(row.ProposedMn)).ToDictionaryAsync(row => row.ProposedMn, ct);
+        var waiting = await db.Set<LoggerEnrolment>().Where(row => row.State == LoggerEnrolmentState.Waiting).Select(row => row.Peer).ToListAsync(ct);
         foreach (var applicant in applicants)
         {
             var (row, peer) = (known.GetValueOrDefault(applicant.Hardware.Fingerprint), applicant.Session.Peer.ToString());
@@ -24,16 +24,16 @@ internal sealed class RecordApplicants(MonitoringDb db, Desk<LoggerEnrolment> de
                     continue;
                 }
                 if (row is null)
-                    known[applicant.Hardware.Fingerprint] = await Begin(applicant, peer, stop);
+                    known[applicant.Hardware.Fingerprint] = await Begin(applicant, peer, ct);
                 else
-                    await desk.Take<ReopenEnrolment, string>(row, peer, stop);
+                    await desk.Take<ReopenEnrolment, string>(row, peer, ct);
                 waiting.Add(peer);
             }
             applicant.Stored();
         }
     }
 
-    private async Task<LoggerEnrolment> Begin(Applicant applicant, string peer, CancellationToken stop)
+    private async Task<LoggerEnrolment> Begin(Applicant applicant, string peer, CancellationToken ct)
     {
         var hardware = applicant.Hardware;
         var row = new LoggerEnrolment
@@ -47,7 +47,7 @@ internal sealed class RecordApplicants(MonitoringDb db, Desk<LoggerEnrolment> de
             Peer = peer,
             AskedAt = db.Now,
         };
-        await desk.Commit(row, desk.Begin(row, "ask", $"从 {peer} 申请入网", stop));
+        await desk.Commit(row, desk.Begin(row, "ask", $"从 {peer} 申请入网", ct));
         return row;
     }
 }

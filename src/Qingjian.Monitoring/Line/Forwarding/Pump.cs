@@ -31,11 +31,11 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
         heardUntil;
     private int downs;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         foreach (var mn in await book.Monitors())
             lanes[mn] = new();
-        while (!stop.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
         {
             var sends = uplinks is not null && Environment.TickCount64 >= downUntil;
             var (behind, busy) = sends && Environment.TickCount64 >= slowUntil ? await Round(uplinks!) : (true, false);
@@ -45,7 +45,7 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
             if (sends && Environment.TickCount64 >= downUntil)
                 await StartLanes(uplinks!);
             if (!busy)
-                await Task.WhenAny([Task.Delay(Rest, stop), .. Going()]);
+                await Task.WhenAny([Task.Delay(Rest, ct), .. Going()]);
         }
         await Ended();
         Harvest();

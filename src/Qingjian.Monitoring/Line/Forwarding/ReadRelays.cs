@@ -61,19 +61,19 @@ internal static class ReadRelays
         PacketScan scan,
         IStations stations,
         IOptions<ForwardingOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var cards = new List<Card>();
-        foreach (var relay in await db.Set<Relay>().AsNoTracking().OrderBy(row => row.State == RelayState.Ended).ThenBy(row => row.CreatedAt).ToListAsync(stop))
-            cards.Add(new(View(relay), await FiguresOf(relay, db, scan, stations, stop)));
+        foreach (var relay in await db.Set<Relay>().AsNoTracking().OrderBy(row => row.State == RelayState.Ended).ThenBy(row => row.CreatedAt).ToListAsync(ct))
+            cards.Add(new(View(relay), await FiguresOf(relay, db, scan, stations, ct)));
         var uploads = PacketChoice.Uploads.Select(cn => new Upload(cn, Commands.Find(cn, Direction.Up)!.NameZh.Replace("上传", "", StringComparison.Ordinal)));
         return TypedResults.Ok(new Overview(Networks.Split(options.Value.Networks), [.. uploads], cards));
     }
 
-    public static async Task<Results<Ok<Queue>, ProblemHttpResult>> One(string id, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken stop)
+    public static async Task<Results<Ok<Queue>, ProblemHttpResult>> One(string id, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)
     {
-        if (await db.Set<Relay>().AsNoTracking().FirstOrDefaultAsync(row => row.Id == id, stop) is not { } relay)
+        if (await db.Set<Relay>().AsNoTracking().FirstOrDefaultAsync(row => row.Id == id, ct) is not { } relay)
             return Problems.NotFound();
         var held = await db.Set<RelayPacket>()
             .Where(row => row.RelayId == id)
@@ -81,35 +81,35 @@ internal static class ReadRelays
             .Select(monitor => new { Mn = monitor.Key, Packets = monitor.Count() })
             .OrderByDescending(monitor => monitor.Packets)
             .Take(MostShown)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var faults = db.Set<RelayFault>().Where(row => row.RelayId == id).OrderByDescending(row => row.At);
         return TypedResults.Ok(
             new Queue(
-                await FiguresOf(relay, db, scan, stations, stop),
-                await ResendSpan.IsGoingOn(relay, db, stop) ? relay.Errand : null,
+                await FiguresOf(relay, db, scan, stations, ct),
+                await ResendSpan.IsGoingOn(relay, db, ct) ? relay.Errand : null,
                 held.ConvertAll(each => new Held(each.Mn, stations.Find(each.Mn) is { } known ? $"{known.EnterpriseName} {known.Name}" : "", each.Packets)),
-                await faults.Select(row => new Trouble(row.At, row.Words, row.Times)).ToListAsync(stop)
+                await faults.Select(row => new Trouble(row.At, row.Words, row.Times)).ToListAsync(ct)
             )
         );
     }
 
-    public static async Task<Figures> FiguresOf(Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken stop)
+    public static async Task<Figures> FiguresOf(Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)
     {
-        var progress = await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, stop) ?? new() { RelayId = relay.Id };
+        var progress = await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, ct) ?? new() { RelayId = relay.Id };
         var (aside, since) = (db.Set<RelayPacket>().Where(row => row.RelayId == relay.Id), db.Now.AddDays(-1));
-        var first = await aside.MinAsync(row => (long?)row.Packet, stop) - 1 ?? (progress.Ahead > 0 ? progress.Position : null);
+        var first = await aside.MinAsync(row => (long?)row.Packet, ct) - 1 ?? (progress.Ahead > 0 ? progress.Position : null);
         var curve = db.Set<RelaySlot>().Where(row => row.RelayId == relay.Id && row.At >= since).OrderBy(row => row.At);
         var meant = relay.Choice.Monitors();
         return new(
             progress.Line,
             progress.LineSince,
             db.Now - progress.SeenAt < RelayBook.Slot,
-            progress.Ahead + await aside.LongCountAsync(stop),
+            progress.Ahead + await aside.LongCountAsync(ct),
             first is { } position ? scan.ArrivalAfter(position) : null,
             progress.Sent,
             progress.GivenUp,
             relay.Choice.Only.Count > 0 ? relay.Choice.Only.Count(mn => meant(stations.Find(mn))) : stations.All.Count(meant),
-            await curve.Select(row => new Point(row.At, row.Sent, row.Waiting)).ToListAsync(stop)
+            await curve.Select(row => new Point(row.At, row.Sent, row.Waiting)).ToListAsync(ct)
         );
     }
 }

@@ -9,11 +9,11 @@ internal sealed class RelayHealth(MonitoringDb db, PacketScan scan, IStations st
 {
     private static readonly TimeSpan TooLong = TimeSpan.FromMinutes(30);
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop)
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
     {
         var all = new List<(Relay Relay, ReadRelays.Figures Figures)>();
-        foreach (var relay in await db.Set<Relay>().AsNoTracking().Where(row => row.State != RelayState.Ended).ToListAsync(stop))
-            all.Add((relay, await ReadRelays.FiguresOf(relay, db, scan, stations, stop)));
+        foreach (var relay in await db.Set<Relay>().AsNoTracking().Where(row => row.State != RelayState.Ended).ToListAsync(ct))
+            all.Add((relay, await ReadRelays.FiguresOf(relay, db, scan, stations, ct)));
         if (all.Count == 0)
             return [];
         var running = all.FindAll(each => each.Relay.State == RelayState.Running);

@@ -14,11 +14,11 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : ActOn<Re
         [Asks("MN", Optional = true, Most = 64, Hint = "不填，则补发这个平台接收的全部监控点")] string? Mn = null
     ) : IAsk;
 
-    public static async Task<bool> IsGoingOn(Relay relay, MonitoringDb db, CancellationToken stop) =>
-        (await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, stop))?.IsOn(relay.Errand) == true;
+    public static async Task<bool> IsGoingOn(Relay relay, MonitoringDb db, CancellationToken ct) =>
+        (await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, ct))?.IsOn(relay.Errand) == true;
 
     public override async Task<Refusal?> Not(Relay thing, Work work) =>
-        await IsGoingOn(thing, db, work.Stop) ? Refusal.Of("relay-resending", "上一次补发还没有全部排入队列。请等它完成，或者先停止补发。") : null;
+        await IsGoingOn(thing, db, work.Cancellation) ? Refusal.Of("relay-resending", "上一次补发还没有全部排入队列。请等它完成，或者先停止补发。") : null;
 
     public override Task<Refusal?> Do(Relay thing, Request ask, Work work) => Task.FromResult(Order(thing, ask, work));
 

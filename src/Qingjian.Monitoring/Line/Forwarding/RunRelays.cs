@@ -32,16 +32,16 @@ internal sealed class RunRelays(
             await End(id);
     }
 
-    private async Task Follow(CancellationToken stop)
+    private async Task Follow(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var relays = scope.ServiceProvider.GetRequiredService<MonitoringDb>().Set<Relay>().Where(relay => relay.State != RelayState.Ended);
-        var wanted = await relays.Select(relay => new { relay.Id, relay.Version }).ToDictionaryAsync(relay => relay.Id, relay => relay.Version, stop);
+        var wanted = await relays.Select(relay => new { relay.Id, relay.Version }).ToDictionaryAsync(relay => relay.Id, relay => relay.Version, ct);
         foreach (var (id, _) in running.Where(each => each.Value.Work.IsCompleted || wanted.GetValueOrDefault(each.Key) != each.Value.Version).ToList())
             await End(id);
         foreach (var (id, version) in wanted.Where(each => !running.ContainsKey(each.Key)))
         {
-            var end = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            var end = CancellationTokenSource.CreateLinkedTokenSource(ct);
             var work = Task.Run(() => Bear(() => leases.Hold($"relay {id}", held => Work(id, held), end.Token), end.Token), CancellationToken.None);
             running[id] = (version, end, work);
         }
@@ -82,7 +82,7 @@ internal sealed class RunRelays(
     }
 
     // The database may be gone for a while. What was written stands, and the rest is sent again.
-    private async Task Bear(Func<Task> work, CancellationToken stop)
+    private async Task Bear(Func<Task> work, CancellationToken ct)
     {
         try
         {
@@ -90,10 +90,10 @@ internal sealed class RunRelays(
         }
         catch (Exception fault)
         {
-            if (stop.IsCancellationRequested)
+            if (ct.IsCancellationRequested)
                 return;
             log.LogWarning(fault, "Forwarding was interrupted; it goes on where it stood.");
-            await Task.Delay(5 * Every, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(5 * Every, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 }

@@ -11,7 +11,7 @@ internal static class SetUpRelay
         PacketScan scan,
         MonitoringDb db,
         Desk<Relay> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var relay = new Relay
@@ -32,7 +32,7 @@ internal static class SetUpRelay
                 SeenAt = db.Now,
             }
         );
-        await desk.Commit(relay, desk.Begin(relay, "set-up", $"开始向{relay.Name}（{relay.Address}:{relay.Port}）转发", stop).Keep(terms));
+        await desk.Commit(relay, desk.Begin(relay, "set-up", $"开始向{relay.Name}（{relay.Address}:{relay.Port}）转发", ct).Keep(terms));
         return TypedResults.Ok(new Made(relay.Id));
     }
 }

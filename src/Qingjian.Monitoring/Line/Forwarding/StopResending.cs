@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Line.Forwarding;
 /// <summary>No further monitor of the span enters the queue; what is in it goes out.</summary>
 internal sealed class StopResending(MonitoringDb db) : ActOn<Relay, Plain>
 {
-    public override Task<bool> Useful(Relay thing, Work work) => ResendSpan.IsGoingOn(thing, db, work.Stop);
+    public override Task<bool> Useful(Relay thing, Work work) => ResendSpan.IsGoingOn(thing, db, work.Cancellation);
 
     public override Task<Refusal?> Do(Relay thing, Plain ask, Work work)
     {

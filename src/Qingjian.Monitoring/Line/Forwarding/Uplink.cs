@@ -38,10 +38,10 @@ internal sealed class Uplink : IDisposable
     public TimeSpan Silence => Interlocked.Read(ref silentSince) is > 0 and var since ? TimeSpan.FromMilliseconds(Environment.TickCount64 - since) : default;
 
     /// <summary>Null, with a note, when the platform cannot be reached.</summary>
-    public static async Task<Uplink?> Open(IPEndPoint place, TimeSpan patience, Action<string> note, CancellationToken stop)
+    public static async Task<Uplink?> Open(IPEndPoint place, TimeSpan patience, Action<string> note, CancellationToken ct)
     {
         Uplink? link = null;
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(patience + TimeSpan.FromSeconds(3));
         try
         {
@@ -50,14 +50,14 @@ internal sealed class Uplink : IDisposable
             link.socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 60);
             await link.socket.ConnectAsync(place, limit.Token);
             _ = link.Listen();
-            await Task.Delay(Settle, stop);
+            await Task.Delay(Settle, ct);
             if (link.IsOpen)
                 return link;
             note("平台接受连接后立即断开");
         }
         catch (Exception fault) when (fault is SocketException or OperationCanceledException)
         {
-            if (!stop.IsCancellationRequested)
+            if (!ct.IsCancellationRequested)
                 note(
                     (fault as SocketException)?.SocketErrorCode switch
                     {
@@ -72,7 +72,7 @@ internal sealed class Uplink : IDisposable
     }
 
     /// <summary>True when the packet is written and, where it asks for that, answered in time.</summary>
-    public async Task<bool> Send(Outbound packet, TimeSpan patience, CancellationToken stop)
+    public async Task<bool> Send(Outbound packet, TimeSpan patience, CancellationToken ct)
     {
         var awaited = (packet.Head, Answered: new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
         Interlocked.Exchange(ref usedAt, Environment.TickCount64);
@@ -80,13 +80,13 @@ internal sealed class Uplink : IDisposable
         lock (waiting)
             monitors.Add(packet.Raw.Mn);
         if (!packet.Head.AnswerWanted)
-            return await Write(Ended(packet.Raw.Frame), patience, stop);
+            return await Write(Ended(packet.Raw.Frame), patience, ct);
         lock (waiting)
             waiting.Add(awaited);
         try
         {
             Interlocked.CompareExchange(ref silentSince, Environment.TickCount64, 0);
-            return await Write(Ended(packet.Raw.Frame), patience, stop) && await awaited.Answered.Task.WaitAsync(patience, stop);
+            return await Write(Ended(packet.Raw.Frame), patience, ct) && await awaited.Answered.Task.WaitAsync(patience, ct);
         }
         catch (Exception fault) when (fault is TimeoutException or OperationCanceledException)
         {
@@ -103,12 +103,12 @@ internal sealed class Uplink : IDisposable
     private static byte[] Ended(byte[] frame) => frame.AsSpan().EndsWith("\r\n"u8) ? frame : [.. frame.AsSpan().TrimEnd("\r\n"u8), .. "\r\n"u8];
 
     // Half a frame spoils all that follows, so a write that does not end ends the connection, and with it the waiting of the others.
-    private async Task<bool> Write(byte[] frame, TimeSpan patience, CancellationToken stop)
+    private async Task<bool> Write(byte[] frame, TimeSpan patience, CancellationToken ct)
     {
         await writing.WaitAsync(CancellationToken.None);
         try
         {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
             limit.CancelAfter(patience);
             for (var at = 0; at < frame.Length; )
                 at += await socket.SendAsync(frame.AsMemory(at), limit.Token);
@@ -116,7 +116,7 @@ internal sealed class Uplink : IDisposable
         }
         catch (Exception fault) when (fault is SocketException or ObjectDisposedException or OperationCanceledException)
         {
-            if (fault is OperationCanceledException && !closed && !stop.IsCancellationRequested)
+            if (fault is OperationCanceledException && !closed && !ct.IsCancellationRequested)
                 note("平台不再读取报文，已断开重连");
             Dispose();
             return false;

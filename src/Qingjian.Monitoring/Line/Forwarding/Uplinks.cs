@@ -10,23 +10,23 @@ internal enum Delivery
 }
 
 /// <summary>The connections to one platform: one for all monitors or one for each, opened when a packet needs it.</summary>
-internal sealed class Uplinks(Relay relay, IPEndPoint place, int most, Action<string> note, CancellationToken stop) : IDisposable
+internal sealed class Uplinks(Relay relay, IPEndPoint place, int most, Action<string> note, CancellationToken ct) : IDisposable
 {
     private readonly Dictionary<string, Task<Uplink?>> links = [];
     private volatile bool perMonitor = relay.PerMonitor;
 
-    public bool IsStopped => stop.IsCancellationRequested;
+    public bool IsStopped => ct.IsCancellationRequested;
 
     /// <summary>Sends a packet up to so many times.</summary>
     public async Task<Delivery> Send(Outbound packet, int tries = 1)
     {
         for (; tries > 0; tries--)
         {
-            if (stop.IsCancellationRequested || await LinkOf(perMonitor ? packet.Raw.Mn : "") is not { } link)
+            if (ct.IsCancellationRequested || await LinkOf(perMonitor ? packet.Raw.Mn : "") is not { } link)
                 return Delivery.Unreachable;
-            if (await link.Send(packet, relay.Patience(), stop))
+            if (await link.Send(packet, relay.Patience(), ct))
                 return Delivery.Done;
-            if (stop.IsCancellationRequested)
+            if (ct.IsCancellationRequested)
                 return Delivery.Unreachable;
             if (link.IsAmbiguous)
             {
@@ -54,7 +54,7 @@ internal sealed class Uplinks(Relay relay, IPEndPoint place, int most, Action<st
                 Opened(link)?.Dispose();
                 links.Remove(unused);
             }
-            return links[key] = Uplink.Open(place, relay.Patience(), note, stop);
+            return links[key] = Uplink.Open(place, relay.Patience(), note, ct);
         }
     }
 

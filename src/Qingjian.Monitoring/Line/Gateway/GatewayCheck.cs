@@ -5,6 +5,6 @@ namespace Qingjian.Monitoring.Line.Gateway;
 /// <summary>Whether the gateway can store packets, and so answer them.</summary>
 internal sealed class GatewayCheck(GatewayHealth health) : IHealthCheck
 {
-    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
+    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken ct = default) =>
         Task.FromResult(health.IsDegraded ? HealthCheckResult.Unhealthy() : HealthCheckResult.Healthy());
 }

@@ -17,7 +17,7 @@ internal sealed class GatewayMeters(
     TimeProvider clock
 ) : IHostedService
 {
-    public Task StartAsync(CancellationToken cancellationToken)
+    public Task StartAsync(CancellationToken ct)
     {
         var meter = meters.Create("Qingjian.Line");
         meter.CreateObservableGauge("qingjian.readings.backlog", () => Known(traffic.Last.Backlog), description: "Commits not yet made into readings");
@@ -63,5 +63,5 @@ internal sealed class GatewayMeters(
     private static IEnumerable<Measurement<long>> By(string tag, IEnumerable<KeyValuePair<string, long>> counts) =>
         counts.Select(count => new Measurement<long>(count.Value, KeyValuePair.Create<string, object?>(tag, count.Key)));
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StopAsync(CancellationToken ct) => Task.CompletedTask;
 }

@@ -8,7 +8,7 @@ internal sealed class GatewayPart(GatewayHealth health, GatewayTraffic traffic, 
 {
     private const int SlowMillis = 2000;
 
-    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) => Task.FromResult(node.Plays(NodeRoles.Gateway) ? Parts() : []);
+    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) => Task.FromResult(node.Plays(NodeRoles.Gateway) ? Parts() : []);
 
     private IReadOnlyList<HealthPart> Parts()
     {

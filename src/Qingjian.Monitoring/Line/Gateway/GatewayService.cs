@@ -60,9 +60,9 @@ internal sealed class GatewayService(
     public CommitPackets Commits => commits ?? throw new InvalidOperationException("The gateway has not been started.");
 
     /// <summary>A program that serves alone answers its loggers before anything else starts. One of a cluster first takes its name and its place.</summary>
-    public Task StartingAsync(CancellationToken cancellationToken) => node.Clustered ? Task.CompletedTask : StartAsync(cancellationToken);
+    public Task StartingAsync(CancellationToken ct) => node.Clustered ? Task.CompletedTask : StartAsync(ct);
 
-    public Task StartAsync(CancellationToken cancellationToken)
+    public Task StartAsync(CancellationToken ct)
     {
         if (commits is not null)
             return Task.CompletedTask;
@@ -143,7 +143,7 @@ internal sealed class GatewayService(
             live.Raise("readings");
     }
 
-    public async Task StopAsync(CancellationToken cancellationToken)
+    public async Task StopAsync(CancellationToken ct)
     {
         if (listener is not null)
             await listener.StopAccepting();

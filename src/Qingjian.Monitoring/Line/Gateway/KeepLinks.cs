@@ -39,12 +39,12 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, HouseStore house, L
 
     private const int LinksAtOnce = 250;
 
-    public async Task StartingAsync(CancellationToken cancellationToken)
+    public async Task StartingAsync(CancellationToken ct)
     {
         var rows = await house.Rows(
             "SELECT '', mn, state FROM monitoring_link UNION ALL SELECT node, mn, state FROM monitoring_link_part",
             row => new Row(row.GetString(0), row.GetString(1), row.GetString(2)),
-            cancellationToken
+            ct
         );
         var own = node.Clustered ? node.Name : "";
         foreach (var row in rows)
@@ -70,14 +70,14 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, HouseStore house, L
     }
 
     // The gateway has ended before this: what it counted last is written too.
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    public override async Task StopAsync(CancellationToken ct)
     {
-        await base.StopAsync(cancellationToken);
+        await base.StopAsync(ct);
         await Keep(CancellationToken.None);
     }
 
     /// <summary>Writes the lines that changed. Counting is no act of anybody: plain SQL, without a line in the trail.</summary>
-    public async Task Keep(CancellationToken stop)
+    public async Task Keep(CancellationToken ct)
     {
         var changed = (node.Clustered ? [] : links.All).Select(link => (link.Mn, Memory: link.TakeChanged())).Where(one => one.Memory is not null).ToList();
         var dropped = links.Strangers.Take();
@@ -87,16 +87,16 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, HouseStore house, L
         {
             await using var scope = Scope(out var db);
             var now = clock.GetUtcNow().ToUnixTimeMilliseconds();
-            await using var transaction = await db.Database.BeginTransactionAsync(stop);
-            await KeepDropped.Add(dropped, db, clock.GetUtcNow(), stop);
+            await using var transaction = await db.Database.BeginTransactionAsync(ct);
+            await KeepDropped.Add(dropped, db, clock.GetUtcNow(), ct);
             foreach (var some in changed.Chunk(LinksAtOnce))
                 await db.Upsert(
                     "monitoring_link (mn, state, kept_at)",
                     [.. some.Select(one => new object?[] { one.Mn, JsonSerializer.Serialize(one.Memory), now })],
                     "(mn) DO UPDATE SET state = excluded.state, kept_at = excluded.kept_at",
-                    stop
+                    ct
                 );
-            await transaction.CommitAsync(stop);
+            await transaction.CommitAsync(ct);
         }
         catch (Exception fault) when (fault is DbUpdateException || fault.IsOfStore())
         {

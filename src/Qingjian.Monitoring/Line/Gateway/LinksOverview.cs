@@ -8,7 +8,7 @@ internal sealed class LinksOverview(VisibleStations stations, LinkBoard links, T
 {
     public int Order => 10;
 
-    public Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken stop)
+    public Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var states = stations

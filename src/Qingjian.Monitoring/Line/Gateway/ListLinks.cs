@@ -98,11 +98,11 @@ internal static class ListLinks
         KnownAddresses addresses,
         Rulebook book,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var rows = Sort(Rows(query, stations, links, addresses, book, clock).Where(row => InState(row, query.State)), query.Sort).ToList();
-        return await sheet.Answer("数采仪链路", query, Columns, rows, new Act("link.export", "list", "links", $"导出数采仪链路 {rows.Count} 条"), stop);
+        return await sheet.Answer("数采仪链路", query, Columns, rows, new Act("link.export", "list", "links", $"导出数采仪链路 {rows.Count} 条"), ct);
     }
 
     private static bool InState(LinkRow row, string? state) =>

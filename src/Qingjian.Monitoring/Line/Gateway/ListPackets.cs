@@ -125,7 +125,7 @@ internal static class ListPackets
         VisibleStations stations,
         ProtocolRules rules,
         GatewayDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (
@@ -147,7 +147,7 @@ internal static class ListPackets
                 TextOf(packet.Frame),
                 WordsOf(packet.Marks),
                 Masked(Inspection.All(packet.Frame, SettingsFor(rules, station))),
-                await SealOf(packet.Id, raw, db, stop)
+                await SealOf(packet.Id, raw, db, ct)
             )
         );
     }
@@ -187,9 +187,9 @@ internal static class ListPackets
 
     private static bool HoldsKey(InspectedField field) => field.Raw.Contains("NewSK", StringComparison.OrdinalIgnoreCase);
 
-    private static async Task<PacketSeal?> SealOf(RawId packet, IRawStore raw, GatewayDb db, CancellationToken stop)
+    private static async Task<PacketSeal?> SealOf(RawId packet, IRawStore raw, GatewayDb db, CancellationToken ct)
     {
-        var seal = await db.RawSeals.AsNoTracking().Where(one => one.LastPacket >= packet.Value).OrderBy(one => one.LastPacket).FirstOrDefaultAsync(stop);
+        var seal = await db.RawSeals.AsNoTracking().Where(one => one.LastPacket >= packet.Value).OrderBy(one => one.LastPacket).FirstOrDefaultAsync(ct);
         if (seal is null || seal.FirstPacket > packet.Value)
             return null;
         var (intact, place, unreadable) = PacketDigest.Check(raw, seal, packet);

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Line.Gateway;
 internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log) : IDisposable
 {
     private readonly ConcurrentDictionary<StationSession, byte> sessions = new();
-    private readonly CancellationTokenSource stop = new();
+    private readonly CancellationTokenSource cancellation = new();
     private Socket? socket;
     private Task accepting = Task.CompletedTask,
         watching = Task.CompletedTask;
@@ -40,12 +40,12 @@ internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log
 
     private async Task Accept()
     {
-        while (!stop.IsCancellationRequested)
+        while (!cancellation.IsCancellationRequested)
         {
             Socket client;
             try
             {
-                client = await socket!.AcceptAsync(stop.Token);
+                client = await socket!.AcceptAsync(cancellation.Token);
             }
             catch (OperationCanceledException)
             {
@@ -121,7 +121,7 @@ internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), clock);
         try
         {
-            while (await timer.WaitForNextTickAsync(stop.Token))
+            while (await timer.WaitForNextTickAsync(cancellation.Token))
             {
                 var now = desk.Now;
                 foreach (var (session, _) in sessions)
@@ -134,7 +134,7 @@ internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log
     /// <summary>No new connections; those open stay until <see cref="Close"/>.</summary>
     public async Task StopAccepting()
     {
-        await stop.CancelAsync();
+        await cancellation.CancelAsync();
         socket?.Dispose();
         await Task.WhenAll(accepting, watching);
     }
@@ -149,6 +149,6 @@ internal sealed class Listener(SessionDesk desk, TimeProvider clock, ILogger log
     {
         Close();
         socket?.Dispose();
-        stop.Dispose();
+        cancellation.Dispose();
     }
 }

@@ -43,14 +43,14 @@ internal static class LookAtLink
         GatewayDb db,
         Rulebook book,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (stations.Find(id) is not { } station)
             return Problems.NotFound();
         var now = clock.GetUtcNow();
         var link = links.Find(station.Mn)?.Look(station, now);
-        var clocks = await ClocksTold(id, db, stop);
+        var clocks = await ClocksTold(id, db, ct);
         return TypedResults.Ok(
             new LinkFile(
                 ListLinks.Row(station, link, stations, addresses, book, now),
@@ -71,7 +71,7 @@ internal static class LookAtLink
                             ))
                             .OrderByDescending(refusal => refusal.LastAt),
                     ],
-                Peers(station, link, addresses, await db.ConfirmedAddresses.AsNoTracking().Where(row => row.MonitorId == id).ToListAsync(stop)),
+                Peers(station, link, addresses, await db.ConfirmedAddresses.AsNoTracking().Where(row => row.MonitorId == id).ToListAsync(ct)),
                 link?.ClonedAt,
                 Told(clocks.Find(row => row.State == ConversationState.Done)),
                 clocks is [{ EndedAt: not null, State: not ConversationState.Done } last, ..] ? Told(last) : null
@@ -80,14 +80,14 @@ internal static class LookAtLink
     }
 
     // Newest first. An analyser has a clock of its own.
-    private static async Task<List<Conversation>> ClocksTold(string monitor, GatewayDb db, CancellationToken stop) =>
+    private static async Task<List<Conversation>> ClocksTold(string monitor, GatewayDb db, CancellationToken ct) =>
         (
             await db
                 .Conversations.AsNoTracking()
                 .Where(row => row.MonitorId == monitor && row.Command == 1012)
                 .OrderByDescending(row => row.AskedAt)
                 .Take(100)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).FindAll(row => row.Fields.GetValueOrDefault("PolId", "").Length == 0);
 
     private static ClockTold? Told(Conversation? row) => row is null ? null : new(row.AskedAt, row.ClockOff / 1000.0, row.AskedBy, row.Outcome);

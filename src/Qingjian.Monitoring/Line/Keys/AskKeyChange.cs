@@ -32,29 +32,29 @@ internal static class AskKeyChange
         VisibleStations stations,
         KeyPlan plan,
         IMonitorKeys keys,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var obstacles = await plan.Obstacles(stop);
+        var obstacles = await plan.Obstacles(ct);
         return await Each(request.Ids, stations, async station =>
-            obstacles(station) ?? (await keys.Want(station, atOnce: true, stop) ? null : "档案刚有变动，请再试一次")
+            obstacles(station) ?? (await keys.Want(station, atOnce: true, ct) ? null : "档案刚有变动，请再试一次")
         );
     }
 
-    private static Task<Results<Ok<Answer>, ProblemHttpResult>> Cancel(Request request, VisibleStations stations, IMonitorKeys keys, CancellationToken stop) =>
-        Each(request.Ids, stations, async station => await keys.Cancel(station, stop) ? null : "没有可以取消的更换要求");
+    private static Task<Results<Ok<Answer>, ProblemHttpResult>> Cancel(Request request, VisibleStations stations, IMonitorKeys keys, CancellationToken ct) =>
+        Each(request.Ids, stations, async station => await keys.Cancel(station, ct) ? null : "没有可以取消的更换要求");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> StateSharing(
         Sharing request,
         VisibleStations stations,
         IMonitorKeys keys,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.Shared is not { } shared)
             return Refusal.OfField("keys-sharing", "shared", "请选择密钥是仅本平台使用，还是与其他平台共用。").ToProblem();
-        var answer = await Each(request.Ids, stations, async station => await keys.StateSharing(station, shared, stop) ? null : "档案刚有变动，请再试一次");
+        var answer = await Each(request.Ids, stations, async station => await keys.StateSharing(station, shared, ct) ? null : "档案刚有变动，请再试一次");
         live.Raise("inbox");
         return answer;
     }

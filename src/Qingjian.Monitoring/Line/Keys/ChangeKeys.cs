@@ -27,7 +27,7 @@ internal sealed class ChangeKeys(
     // Packets under the key before may still be on their way for this long.
     private static readonly TimeSpan ChangingOver = TimeSpan.FromMinutes(5);
 
-    protected override async Task Step(CancellationToken stop)
+    protected override async Task Step(CancellationToken ct)
     {
         Func<Station, string?>? obstacles = null;
         foreach (var seen in stations.All)
@@ -35,30 +35,30 @@ internal sealed class ChangeKeys(
             if (!seen.HasKey || links.Find(seen.Mn) is not { Key: { } used } link)
                 continue;
             if (used.Is(seen.KeyNext))
-                await Record(Caller.System, keys => keys.Confirm(seen, seen.KeyNext, stop));
+                await Record(Caller.System, keys => keys.Confirm(seen, seen.KeyNext, ct));
             if (link.AskedUnder is not null)
-                await NoteRequest(link, stop);
+                await NoteRequest(link, ct);
             var now = clock.GetUtcNow();
             if (!seen.KeyBefore.IsEmpty && !(now - seen.KeySince < ChangingOver) && link.SessionThat(each => each.Key?.Is(seen.Key) == true) is not null)
-                await Record(Caller.System, keys => keys.RetireKeyBefore(seen, stop));
+                await Record(Caller.System, keys => keys.RetireKeyBefore(seen, ct));
             if (stations.Find(seen.Mn) is not { } station || !KeyPlan.IsWanted(station, now) || now < KeyPlan.NotBefore(station))
                 continue;
             // Only to a connection that has shown the present key: 9012 is plain, and anybody who knows the password could forge it.
             if (link.SessionThat(each => each.Key?.Is(station.Key) == true && addresses.MaySpeakTo(station, each.Peer)) is not { } session)
                 continue;
-            obstacles ??= await plan.Obstacles(stop);
+            obstacles ??= await plan.Obstacles(ct);
             if (obstacles(station) is null)
-                await conversations.Send(station.Mn, KeyCommand.Number, KeyCommand.FieldsFor(station, now), Named(station.KeyWantedBy ?? ByAge), session, stop);
+                await conversations.Send(station.Mn, KeyCommand.Number, KeyCommand.FieldsFor(station, now), Named(station.KeyWantedBy ?? ByAge), session, ct);
         }
     }
 
     // A request under the key before crossed our answer to it.
-    private async Task NoteRequest(Link link, CancellationToken stop)
+    private async Task NoteRequest(Link link, CancellationToken ct)
     {
         if (
             stations.Find(link.Mn) is not { KeyWantedBy: null } station
             || link.AskedUnder?.Is(station.Key) != true
-            || await Record(Named(ByLogger), keys => keys.Want(station, atOnce: false, stop))
+            || await Record(Named(ByLogger), keys => keys.Want(station, atOnce: false, ct))
         )
             link.AskedUnder = null;
     }

@@ -11,12 +11,12 @@ internal sealed class KeyInbox(CallerContext caller, VisibleStations stations, L
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var who = caller.Current;
         if (box != InboxBox.Todo || !(who.May(Duty.ManageMonitors) || who.May(Duty.SendCommands)) || !stations.All.Any(station => station.HasKey))
             return InboxSlice.Empty;
-        var counts = (await ListLoggerKeys.Rows(new(), stations, links, raw, plan, clock, stop)).CountBy(row => row.State).ToDictionary();
+        var counts = (await ListLoggerKeys.Rows(new(), stations, links, raw, plan, clock, ct)).CountBy(row => row.State).ToDictionary();
         List<InboxItem> items = [];
         if (who.May(Duty.ManageMonitors) && counts.TryGetValue(LoggerKeyState.Unencrypted, out var plain))
             items.Add(Line("unencrypted", $"{plain}台数采仪发来未加密的报文，尚未判定", "核实来源", LoggerKeyState.Unencrypted));

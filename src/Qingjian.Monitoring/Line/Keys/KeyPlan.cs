@@ -28,7 +28,7 @@ internal sealed class KeyPlan(IServiceScopeFactory scopes)
         : null;
 
     /// <summary>Reads the upper platforms, and gives a function that says in Chinese why a logger gets no key of our making, or null.</summary>
-    public async Task<Func<Station, string?>> Obstacles(CancellationToken stop)
+    public async Task<Func<Station, string?>> Obstacles(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var relays = await scope
@@ -36,7 +36,7 @@ internal sealed class KeyPlan(IServiceScopeFactory scopes)
             .Set<Relay>()
             .AsNoTracking()
             .Where(relay => relay.State != RelayState.Ended)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var forwarded = relays.ConvertAll(relay => relay.Choice.Monitors());
         return station =>
             station switch

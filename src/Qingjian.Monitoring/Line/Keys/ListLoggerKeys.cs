@@ -91,10 +91,10 @@ internal static class ListLoggerKeys
         IRawStore raw,
         KeyPlan plan,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (now, obstacles) = (clock.GetUtcNow(), await plan.Obstacles(stop));
+        var (now, obstacles) = (clock.GetUtcNow(), await plan.Obstacles(ct));
         var rows =
             from station in stations.All
             where

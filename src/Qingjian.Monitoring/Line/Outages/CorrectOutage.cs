@@ -20,7 +20,7 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
     {
         if (ask.EndedAt is null && thing.Cause != OutageCause.Entered)
             return Refusal.OfField("outage-end", "endedAt", "这次中断已经恢复，请填写恢复时间。");
-        if (await guards.OfTimes(thing.Id, ask.Since, ask.EndedAt, work.Stop) is { } unfit)
+        if (await guards.OfTimes(thing.Id, ask.Since, ask.EndedAt, work.Cancellation) is { } unfit)
             return unfit;
         var before = thing.Times();
         recounts.Ask(thing.Since, thing.EndedAt);

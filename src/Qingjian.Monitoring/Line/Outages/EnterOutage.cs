@@ -16,11 +16,11 @@ internal static class EnterOutage
         Desk<Outage> desk,
         OutageGuards guards,
         OutageRecounts recounts,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var id = NewId.Make();
-        if ((guards.OfArea() ?? AskedFields.Fault(request) ?? await guards.OfTimes(id, request.Since, request.EndedAt, stop)) is { } refusal)
+        if ((guards.OfArea() ?? AskedFields.Fault(request) ?? await guards.OfTimes(id, request.Since, request.EndedAt, ct)) is { } refusal)
             return refusal.ToProblem();
         var outage = new Outage
         {
@@ -31,7 +31,7 @@ internal static class EnterOutage
             Note = request.Reason.Trim(),
         };
         recounts.Ask(outage.Since, outage.EndedAt);
-        await desk.Commit(outage, desk.Begin(outage, "enter", $"登记平台中断：{outage.Times()}", stop).Because(outage.Note));
+        await desk.Commit(outage, desk.Begin(outage, "enter", $"登记平台中断：{outage.Times()}", ct).Because(outage.Note));
         return TypedResults.Ok(new Entered(id));
     }
 }

@@ -21,7 +21,7 @@ internal sealed class OurFault
     }
 
     /// <summary>They are few: all are read.</summary>
-    public static async Task<OurFault> Read(MonitoringDb db, CancellationToken stop) => new(await db.Set<Outage>().AsNoTracking().ToListAsync(stop), db.Now);
+    public static async Task<OurFault> Read(MonitoringDb db, CancellationToken ct) => new(await db.Set<Outage>().AsNoTracking().ToListAsync(ct), db.Now);
 
     /// <summary>How much of a span lies in them.</summary>
     public TimeSpan Within(DateTimeOffset from, DateTimeOffset until)

@@ -5,10 +5,10 @@ namespace Qingjian.Monitoring.Line.Outages;
 /// <summary>Tells the administrator that listening gateways hear nobody. That none listens, the gateways' own parts tell.</summary>
 internal sealed class OutagePart(MonitoringDb db) : IHealthSource
 {
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop)
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
     {
         var open = db.Set<Outage>().AsNoTracking().Where(outage => outage.EndedAt == null);
-        if (await open.FirstOrDefaultAsync(outage => outage.State == OutageState.Ours && outage.Cause == OutageCause.NoPackets, stop) is not { } found)
+        if (await open.FirstOrDefaultAsync(outage => outage.State == OutageState.Ours && outage.Cause == OutageCause.NoPackets, ct) is not { } found)
             return [];
         return
         [

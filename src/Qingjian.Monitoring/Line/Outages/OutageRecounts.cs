@@ -42,18 +42,18 @@ internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
     }
 
     /// <summary>Those that are not done, due or not.</summary>
-    public Task<List<OutageRecount>> Waiting(RecountSubject subject, CancellationToken stop) =>
-        db.Set<OutageRecount>().AsNoTracking().Where(row => row.Subject == subject).ToListAsync(stop);
+    public Task<List<OutageRecount>> Waiting(RecountSubject subject, CancellationToken ct) =>
+        db.Set<OutageRecount>().AsNoTracking().Where(row => row.Subject == subject).ToListAsync(ct);
 
     /// <summary>Hands the days that are due to some work, each once and in order. They stay in the queue if it fails.</summary>
-    public async Task WorkOff(RecountSubject subject, Func<List<DateOnly>, Task> work, CancellationToken stop)
+    public async Task WorkOff(RecountSubject subject, Func<List<DateOnly>, Task> work, CancellationToken ct)
     {
-        var due = (await Waiting(subject, stop)).FindAll(row => row.DueAt <= db.Now);
+        var due = (await Waiting(subject, ct)).FindAll(row => row.DueAt <= db.Now);
         if (due.Count == 0)
             return;
         var spans = due.ConvertAll(row => (First: row.FirstDay, Last: row.LastDay));
         // An outage stretches the margins of its neighbours, and so may change who is excused in them.
-        var outages = await db.Set<Outage>().AsNoTracking().Where(outage => outage.Deducted && outage.State == OutageState.Ours).ToListAsync(stop);
+        var outages = await db.Set<Outage>().AsNoTracking().Where(outage => outage.Deducted && outage.State == OutageState.Ours).ToListAsync(ct);
         var (ours, margin) = (new OurFault(outages, db.Now), ExcusedHours.Margin(book, db.Today));
         foreach (var outage in outages)
         {
@@ -64,7 +64,7 @@ internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
         var days = spans.SelectMany(span => Enumerable.Range(0, Math.Max(0, span.Last.DayNumber - span.First.DayNumber) + 1).Select(span.First.AddDays));
         await work([.. days.Distinct().Order()]);
         var ids = due.ConvertAll(row => row.Id);
-        await db.Set<OutageRecount>().Where(row => ids.Contains(row.Id)).ExecuteDeleteAsync(stop);
+        await db.Set<OutageRecount>().Where(row => ids.Contains(row.Id)).ExecuteDeleteAsync(ct);
     }
 
     private (DateOnly First, DateOnly Last) DaysOf(DateTimeOffset since, DateTimeOffset? endedAt) =>

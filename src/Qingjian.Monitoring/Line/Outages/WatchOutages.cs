@@ -33,24 +33,24 @@ internal sealed class WatchOutages(
     private const int MostAsked = 200;
     private static readonly TimeSpan Before = TimeSpan.FromMinutes(10);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        await using var turn = await leases.TryTake("outages", stop);
+        await using var turn = await leases.TryTake("outages", ct);
         // A house that never had a packet misses none.
         if (turn is null || !listening.IsKnown || links.All.Max(link => link.LastPacketAt) is not { } newest)
             return;
         // As it is stored: the finer instant would be later than the outage that began with it, and end it.
         var heard = DateTimeOffset.FromUnixTimeMilliseconds(newest.ToUnixTimeMilliseconds());
         var (now, storing) = (db.Now, listening.Storing);
-        var noted = await LastListened(db, stop);
+        var noted = await LastListened(db, ct);
         var last = await db.Set<Outage>()
             .Where(outage => outage.Since <= now && outage.Cause != OutageCause.Entered)
             .OrderBy(outage => outage.EndedAt == null ? 0 : 1)
             .ThenByDescending(outage => outage.Since)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         // A start with the clock ahead must not excuse everybody until that day comes.
         if (last?.EndedAt > now + Outage.Shortest)
-            await desk.Take<EndOutage, EndOutage.Until>(last, new(now), stop);
+            await desk.Take<EndOutage, EndOutage.Until>(last, new(now), ct);
         // Those that are found never overlap, also where the program died between the end of one and its note.
         var listened = Later(noted ?? now, last?.EndedAt);
 
@@ -64,20 +64,20 @@ internal sealed class WatchOutages(
                 ) is
                 { } end
             )
-                await desk.Take<EndOutage, EndOutage.Until>(last, new(end > last.Since ? end : now), stop);
+                await desk.Take<EndOutage, EndOutage.Until>(last, new(end > last.Since ? end : now), ct);
         }
         else if ((storing ?? now) - listened >= Outage.Shortest)
-            await Begin(OutageCause.NoGateway, listened, storing, stop);
+            await Begin(OutageCause.NoGateway, listened, storing, ct);
         else if (storing is not null && Later(heard, last?.EndedAt) is var since && now - since >= Outage.Shortest && WereDue(heard, last))
-            await Begin(OutageCause.NoPackets, since, null, stop);
+            await Begin(OutageCause.NoPackets, since, null, ct);
 
         if (storing is not null || noted is null)
-            await db.MoveTo(Listened, now.ToUnixTimeMilliseconds(), stop);
+            await db.MoveTo(Listened, now.ToUnixTimeMilliseconds(), ct);
     }
 
     /// <summary>When a gateway was last seen to store; null before the first packet.</summary>
-    public static async Task<DateTimeOffset?> LastListened(MonitoringDb db, CancellationToken stop) =>
-        await db.States.Where(state => state.Key == Listened).Select(state => (long?)state.Value).FirstOrDefaultAsync(stop) is { } at
+    public static async Task<DateTimeOffset?> LastListened(MonitoringDb db, CancellationToken ct) =>
+        await db.States.Where(state => state.Key == Listened).Select(state => (long?)state.Value).FirstOrDefaultAsync(ct) is { } at
             ? DateTimeOffset.FromUnixTimeMilliseconds(at)
             : null;
 
@@ -103,7 +103,7 @@ internal sealed class WatchOutages(
             .Skip(BusyMinutes - 1)
             .Any();
 
-    private Task Begin(OutageCause cause, DateTimeOffset since, DateTimeOffset? endedAt, CancellationToken stop)
+    private Task Begin(OutageCause cause, DateTimeOffset since, DateTimeOffset? endedAt, CancellationToken ct)
     {
         var outage = new Outage
         {
@@ -115,7 +115,7 @@ internal sealed class WatchOutages(
         };
         if (endedAt is not null)
             recounts.Ask(since, endedAt);
-        return desk.Commit(outage, desk.Begin(outage, "find", endedAt is null ? "记为平台中断" : "恢复后补记为平台中断", stop));
+        return desk.Commit(outage, desk.Begin(outage, "find", endedAt is null ? "记为平台中断" : "恢复后补记为平台中断", ct));
     }
 
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset? other) => other > one ? other.Value : one;

@@ -11,10 +11,10 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
     // As far back as a first value is looked for; who was silent for longer than a year was connected all the same.
     private static readonly TimeSpan LooksBack = TimeSpan.FromDays(400);
 
-    public async Task<Series> Of(ReadSource.Source source, Query query, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    public async Task<Series> Of(ReadSource.Source source, Query query, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var duties = source.OutletId is { } outlet
-            ? await sources.DutiesOf(outlet, DateOnly.FromDateTime(until.AddTicks(-1).ToOffset(Storage.Beijing.Offset).DateTime), stop)
+            ? await sources.DutiesOf(outlet, DateOnly.FromDateTime(until.AddTicks(-1).ToOffset(Storage.Beijing.Offset).DateTime), ct)
             : null;
         var limits = duties is null ? [] : rules.LimitsOf(duties);
         var step = source.Step(query.Period);
@@ -23,7 +23,7 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         var lines = new OrderedDictionary<string, SeriesOf>(CodesOf(query, [], duties).Select(code => KeyValuePair.Create(code, NewLine())));
         var rows = new List<(DateTimeOffset Time, string? Imported)>();
         foreach (var (start, end) in Months(from, until))
-        foreach (var row in await read.ReadWithPast(source, query.Period, start, end, stop))
+        foreach (var row in await read.ReadWithPast(source, query.Period, start, end, ct))
         {
             rows.Add((row.Time, row.Factors.All(factor => factor.Imported) ? Origin(row.Factors[0].From) : null));
             foreach (var factor in row.Factors)
@@ -53,7 +53,7 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
                 )
             );
         }
-        IReadOnlyList<SeriesMark> marks = [.. PastOf(rows, step), .. await MarksOf(source, from, until, stop)];
+        IReadOnlyList<SeriesMark> marks = [.. PastOf(rows, step), .. await MarksOf(source, from, until, ct)];
         return new Series(source.Title, query.Period, ReadSource.WordOf(query.Period), from, until, bucket, factors, marks);
 
         SeriesOf NewLine() => new(query.Shown, step, from, until, Math.Clamp(query.Points, 50, 5000));
@@ -111,14 +111,14 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
             : from;
     }
 
-    private async Task<IReadOnlyList<SeriesMark>> MarksOf(ReadSource.Source source, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    private async Task<IReadOnlyList<SeriesMark>> MarksOf(ReadSource.Source source, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         List<string> outlets = source.OutletId is { } one
             ? [one]
             : [.. source.Stations.SelectMany(station => station.Bindings).Select(binding => binding.OutletId).Distinct()];
         return
         [
-            .. (await overlays.Between(outlets, from, until, stop))
+            .. (await overlays.Between(outlets, from, until, ct))
                 .Take(500)
                 .Select(mark => new SeriesMark(
                     mark.FromAt < from ? from : mark.FromAt.ToOffset(Storage.Beijing.Offset),

@@ -31,6 +31,6 @@ internal interface IOverlays
     /// <param name="outletIds">Outlets; null for all of the caller's.</param>
     /// <param name="from">Beginning.</param>
     /// <param name="until">End, exclusive; null for no end.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<Overlay>> Between(IReadOnlyCollection<string>? outletIds, DateTimeOffset from, DateTimeOffset? until, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<Overlay>> Between(IReadOnlyCollection<string>? outletIds, DateTimeOffset from, DateTimeOffset? until, CancellationToken ct);
 }

@@ -84,7 +84,7 @@ internal interface IReadingStore : IDisposable
     /// <summary>Puts hour values into those <see cref="HourBlock"/>s that end by a time. No answer of the store changes by it. Works in short steps
     /// beside the thread that writes.</summary>
     /// <returns>How many rows went into blocks.</returns>
-    long Archive(long before, CancellationToken stop);
+    long Archive(long before, CancellationToken ct);
 
     /// <summary>Forgets readings of a kind before a time (as far as whole blocks allow, in PostgreSQL whole months), and changes older than
     /// <paramref name="changesBefore"/> (Unix ms). Works beside the thread that writes.</summary>

@@ -48,25 +48,25 @@ internal sealed class KeepStores(
         }
     }
 
-    public async Task Run(DateTimeOffset now, CancellationToken stop)
+    public async Task Run(DateTimeOffset now, CancellationToken ct)
     {
         if (hold.IsHeld)
             return;
-        var packed = raw.Repack((now - gateway.Value.RepackAfter).ToUnixTimeMilliseconds(), stop);
+        var packed = raw.Repack((now - gateway.Value.RepackAfter).ToUnixTimeMilliseconds(), ct);
         if (packed > 0)
             log.LogInformation("{Count} commits of raw packets were packed into blocks.", packed);
         await using var scope = scopes.AsHouse();
         raw.Drop(
-            (await awaited.Spare(now - gateway.Value.KeepRaw, stop)).ToUnixTimeMilliseconds(),
+            (await awaited.Spare(now - gateway.Value.KeepRaw, ct)).ToUnixTimeMilliseconds(),
             (now - gateway.Value.KeepQuarantine).ToUnixTimeMilliseconds(),
-            await scope.ServiceProvider.GetRequiredService<RecordDamage>().Months(stop)
+            await scope.ServiceProvider.GetRequiredService<RecordDamage>().Months(ct)
         );
         var changes = (now - options.Value.KeepChanges).ToUnixTimeMilliseconds();
         foreach (var kind in (PeriodKind[])[PeriodKind.Realtime, PeriodKind.FacilityState])
             readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepRealtime), changes);
         foreach (var kind in (PeriodKind[])[PeriodKind.Minute, PeriodKind.FiveMinute])
             readings.Drop(kind, Beijing.LocalSeconds(now - options.Value.KeepMinutes), changes);
-        var archived = readings.Archive(Beijing.LocalSeconds(now - ArchiveAfter), stop);
+        var archived = readings.Archive(Beijing.LocalSeconds(now - ArchiveAfter), ct);
         if (archived > 0)
             log.LogInformation("{Count} hours of readings were packed into blocks.", archived);
     }

@@ -9,14 +9,14 @@ internal sealed class KnowDeviceFlags(HouseStore house, FlagMeanings meanings, N
     : KeptInStep("line.flags", node, news, log),
         IStartsEarly
 {
-    public Task StartingAsync(CancellationToken cancellationToken) => Renew(cancellationToken);
+    public Task StartingAsync(CancellationToken ct) => Renew(ct);
 
-    protected override async Task Read(CancellationToken stop)
+    protected override async Task Read(CancellationToken ct)
     {
         var rows = await house.Rows(
             "SELECT mn, flag, meaning FROM monitoring_device_flag WHERE meaning IS NOT NULL",
             row => ((row.GetString(0), row.GetString(1)), Enum.Parse<StandardFlag>(row.GetString(2))),
-            stop
+            ct
         );
         meanings.Registered = rows.ToDictionary();
     }

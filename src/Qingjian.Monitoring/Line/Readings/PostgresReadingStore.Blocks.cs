@@ -13,24 +13,24 @@ internal sealed partial class PostgresReadingStore
 
     private static readonly string HourRows = $"monitoring.reading_{(int)PeriodKind.Hour}";
 
-    public long Archive(long before, CancellationToken stop)
+    public long Archive(long before, CancellationToken ct)
     {
         var hours = 0L;
-        foreach (var (start, waiting) in Waiting(HourBlock.StartOf(before), stop))
-        foreach (var some in waiting.Order().Chunk(HourBlock.AtOnce).TakeWhile(_ => !stop.IsCancellationRequested))
+        foreach (var (start, waiting) in Waiting(HourBlock.StartOf(before), ct))
+        foreach (var some in waiting.Order().Chunk(HourBlock.AtOnce).TakeWhile(_ => !ct.IsCancellationRequested))
             hours += ArchiveSound(start, some);
         ShrinkIndexes();
         return hours;
     }
 
     // The stations that have rows, by the start of their blocks.
-    private SortedDictionary<long, HashSet<int>> Waiting(long before, CancellationToken stop)
+    private SortedDictionary<long, HashSet<int>> Waiting(long before, CancellationToken ct)
     {
         using var connection = source.OpenConnection();
         using var command = connection.Command($"SELECT DISTINCT time / 86400, station FROM {HourRows} WHERE time < $1", before);
         // The first time there may be years of them.
         command.CommandTimeout = 0;
-        using var cancel = stop.Register(command.Cancel);
+        using var cancel = ct.Register(command.Cancel);
         using var rows = command.ExecuteReader();
         var waiting = new SortedDictionary<long, HashSet<int>>();
         while (rows.Read())

@@ -138,7 +138,7 @@ internal static class QueryReadings
         GatewayDb db,
         ISources sources,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var day = DateOnly.FromDateTime(clock.GetUtcNow().ToOffset(Storage.Beijing.Offset).DateTime);
@@ -157,9 +157,9 @@ internal static class QueryReadings
                 ))
         );
         // An outlet whose values are all imported has no monitor to name.
-        var imported = await db.ImportedSpans.Where(span => !span.Undone).Select(span => span.OutletId).Distinct().ToListAsync(stop);
+        var imported = await db.ImportedSpans.Where(span => !span.Undone).Select(span => span.OutletId).Distinct().ToListAsync(ct);
         choices = choices.Concat(
-            from duty in (await sources.DutiesOf([.. imported.Except(choices.Select(choice => choice.OutletId))], day, stop)).Values
+            from duty in (await sources.DutiesOf([.. imported.Except(choices.Select(choice => choice.OutletId))], day, ct)).Values
             select new SourceChoice(duty.Outlet.Id, duty.Outlet.Name, duty.Outlet.EnterpriseId, duty.Outlet.EnterpriseName, "", "", duty.Outlet.Medium, [])
         );
         if (!string.IsNullOrWhiteSpace(q))
@@ -178,13 +178,13 @@ internal static class QueryReadings
         ReadSource read,
         DrawSeries draw,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!Period(query, clock).Try(out var period, out var why))
             return why.ToProblem();
-        return await read.FindAny(query.Outlet, query.Monitor, stop) is { } source
-            ? TypedResults.Ok(await draw.Of(source, query, period.From, period.Until, stop))
+        return await read.FindAny(query.Outlet, query.Monitor, ct) is { } source
+            ? TypedResults.Ok(await draw.Of(source, query, period.From, period.Until, ct))
             : Problems.NotFound();
     }
 
@@ -194,7 +194,7 @@ internal static class QueryReadings
         ReadSource read,
         DrawSeries draw,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!Period(query, clock).Try(out var period, out var why))
@@ -204,14 +204,14 @@ internal static class QueryReadings
             return Refusal.OfField("outlets-many", "outlets", $"一张图最多放{MostTogether}个排放口，请去掉几个。").ToProblem();
         var drawn = new List<OutletSeries>();
         foreach (var outlet in asked)
-            if (await read.FindAny(outlet, null, stop) is { } source)
+            if (await read.FindAny(outlet, null, ct) is { } source)
                 drawn.Add(
                     new(
                         outlet,
                         source.EnterpriseId,
                         source.EnterpriseName,
                         source.Outlets[0].Name,
-                        await draw.Of(source, query, period.From, period.Until, stop)
+                        await draw.Of(source, query, period.From, period.Until, ct)
                     )
                 );
         return TypedResults.Ok<IReadOnlyList<OutletSeries>>(drawn);
@@ -221,14 +221,14 @@ internal static class QueryReadings
         [AsParameters] Query query,
         ReadSource read,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!Period(query, clock).Try(out var period, out var why))
             return why.ToProblem();
-        if (await read.FindAny(query.Outlet, query.Monitor, stop) is not { } source)
+        if (await read.FindAny(query.Outlet, query.Monitor, ct) is not { } source)
             return Problems.NotFound();
-        var rows = await read.ReadWithPast(source, query.Period, period.From, period.Until, stop);
+        var rows = await read.ReadWithPast(source, query.Period, period.From, period.Until, ct);
         rows.Reverse();
         var size = Math.Clamp(query.Size, 1, 200);
         var page = Math.Max(1, query.Page);
@@ -245,14 +245,14 @@ internal static class QueryReadings
         ReadSource read,
         TimeProvider clock,
         CallerContext caller,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!Period(query, clock).Try(out var period, out var why))
             return why.ToProblem();
-        if (await read.FindAny(query.Outlet, query.Monitor, stop) is not { } source)
+        if (await read.FindAny(query.Outlet, query.Monitor, ct) is not { } source)
             return Problems.NotFound();
-        var rows = await read.ReadWithPast(source, query.Period, period.From, period.Until, stop);
+        var rows = await read.ReadWithPast(source, query.Period, period.From, period.Until, ct);
         List<SheetColumn<Reading>> columns = [new("数据时间", row => row.Time, 20)];
         foreach (var code in CodesOf(query, rows, null))
         {

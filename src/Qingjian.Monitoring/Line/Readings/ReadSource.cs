@@ -30,10 +30,10 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
     }
 
     /// <summary>The same as <see cref="Find"/>, or an outlet without a logger.</summary>
-    public async Task<Source?> FindAny(string? outlet, string? monitor, CancellationToken stop) =>
+    public async Task<Source?> FindAny(string? outlet, string? monitor, CancellationToken ct) =>
         Find(outlet, monitor)
         ?? (
-            string.IsNullOrEmpty(monitor) && !string.IsNullOrEmpty(outlet) && await sources.Outlet(outlet, stop) is { } found
+            string.IsNullOrEmpty(monitor) && !string.IsNullOrEmpty(outlet) && await sources.Outlet(outlet, ct) is { } found
                 ? new($"{found.EnterpriseName} {found.Name}", [], outlet, found.EnterpriseId, found.EnterpriseName, [(found.Code, found.Name)])
                 : null
         );
@@ -70,12 +70,12 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
     }
 
     /// <summary>The same with what was imported for times and factors of which no logger spoke.</summary>
-    public async Task<List<Reading>> ReadWithPast(Source source, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    public async Task<List<Reading>> ReadWithPast(Source source, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var own = Read(source, kind, from, until);
         if (source.OutletId is not { } outlet)
             return own;
-        var past = await imported.Of(outlet, kind, from, until, stop);
+        var past = await imported.Of(outlet, kind, from, until, ct);
         if (past.Count == 0)
             return own;
         var all = new SortedDictionary<DateTimeOffset, Reading>(own.ToDictionary(reading => reading.Time));

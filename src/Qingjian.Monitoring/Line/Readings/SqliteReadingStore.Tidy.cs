@@ -8,12 +8,12 @@ internal sealed partial class SqliteReadingStore
 {
     private const int RowsAtOnce = 2000;
 
-    public long Archive(long before, CancellationToken stop)
+    public long Archive(long before, CancellationToken ct)
     {
         var next = $"SELECT slot, station FROM reading WHERE kind = {(int)PeriodKind.Hour} AND slot < {HourBlock.StartOf(before) / 3600}";
         var hours = 0L;
         foreach (var month in files.List())
-            for (var except = ""; !stop.IsCancellationRequested && Look(month, $"{next}{except} LIMIT 1") is var (slot, station); )
+            for (var except = ""; !ct.IsCancellationRequested && Look(month, $"{next}{except} LIMIT 1") is var (slot, station); )
                 try
                 {
                     Step(month, file => hours += file.Archive(HourBlock.StartOf(slot * 3600), (int)station, except));

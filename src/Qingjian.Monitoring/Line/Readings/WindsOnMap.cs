@@ -10,7 +10,7 @@ internal sealed class WindsOnMap(VisibleStations stations, IReadings readings, T
     public string Key => "winds";
     public Duty Duty => Duty.ReadReadings;
 
-    public Task<IReadOnlyList<MapMark>> Marks(CancellationToken stop)
+    public Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var winds = readings

@@ -45,23 +45,23 @@ internal sealed class Colleagues(
     /// <summary>The gateways among them.</summary>
     public IReadOnlyList<Colleague> Gateways => [.. Present.Where(each => each.Gateway is not null)];
 
-    protected override Task Step(CancellationToken stop) =>
+    protected override Task Step(CancellationToken ct) =>
         session.Use(
             async connection =>
             {
                 if (node.Plays(NodeRoles.Gateway | NodeRoles.Worker))
-                    await Say(connection, stop);
+                    await Say(connection, ct);
                 await using var ask = connection.Command($"SELECT report FROM monitoring_node WHERE seen_at > {Now} - $1", (long)Silent.TotalMilliseconds);
-                await using var rows = await ask.ExecuteReaderAsync(stop);
+                await using var rows = await ask.ExecuteReaderAsync(ct);
                 var present = new List<Colleague>();
-                while (await rows.ReadAsync(stop))
+                while (await rows.ReadAsync(ct))
                     present.Add(JsonSerializer.Deserialize<Colleague>(rows.GetString(0))!);
                 seen = new([.. present.OrderBy(each => each.Name, StringComparer.Ordinal)], Stopwatch.GetTimestamp());
             },
-            stop
+            ct
         );
 
-    private async Task Say(NpgsqlConnection connection, CancellationToken stop)
+    private async Task Say(NpgsqlConnection connection, CancellationToken ct)
     {
         var report = gateway.Port == 0 ? null : GatewayReport.Of(gateway, health);
         var storing = report is { Fault: null };
@@ -73,15 +73,15 @@ internal sealed class Colleagues(
             node.Name,
             JsonSerializer.Serialize(me)
         );
-        await say.ExecuteNonQueryAsync(stop);
+        await say.ExecuteNonQueryAsync(ct);
         if (storing)
             storingAt = Stopwatch.GetTimestamp();
     }
 
     // The others need not wait for its silence.
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    public override async Task StopAsync(CancellationToken ct)
     {
-        await base.StopAsync(cancellationToken);
+        await base.StopAsync(ct);
         if (!Wanted || !node.Plays(NodeRoles.Gateway | NodeRoles.Worker))
             return;
         try
@@ -90,9 +90,9 @@ internal sealed class Colleagues(
                 async connection =>
                 {
                     await using var leave = connection.Command("UPDATE monitoring_node SET seen_at = 0 WHERE name = $1", node.Name);
-                    await leave.ExecuteNonQueryAsync(cancellationToken);
+                    await leave.ExecuteNonQueryAsync(ct);
                 },
-                cancellationToken
+                ct
             );
         }
         catch (Exception fault) when (fault.IsOfStore() || fault is OperationCanceledException)

@@ -46,7 +46,7 @@ internal sealed class FillLanes(
         }
     }
 
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task StartAsync(CancellationToken ct)
     {
         if (!node.Clustered)
             return Task.CompletedTask;
@@ -60,18 +60,18 @@ internal sealed class FillLanes(
         news.On(Periods, _ => arrivals.Wake());
         filling = Wanted ? new FillReadings(raw, readings, stations, rules, links, arrivals, damaged, clock, log, this) : null;
         filling?.Start();
-        return base.StartAsync(cancellationToken);
+        return base.StartAsync(ct);
     }
 
-    protected override Task Step(CancellationToken stop)
+    protected override Task Step(CancellationToken ct)
     {
         filling?.Look();
         return Task.CompletedTask;
     }
 
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    public override async Task StopAsync(CancellationToken ct)
     {
-        await base.StopAsync(cancellationToken);
+        await base.StopAsync(ct);
         await Task.Run(() => Interlocked.Exchange(ref filling, null)?.Dispose(), CancellationToken.None);
     }
 

@@ -11,13 +11,13 @@ internal sealed class HoldLanes(Node node, Leases leases, Colleagues colleagues,
 {
     private readonly Dictionary<int, Lease> held = [];
 
-    protected override Task Step(CancellationToken stop)
+    protected override Task Step(CancellationToken ct)
     {
         var workers = colleagues.Present.Where(each => each.Lanes is not null).Select(each => each.Name).ToList();
-        return Hold(Lanes.From(Lanes.All.Numbers.Where(lane => workers.Count > 0 && workers[lane % workers.Count] == node.Name)), stop);
+        return Hold(Lanes.From(Lanes.All.Numbers.Where(lane => workers.Count > 0 && workers[lane % workers.Count] == node.Name)), ct);
     }
 
-    private async Task Hold(Lanes dealt, CancellationToken stop)
+    private async Task Hold(Lanes dealt, CancellationToken ct)
     {
         foreach (var (lane, lease) in held.Where(each => !dealt.Has(each.Key) || each.Value.Lost.IsCancellationRequested).ToList())
         {
@@ -25,7 +25,7 @@ internal sealed class HoldLanes(Node node, Leases leases, Colleagues colleagues,
             await lease.DisposeAsync();
         }
         foreach (var lane in dealt.Numbers.Where(lane => !held.ContainsKey(lane)))
-            if (await leases.TryTake($"monitoring.lane.{lane}", stop) is { } lease)
+            if (await leases.TryTake($"monitoring.lane.{lane}", ct) is { } lease)
                 held[lane] = lease;
         if (Lanes.From(held.Keys) is var mine && mine == own.Mine)
             return;
@@ -33,10 +33,10 @@ internal sealed class HoldLanes(Node node, Leases leases, Colleagues colleagues,
         arrivals.Wake();
     }
 
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    public override async Task StopAsync(CancellationToken ct)
     {
-        await base.StopAsync(cancellationToken);
+        await base.StopAsync(ct);
         if (Wanted && ExecuteTask is { IsCompleted: true })
-            await Hold(default, cancellationToken);
+            await Hold(default, ct);
     }
 }

@@ -24,11 +24,11 @@ internal sealed class ListeningSince(Node node, Colleagues colleagues, GatewaySe
         : gateway.Port == 0 || health.IsDegraded ? null
         : clock.GetUtcNow() - health.SinceRecovery ?? Opened;
 
-    public Task StartAsync(CancellationToken cancellationToken)
+    public Task StartAsync(CancellationToken ct)
     {
         started = clock.GetUtcNow();
         return Task.CompletedTask;
     }
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StopAsync(CancellationToken ct) => Task.CompletedTask;
 }

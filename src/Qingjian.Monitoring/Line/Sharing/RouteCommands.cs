@@ -28,24 +28,24 @@ internal sealed class RouteCommands(Conversations here, LinkBoard links, HouseSt
     private static readonly TimeSpan TakenWithin = TimeSpan.FromSeconds(15),
         LookEvery = TimeSpan.FromMilliseconds(50);
 
-    public async Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, Caller askedBy, CancellationToken stop)
+    public async Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, Caller askedBy, CancellationToken ct)
     {
         if (links.Find(mn)?.HeldBy is not { } gateway)
-            return await here.Send(mn, command, fields, askedBy, over: null, stop);
+            return await here.Send(mn, command, fields, askedBy, over: null, ct);
         var id = NewId.Make();
         var errand = new Errand(mn, command, fields, askedBy.Name, new(askedBy.PostId, askedBy.PostTitle, askedBy.PersonId, askedBy.Division, askedBy.Address));
         await Ask(
             $"INSERT INTO monitoring_errand VALUES ($1, $2, $3, {ClusterLoop.Now} + $4, 0, NULL)",
             [id, gateway, box.Seal(JsonSerializer.Serialize(errand)), (long)TakenWithin.TotalMilliseconds],
-            stop
+            ct
         );
         news.Tell(Errand.Topic);
-        for (var since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < TakenWithin * 2; await Task.Delay(LookEvery, stop))
+        for (var since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < TakenWithin * 2; await Task.Delay(LookEvery, ct))
             switch (
                 await Ask(
                     $"DELETE FROM monitoring_errand WHERE id = $1 AND (answer IS NOT NULL OR taken = 0 AND until_at < {ClusterLoop.Now}) RETURNING answer",
                     [id],
-                    stop
+                    ct
                 )
             )
             {
@@ -58,10 +58,10 @@ internal sealed class RouteCommands(Conversations here, LinkBoard links, HouseSt
         return Refusal.Of("command-under-way", "该数采仪所连的网关没有回复；请先在指令记录中查看命令是否已经发出，再决定是否重发");
     }
 
-    private async Task<object?> Ask(string sql, object[] values, CancellationToken stop)
+    private async Task<object?> Ask(string sql, object[] values, CancellationToken ct)
     {
-        await using var connection = await house.Postgres.OpenConnectionAsync(stop);
+        await using var connection = await house.Postgres.OpenConnectionAsync(ct);
         await using var ask = connection.Command(sql, values);
-        return await ask.ExecuteScalarAsync(stop);
+        return await ask.ExecuteScalarAsync(ct);
     }
 }

@@ -12,28 +12,28 @@ internal sealed class RunErrands(HouseStore house, Node node, NodeNews news, Con
 {
     private readonly KeptSession session = new(house, $"qingjian {node.Name} errands");
 
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task StartAsync(CancellationToken ct)
     {
         news.On(Errand.Topic, _ => Wake());
-        return base.StartAsync(cancellationToken);
+        return base.StartAsync(ct);
     }
 
-    protected override Task Step(CancellationToken stop) =>
+    protected override Task Step(CancellationToken ct) =>
         session.Use(
             async connection =>
             {
-                while (await Take(connection, stop) is var (id, errand))
+                while (await Take(connection, ct) is var (id, errand))
                 {
-                    var sent = await conversations.Send(errand.Mn, errand.Command, errand.Fields, errand.Asker(), over: null, stop);
+                    var sent = await conversations.Send(errand.Mn, errand.Command, errand.Fields, errand.Asker(), over: null, ct);
                     var answer = sent.Try(out var conversation, out var why) ? new Errand.Answer(conversation, null) : new(null, why);
                     await using var say = connection.Command("UPDATE monitoring_errand SET answer = $2 WHERE id = $1", id, JsonSerializer.Serialize(answer));
-                    await say.ExecuteNonQueryAsync(stop);
+                    await say.ExecuteNonQueryAsync(ct);
                 }
             },
-            stop
+            ct
         );
 
-    private async Task<(string Id, Errand Errand)?> Take(NpgsqlConnection connection, CancellationToken stop)
+    private async Task<(string Id, Errand Errand)?> Take(NpgsqlConnection connection, CancellationToken ct)
     {
         await using var take = connection.Command(
             $"""
@@ -44,8 +44,8 @@ internal sealed class RunErrands(HouseStore house, Node node, NodeNews news, Con
             """,
             node.Name
         );
-        await using var row = await take.ExecuteReaderAsync(stop);
-        return await row.ReadAsync(stop) ? (row.GetString(0), JsonSerializer.Deserialize<Errand>(box.Open(row.GetString(1)))!) : null;
+        await using var row = await take.ExecuteReaderAsync(ct);
+        return await row.ReadAsync(ct) ? (row.GetString(0), JsonSerializer.Deserialize<Errand>(box.Open(row.GetString(1)))!) : null;
     }
 
     public override void Dispose()

@@ -24,17 +24,17 @@ internal sealed class ShareLinks(HouseStore house, Node node, Colleagues colleag
     private readonly Dictionary<string, long> beats = new(StringComparer.Ordinal);
     private bool begun;
 
-    protected override async Task Step(CancellationToken stop)
+    protected override async Task Step(CancellationToken ct)
     {
         try
         {
             await session.Use(
                 async connection =>
                 {
-                    await Tell(connection, TimeSpan.FromSeconds(Math.Min(told.Count / LinesASecond, LongestRestSeconds)), stop);
-                    await Hear(connection, stop);
+                    await Tell(connection, TimeSpan.FromSeconds(Math.Min(told.Count / LinesASecond, LongestRestSeconds)), ct);
+                    await Hear(connection, ct);
                 },
-                stop
+                ct
             );
         }
         catch
@@ -45,7 +45,7 @@ internal sealed class ShareLinks(HouseStore house, Node node, Colleagues colleag
         }
     }
 
-    private async Task Tell(NpgsqlConnection connection, TimeSpan rest, CancellationToken stop)
+    private async Task Tell(NpgsqlConnection connection, TimeSpan rest, CancellationToken ct)
     {
         if (!begun)
         {
@@ -54,7 +54,7 @@ internal sealed class ShareLinks(HouseStore house, Node node, Colleagues colleag
                 $"UPDATE monitoring_link_part SET connections = 0, beat = {NextBeat} WHERE node = $1 AND connections > 0",
                 node.Name
             );
-            await cut.ExecuteNonQueryAsync(stop);
+            await cut.ExecuteNonQueryAsync(ct);
             begun = true;
         }
         foreach (var some in Due(rest).Chunk(AtOnce))
@@ -70,7 +70,7 @@ internal sealed class ShareLinks(HouseStore house, Node node, Colleagues colleag
                     Array.ConvertAll(some, each => JsonSerializer.Serialize(each.Memory)),
                     Array.ConvertAll(some, each => each.Connections)
                 );
-                await write.ExecuteNonQueryAsync(stop);
+                await write.ExecuteNonQueryAsync(ct);
                 foreach (var (link, _, connections) in some)
                     told[link] = (Stopwatch.GetTimestamp(), connections);
             }
@@ -95,7 +95,7 @@ internal sealed class ShareLinks(HouseStore house, Node node, Colleagues colleag
         }
     }
 
-    private async Task Hear(NpgsqlConnection connection, CancellationToken stop)
+    private async Task Hear(NpgsqlConnection connection, CancellationToken ct)
     {
         var gateways = colleagues.Gateways.Select(each => each.Name).ToHashSet(StringComparer.Ordinal);
         var moved = !gateways.SetEquals(links.Gateways);
@@ -109,8 +109,8 @@ internal sealed class ShareLinks(HouseStore house, Node node, Colleagues colleag
             beats.Keys.ToArray(),
             beats.Values.ToArray()
         );
-        await using var rows = await ask.ExecuteReaderAsync(stop);
-        while (await rows.ReadAsync(stop))
+        await using var rows = await ask.ExecuteReaderAsync(ct);
+        while (await rows.ReadAsync(ct))
         {
             var other = string.Intern(rows.GetString(0));
             links.Of(rows.GetString(1)).Learn(other, JsonSerializer.Deserialize<LinkMemory>(rows.GetString(2))!, rows.GetInt32(3));
@@ -122,13 +122,13 @@ internal sealed class ShareLinks(HouseStore house, Node node, Colleagues colleag
     }
 
     // The gateway has ended before this: what it counted last is written too.
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    public override async Task StopAsync(CancellationToken ct)
     {
-        await base.StopAsync(cancellationToken);
+        await base.StopAsync(ct);
         try
         {
             if (Wanted && ExecuteTask is { IsCompleted: true })
-                await session.Use(connection => Tell(connection, TimeSpan.Zero, cancellationToken), cancellationToken);
+                await session.Use(connection => Tell(connection, TimeSpan.Zero, ct), ct);
         }
         catch (Exception fault) when (fault.IsOfStore() || fault is OperationCanceledException)
         {

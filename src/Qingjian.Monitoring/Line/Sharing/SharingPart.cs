@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Line.Sharing;
 /// <summary>The gateways and the lanes of a cluster on the page of the system administrator.</summary>
 internal sealed class SharingPart(Node node, Colleagues colleagues) : IHealthSource
 {
-    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
+    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<HealthPart>>(node.Clustered && colleagues.HasLooked ? [Gateways(), Workers()] : []);
 
     private HealthPart Gateways()

@@ -20,7 +20,7 @@ internal abstract class ClusterLoop(bool wanted, TimeSpan every, ILogger log) : 
 
     public void Wake() => woken.Writer.TryWrite(true);
 
-    protected abstract Task Step(CancellationToken stop);
+    protected abstract Task Step(CancellationToken ct);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {

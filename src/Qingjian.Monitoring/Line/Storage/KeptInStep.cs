@@ -10,15 +10,15 @@ internal abstract class KeptInStep(string topic, Node node, NodeNews news, ILogg
     private readonly SemaphoreSlim reading = new(1);
     private readonly bool clustered = node.Clustered;
 
-    protected abstract Task Read(CancellationToken stop);
+    protected abstract Task Read(CancellationToken ct);
 
     /// <summary>Reads it now; never twice at once, or the older answer could be the last.</summary>
-    public async Task Renew(CancellationToken stop)
+    public async Task Renew(CancellationToken ct)
     {
-        await reading.WaitAsync(stop);
+        await reading.WaitAsync(ct);
         try
         {
-            await Read(stop);
+            await Read(ct);
         }
         finally
         {
@@ -27,21 +27,21 @@ internal abstract class KeptInStep(string topic, Node node, NodeNews news, ILogg
     }
 
     /// <summary>After a change was committed: it holds here at once, and in the other programs in a moment.</summary>
-    public Task Changed(CancellationToken stop)
+    public Task Changed(CancellationToken ct)
     {
         news.Tell(topic);
-        return Renew(stop);
+        return Renew(ct);
     }
 
-    protected override Task Step(CancellationToken stop) => Renew(stop);
+    protected override Task Step(CancellationToken ct) => Renew(ct);
 
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task StartAsync(CancellationToken ct)
     {
         news.On(topic, _ => Wake());
         // A program of a cluster may have waited for its name since it read this, and its gateway opens next.
         if (clustered && this is IStartsEarly)
-            await Renew(cancellationToken);
-        await base.StartAsync(cancellationToken);
+            await Renew(ct);
+        await base.StartAsync(ct);
     }
 
     public override void Dispose()

@@ -7,11 +7,11 @@ internal sealed class KeptSession(HouseStore house, string name) : IDisposable
 {
     private NpgsqlConnection? session;
 
-    public async Task Use(Func<NpgsqlConnection, Task> work, CancellationToken stop)
+    public async Task Use(Func<NpgsqlConnection, Task> work, CancellationToken ct)
     {
         try
         {
-            await work(session ??= await house.OwnSession(name, "", stop));
+            await work(session ??= await house.OwnSession(name, "", ct));
         }
         catch
         {

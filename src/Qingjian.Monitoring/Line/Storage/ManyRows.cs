@@ -12,8 +12,8 @@ internal static class ManyRows
     /// <param name="into">Table and columns.</param>
     /// <param name="rows">All of the same length, each key once.</param>
     /// <param name="onConflict">What follows <c>ON CONFLICT</c>.</param>
-    /// <param name="stop">Cancels.</param>
-    public static async Task Upsert(this DbContext db, string into, IReadOnlyList<object?[]> rows, string onConflict, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public static async Task Upsert(this DbContext db, string into, IReadOnlyList<object?[]> rows, string onConflict, CancellationToken ct)
     {
         if (rows.Count == 0)
             return;
@@ -22,7 +22,7 @@ internal static class ManyRows
         {
             var places = some.Select((_, row) => $"({string.Join(',', Enumerable.Range(row * width, width).Select(at => $"{{{at}}}"))})");
             var sql = $"INSERT INTO {into} VALUES {string.Join(',', places)} ON CONFLICT {onConflict}";
-            await db.Database.ExecuteSqlRawAsync(sql, some.SelectMany(row => row).Select(value => value!), stop);
+            await db.Database.ExecuteSqlRawAsync(sql, some.SelectMany(row => row).Select(value => value!), ct);
         }
     }
 }

@@ -63,23 +63,23 @@ internal sealed class PostgresWriter : IDisposable
 
     /// <summary>Waits until no session writes either store that does not take turns with this program.</summary>
     /// <exception cref="UnfitStoreException">One writes still.</exception>
-    public static async Task WaitForTurn(PostgresServers source, bool shared, Action<string> say, CancellationToken stop)
+    public static async Task WaitForTurn(PostgresServers source, bool shared, Action<string> say, CancellationToken ct)
     {
-        await using var connection = await source.OpenConnectionAsync(stop);
+        await using var connection = await source.OpenConnectionAsync(ct);
         long[] keys = [KeyOf(connection, Raw), KeyOf(connection, Readings)];
         if (!shared)
         {
-            await PostgresLock.WaitUntilFree(connection, keys, PostgresLock.Patience, say, stop);
+            await PostgresLock.WaitUntilFree(connection, keys, PostgresLock.Patience, say, ct);
             return;
         }
         await using var join = connection.Command("SELECT min(key) FROM unnest($1) key WHERE NOT pg_try_advisory_xact_lock_shared(key)", keys);
-        for (var waited = 0; await join.ExecuteScalarAsync(stop) is long held; waited++)
+        for (var waited = 0; await join.ExecuteScalarAsync(ct) is long held; waited++)
         {
             if (waited >= PostgresLock.Patience.TotalSeconds)
                 throw PostgresLock.Refusal(connection, held);
             if (waited == 0)
                 say($"数据库正由一个单独运行的清鉴写入。请先停止它，再按集群启动；最多等待 {PostgresLock.Patience.TotalSeconds:0} 秒。");
-            await Task.Delay(TimeSpan.FromSeconds(1), stop);
+            await Task.Delay(TimeSpan.FromSeconds(1), ct);
         }
     }
 

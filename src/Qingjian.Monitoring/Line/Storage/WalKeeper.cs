@@ -15,7 +15,7 @@ internal sealed class WalKeeper : IDisposable
     private readonly SqliteFile own;
     private readonly Thread thread;
     private readonly ManualResetEventSlim wanted = new();
-    private readonly CancellationTokenSource stop = new();
+    private readonly CancellationTokenSource cancellation = new();
     private long written;
     private long next = BytesBeforeCheckpoint;
     private int state; // 0 idle, 1 bulk under way, 2 rest is the writer's
@@ -48,12 +48,12 @@ internal sealed class WalKeeper : IDisposable
 
     private void Work()
     {
-        while (!stop.IsCancellationRequested)
+        while (!cancellation.IsCancellationRequested)
         {
             var left = 0;
             try
             {
-                wanted.Wait(stop.Token);
+                wanted.Wait(cancellation.Token);
                 wanted.Reset();
                 var (inLog, moved) = own.CheckpointPassive();
                 left = inLog - moved;
@@ -74,7 +74,7 @@ internal sealed class WalKeeper : IDisposable
     /// <summary>Empties the log: what stayed in it would lie there, and be read through, as long as anybody has the file open.</summary>
     public void Dispose()
     {
-        stop.Cancel();
+        cancellation.Cancel();
         thread.Join();
         try
         {
@@ -85,6 +85,6 @@ internal sealed class WalKeeper : IDisposable
         }
         own.Dispose();
         wanted.Dispose();
-        stop.Dispose();
+        cancellation.Dispose();
     }
 }

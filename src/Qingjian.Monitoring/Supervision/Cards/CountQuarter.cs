@@ -16,11 +16,11 @@ internal sealed class CountQuarter(MonitoringDb db, ISources sources, Rulebook b
     /// <param name="first">First day of the quarter, Beijing.</param>
     /// <param name="last">Last day looked at.</param>
     /// <param name="rule">Says which pollutants are main ones.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<IReadOnlyList<Unit>> Of(DateOnly first, DateOnly last, CardRule rule, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<IReadOnlyList<Unit>> Of(DateOnly first, DateOnly last, CardRule rule, CancellationToken ct)
     {
-        var outlets = (await sources.MonitoredOutlets(stop)).ToDictionary(outlet => outlet.Id);
-        var rows = await new JudgedRows(db).Read(LimitPeriod.Day, null, Slot(first), Slot(last), stop);
+        var outlets = (await sources.MonitoredOutlets(ct)).ToDictionary(outlet => outlet.Id);
+        var rows = await new JudgedRows(db).Read(LimitPeriod.Day, null, Slot(first), Slot(last), ct);
         var days = new Dictionary<string, List<CardDay>>(StringComparer.Ordinal);
         foreach (var row in rows.Values)
         {
@@ -44,8 +44,8 @@ internal sealed class CountQuarter(MonitoringDb db, ISources sources, Rulebook b
             );
         }
         // A unit that sends nothing any more is looked at too: it may have been ordered to correct.
-        var keyUnits = await sources.KeyUnits(stop);
-        var enterprises = await sources.Enterprises([.. outlets.Values.Select(outlet => outlet.EnterpriseId).Distinct()], stop);
+        var keyUnits = await sources.KeyUnits(ct);
+        var enterprises = await sources.Enterprises([.. outlets.Values.Select(outlet => outlet.EnterpriseId).Distinct()], ct);
         return
         [
             .. enterprises

@@ -82,23 +82,23 @@ internal static class ListCards
         cards.MapGet("/{id}", Read).Requires(Duty.ReadVerdicts).WithSummary("黄红牌详情");
     }
 
-    private static async Task<Ok<List<CardRun>>> Runs(MonitoringDb db, CancellationToken stop)
+    private static async Task<Ok<List<CardRun>>> Runs(MonitoringDb db, CancellationToken ct)
     {
         var division = db.Caller.Division;
         return TypedResults.Ok(
-            await db.Set<CardRun>().AsNoTracking().Where(run => run.Division == division).OrderByDescending(run => run.RanAt).Take(12).ToListAsync(stop)
+            await db.Set<CardRun>().AsNoTracking().Where(run => run.Division == division).OrderByDescending(run => run.RanAt).Take(12).ToListAsync(ct)
         );
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, Desk<Card> desk, CancellationToken stop)
+    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, Desk<Card> desk, CancellationToken ct)
     {
-        if (await Rows(db).FirstOrDefaultAsync(c => c.Id == id, stop) is not { } card)
+        if (await Rows(db).FirstOrDefaultAsync(c => c.Id == id, ct) is not { } card)
             return Problems.NotFound();
-        var control = await db.Set<ControlOrder>().AsNoTracking().FirstOrDefaultAsync(order => order.CardId == id, stop);
+        var control = await db.Set<ControlOrder>().AsNoTracking().FirstOrDefaultAsync(order => order.CardId == id, ct);
         var restriction = control is null
             ? null
             : new Restriction(control.Id, control.Number, ControlWords.Measure(control.Measure, control.LimitShare), control.ToAt, control.LiftedAt);
-        var steps = await db.Steps.AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).ToListAsync(stop);
+        var steps = await db.Steps.AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).ToListAsync(ct);
         return TypedResults.Ok(
             new File(
                 View(card),
@@ -114,7 +114,7 @@ internal static class ListCards
                         step.Reason
                     )),
                 ],
-                await desk.Next(card, stop)
+                await desk.Next(card, ct)
             )
         );
     }

@@ -26,7 +26,7 @@ internal static class RunQuarter
         AmountRows amounts,
         Desk<Card> desk,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.Quarter is < 1 or > 4 || request.Year is < 2015 or > 2100)
@@ -40,7 +40,7 @@ internal static class RunQuarter
             return Refusal
                 .Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。本地有这项制度的，请到“系统管理 › 法规和规则 › 本地规则”导入。")
                 .ToProblem();
-        var earlier = await db.Set<Card>().Where(card => card.Year == request.Year && card.Quarter == request.Quarter).ToListAsync(stop);
+        var earlier = await db.Set<Card>().Where(card => card.Year == request.Year && card.Quarter == request.Quarter).ToListAsync(ct);
         if (earlier.Any(card => card.State is CardState.Approved or CardState.Published or CardState.Released))
             return Refusal
                 .Of("quarter-decided", $"{request.Year}年第{request.Quarter}季度已有审定或公布的名单，不能再测算。")
@@ -51,11 +51,11 @@ internal static class RunQuarter
             await db.Set<Card>()
                 .AsNoTracking()
                 .Where(card => card.Year == year && card.Quarter == quarter && (card.State == CardState.Published || card.State == CardState.Released))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToDictionary(card => card.EnterpriseId!);
-        var units = await count.Of(first, end < today ? end : today, rule, stop);
+        var units = await count.Of(first, end < today ? end : today, rule, ct);
         var main = rule.AirFactors.Concat(rule.WaterFactors).ToHashSet();
-        var emitted = (await amounts.Of(RateLevel.Enterprise, request.Year, null, db.Caller.Division, stop, until: end))
+        var emitted = (await amounts.Of(RateLevel.Enterprise, request.Year, null, db.Caller.Division, ct, until: end))
             .Where(row => row.PermitTonnes is not null && main.Contains(row.Factor))
             .ToLookup(row => row.EnterpriseId!, row => new YearAmount(row.FactorName, row.Total / 1000m, row.PermitTonnes!.Value));
         var january = new DateOnly(request.Year, 1, 1);
@@ -63,7 +63,7 @@ internal static class RunQuarter
             .DayTransmissions.Where(row => row.Excused > 0 && row.SupersededAt == null && row.Day >= january && row.Day <= end)
             .Select(row => row.EnterpriseId)
             .Distinct()
-            .ToHashSetAsync(stop);
+            .ToHashSetAsync(ct);
         var run = NewId.Make();
         var found = units
             .Select(unit =>
@@ -136,7 +136,7 @@ internal static class RunQuarter
                     }),
                 }
             ),
-            stop
+            ct
         );
         live.Raise("cards");
         live.Raise("inbox");

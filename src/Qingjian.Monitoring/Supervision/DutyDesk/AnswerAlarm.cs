@@ -76,39 +76,39 @@ internal static class AnswerAlarm
         Request request,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Alarms.FirstOrDefaultAsync(a => a.Id == id, stop) is not { } alarm)
+        if (await db.Alarms.FirstOrDefaultAsync(a => a.Id == id, ct) is not { } alarm)
             return Problems.NotFound();
-        if (await Answer(alarm, request.Note, db, stop) is { } why)
+        if (await Answer(alarm, request.Note, db, ct) is { } why)
             return why.ToProblem();
         live.Raise("duty");
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<Ok<Outcomes>, ProblemHttpResult>> Several(Together request, MonitoringDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<Ok<Outcomes>, ProblemHttpResult>> Several(Together request, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
         if (request.Ids.Count is 0 or > MostTogether)
             return Refusal.OfField("alarms-chosen", "ids", $"请选择要处置的警情，一次最多{MostTogether}条。").ToProblem();
         if (IsWritten(request.Note) is { } missing)
             return missing.ToProblem();
         var refused = new List<string>();
-        var alarms = await db.Alarms.Where(a => request.Ids.Contains(a.Id)).OrderBy(a => a.Position).ToListAsync(stop);
+        var alarms = await db.Alarms.Where(a => request.Ids.Contains(a.Id)).OrderBy(a => a.Position).ToListAsync(ct);
         foreach (var alarm in alarms)
-            refused.AddRange(await Answer(alarm, request.Note, db, stop) is { } why ? [why.Message] : []);
+            refused.AddRange(await Answer(alarm, request.Note, db, ct) is { } why ? [why.Message] : []);
         live.Raise("duty");
         return TypedResults.Ok(new Outcomes(alarms.Count - refused.Count, [.. refused.Distinct()]));
     }
 
-    private static async Task<Refusal?> Answer(DutyAlarm alarm, string note, MonitoringDb db, CancellationToken stop)
+    private static async Task<Refusal?> Answer(DutyAlarm alarm, string note, MonitoringDb db, CancellationToken ct)
     {
         var (now, me) = (db.Now, db.Caller.PersonId);
-        var on = await db.Shifts.AsNoTracking().Where(s => s.FromAt <= now && s.ToAt > now).ToListAsync(stop);
+        var on = await db.Shifts.AsNoTracking().Where(s => s.FromAt <= now && s.ToAt > now).ToListAsync(ct);
         if ((Decide(alarm, on, me) ?? IsWritten(note)) is { } why)
             return why;
         (alarm.AcknowledgedAt, alarm.AcknowledgedById, alarm.AcknowledgedBy, alarm.Note) = (now, me, db.Caller.Name, note.Trim());
-        await db.Commit(new Act("duty.acknowledge", "duty-alarm", alarm.Id, $"处置警情：{alarm.EnterpriseName} {alarm.Title}") { Reason = alarm.Note }, stop);
+        await db.Commit(new Act("duty.acknowledge", "duty-alarm", alarm.Id, $"处置警情：{alarm.EnterpriseName} {alarm.Title}") { Reason = alarm.Note }, ct);
         return null;
     }
 

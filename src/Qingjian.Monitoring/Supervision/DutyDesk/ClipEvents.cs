@@ -18,16 +18,16 @@ internal sealed class ClipEvents(MonitoringDb db, IClips clips, IStations statio
     // A logger's mark grows while the logger reports the state. Its middle and end are known once it has not grown for so long.
     private static readonly TimeSpan Settled = TimeSpan.FromHours(3);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        var outlets = (await clips.Outlets(stop)).ToDictionary(outlet => outlet.Id);
+        var outlets = (await clips.Outlets(ct)).ToDictionary(outlet => outlet.Id);
         if (outlets.Count == 0)
             return;
-        await Exceedances(outlets, stop);
-        await Marks(outlets, stop);
+        await Exceedances(outlets, ct);
+        await Marks(outlets, ct);
     }
 
-    private async Task Exceedances(Dictionary<string, RecordedOutlet> outlets, CancellationToken stop)
+    private async Task Exceedances(Dictionary<string, RecordedOutlet> outlets, CancellationToken ct)
     {
         var (ids, first) = (outlets.Keys.ToList(), outlets.Values.Min(outlet => outlet.Since).AddDays(-1));
         var verdicts = await db
@@ -42,7 +42,7 @@ internal sealed class ClipEvents(MonitoringDb db, IClips clips, IStations statio
                 v.StartAt,
                 v.Multiple,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var verdict in verdicts.OrderByDescending(v => v.Multiple).DistinctBy(v => (v.OutletId, v.Period, v.StartAt)))
         {
             var (outlet, daily, clock) = (outlets[verdict.OutletId], verdict.Period == LimitPeriod.Day, BeijingTime.ClockOf(verdict.StartAt));
@@ -55,7 +55,7 @@ internal sealed class ClipEvents(MonitoringDb db, IClips clips, IStations statio
                 : verdict.Factor == Acidity ? "取数值偏离最大的时刻"
                 : "取数值最高的时刻";
             var reason = $"{clock:M月d日}{(daily ? "" : $"{clock.Hour}时")}{verdict.FactorName}初判超标，{why}";
-            await clips.Want(outlet.Id, ClipCause.Exceedance, key, worst ?? verdict.StartAt + (end - verdict.StartAt) / 2, reason, stop);
+            await clips.Want(outlet.Id, ClipCause.Exceedance, key, worst ?? verdict.StartAt + (end - verdict.StartAt) / 2, reason, ct);
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed class ClipEvents(MonitoringDb db, IClips clips, IStations statio
             ).FirstOrDefault();
     }
 
-    private async Task Marks(Dictionary<string, RecordedOutlet> outlets, CancellationToken stop)
+    private async Task Marks(Dictionary<string, RecordedOutlet> outlets, CancellationToken ct)
     {
         var (ids, first, now) = (outlets.Keys.ToList(), outlets.Values.Min(outlet => outlet.Since), db.Now);
         var marks = await db
@@ -92,7 +92,7 @@ internal sealed class ClipEvents(MonitoringDb db, IClips clips, IStations statio
                 m.EndedAt,
                 m.MadeBy,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var mark in marks)
         foreach (var (at, word) in new[] { (mark.FromAt, "开始"), (mark.FromAt + (mark.ToAt - mark.FromAt) / 2, "中间"), (mark.ToAt, "结束") })
         {
@@ -100,7 +100,7 @@ internal sealed class ClipEvents(MonitoringDb db, IClips clips, IStations statio
                 continue;
             var (outlet, key) = (outlets[mark.OutletId], $"mark {mark.OutletId} {at.ToUnixTimeSeconds()}");
             if (at >= outlet.Since && at <= (mark.EndedAt ?? now) && !outlet.EventKeys.Contains(key))
-                await clips.Want(outlet.Id, ClipCause.Mark, key, at, $"企业标记“{mark.Name}”的{word}时刻", stop);
+                await clips.Want(outlet.Id, ClipCause.Mark, key, at, $"企业标记“{mark.Name}”的{word}时刻", ct);
         }
     }
 }

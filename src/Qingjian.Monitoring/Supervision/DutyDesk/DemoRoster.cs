@@ -7,15 +7,15 @@ internal sealed class DemoRoster(MonitoringDb db, IOfficers officers)
 {
     private static readonly PlanShifts.ShiftPattern[] Turns = [new("白班", new(8, 0), 12), new("夜班", new(20, 0), 12)];
 
-    public async Task Run(string division, CancellationToken stop)
+    public async Task Run(string division, CancellationToken ct)
     {
-        if (await db.Shifts.AnyAsync(stop) || await officers.OrganisationFor(division, OrganisationKind.Bureau, stop) is not { } bureau)
+        if (await db.Shifts.AnyAsync(ct) || await officers.OrganisationFor(division, OrganisationKind.Bureau, ct) is not { } bureau)
             return;
-        var people = (await officers.Qualified(division, db.Now, stop)).Select(officer => new OnDuty(officer.PersonId, officer.Name)).Take(6).ToList();
+        var people = (await officers.Qualified(division, db.Now, ct)).Select(officer => new OnDuty(officer.PersonId, officer.Name)).Take(6).ToList();
         var today = db.Today;
         if (!PlanShifts.Of(today.AddDays(-7), today.AddDays(30), Turns, people, people.Count >= 4 ? 2 : 1).Try(out var planned, out _))
             return;
         db.Shifts.AddRange(planned.Select(shift => RosterActs.Shift(bureau, shift, db.Caller.Name, db.Now)));
-        await db.Commit(new Act("duty.roster", "organisation", bureau.Id, $"{bureau.ShortName}演示排班{planned.Count}班"), stop);
+        await db.Commit(new Act("duty.roster", "organisation", bureau.Id, $"{bureau.ShortName}演示排班{planned.Count}班"), ct);
     }
 }

@@ -6,13 +6,13 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 [StoredName("Qingjian.Monitoring.DutyDesk.EndAlarms", Title = "随督办单结束警情")]
 internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHear<OrderDecided>
 {
-    public async Task Hear(OrderDecided fact, CancellationToken stop)
+    public async Task Hear(OrderDecided fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         var open = await db
             .Alarms.Where(a => a.OutletId == fact.OutletId && a.AcknowledgedAt == null && a.AwaitedOrders != null)
             .OrderBy(a => a.Position)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var key = DutyAlarm.OrderKey(fact.Trigger, fact.Factor, fact.Day);
         var acts = new List<Act>();
         foreach (var alarm in open)
@@ -28,7 +28,7 @@ internal sealed class EndAlarms(MonitoringDb db, LiveSignals live) : IHear<Order
         }
         if (acts.Count == 0)
             return;
-        await db.CommitAll([.. acts], stop);
+        await db.CommitAll([.. acts], ct);
         live.Raise("duty");
     }
 }

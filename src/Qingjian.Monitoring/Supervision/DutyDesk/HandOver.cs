@@ -63,12 +63,12 @@ internal static class HandOver
         Give request,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Shifts.AsNoTracking().FirstOrDefaultAsync(s => s.Id == request.ShiftId, stop) is not { } shift)
+        if (await db.Shifts.AsNoTracking().FirstOrDefaultAsync(s => s.Id == request.ShiftId, ct) is not { } shift)
             return Problems.NotFound();
-        if (MayGive(shift, db.Caller.PersonId, db.Now, await db.Handovers.AnyAsync(h => h.ShiftId == shift.Id, stop)) is { } why)
+        if (MayGive(shift, db.Caller.PersonId, db.Now, await db.Handovers.AnyAsync(h => h.ShiftId == shift.Id, ct)) is { } why)
             return why.ToProblem();
         if (request.Note.Trim().Length is 0 or > 4000)
             return Refusal.OfField("note-missing", "note", "请写明本班情况，不超过4000字；没有特别情况也请写“无异常”。").ToProblem();
@@ -83,10 +83,10 @@ internal static class HandOver
             FromAt = shift.FromAt,
             ToAt = shift.ToAt,
             Note = request.Note.Trim(),
-            OpenItems = await Open(db, shift, stop),
+            OpenItems = await Open(db, shift, ct),
             Handled = await db.Alarms.CountAsync(
                 a => a.Division.StartsWith(shift.Area) && a.AcknowledgedAt >= shift.FromAt && a.AcknowledgedAt <= db.Now,
-                stop
+                ct
             ),
             GivenById = db.Caller.PersonId,
             GivenBy = db.Caller.Name,
@@ -111,7 +111,7 @@ internal static class HandOver
                     handover.OpenItems,
                 }
             ),
-            stop
+            ct
         );
         live.Raise("duty");
         return TypedResults.Ok(new RosterActs.Changed(handover.Id, handover.Version));
@@ -122,16 +122,16 @@ internal static class HandOver
         Take request,
         MonitoringDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Handovers.FirstOrDefaultAsync(h => h.Id == id, stop) is not { } handover)
+        if (await db.Handovers.FirstOrDefaultAsync(h => h.Id == id, ct) is not { } handover)
             return Problems.NotFound();
         var next = await db
             .Shifts.AsNoTracking()
             .Where(s => s.OrganisationId == handover.OrganisationId && s.FromAt >= handover.ToAt)
             .OrderBy(s => s.FromAt)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         if (MayTake(handover, next, db.Caller.PersonId) is { } why)
             return why.ToProblem();
         db.Entry(handover).Property(h => h.Version).OriginalValue = request.Version;
@@ -152,7 +152,7 @@ internal static class HandOver
                     handover.TakenNote,
                 }
             ),
-            stop
+            ct
         );
         live.Raise("duty");
         return TypedResults.Ok(new RosterActs.Changed(id, handover.Version));
@@ -185,7 +185,7 @@ internal static class HandOver
             );
     }
 
-    private static async Task<List<OpenItem>> Open(MonitoringDb db, DutyShift shift, CancellationToken stop)
+    private static async Task<List<OpenItem>> Open(MonitoringDb db, DutyShift shift, CancellationToken ct)
     {
         var now = db.Now;
         var alarms = await db
@@ -193,13 +193,13 @@ internal static class HandOver
             .Where(a => a.Division.StartsWith(shift.Area) && a.AcknowledgedAt == null)
             .OrderBy(a => a.Position)
             .Take(200)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var orders = await db
             .Orders.AsNoTracking()
             .Where(o => o.Division.StartsWith(shift.Area) && OrderLife.Waiting.Contains(o.State) && o.DueAt < now)
             .OrderBy(o => o.DueAt)
             .Take(200)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. alarms.Select(a => new OpenItem("警情", $"{a.EnterpriseName} {a.Title}", a.Path)),

@@ -59,7 +59,7 @@ internal static class ListShifts
 
     private static Tabbed<DutyShift> WithTabs(MonitoringDb db, ListQuery query) => new(Rows(db, query), Tabs(db.Now));
 
-    private static async Task<Ok<Now>> OnNow(MonitoringDb db, CancellationToken stop)
+    private static async Task<Ok<Now>> OnNow(MonitoringDb db, CancellationToken ct)
     {
         var (now, me) = (db.Now, db.Caller.PersonId);
         var near = await db
@@ -67,11 +67,11 @@ internal static class ListShifts
             .Where(s => s.ToAt > now.AddHours(-2) && s.FromAt < now.AddHours(24))
             .OrderBy(s => s.Area)
             .ThenBy(s => s.FromAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var on = near.FindAll(s => s.FromAt <= now && s.ToAt > now);
         var next = on.Select(s => near.Find(other => other.OrganisationId == s.OrganisationId && other.FromAt >= s.ToAt)).OfType<DutyShift>();
         var mine = on.Find(s => s.Has(me));
-        if (near.Find(s => s.Has(me) && s.ToAt <= now) is { } ended && !await db.Handovers.AnyAsync(h => h.ShiftId == ended.Id, stop))
+        if (near.Find(s => s.Has(me) && s.ToAt <= now) is { } ended && !await db.Handovers.AnyAsync(h => h.ShiftId == ended.Id, ct))
             mine = ended;
         var takes = near.Where(s => s.Has(me)).Select(s => s.OrganisationId).ToList();
         var waiting = (
@@ -79,7 +79,7 @@ internal static class ListShifts
                 .Handovers.AsNoTracking()
                 .Where(h => h.TakenAt == null && takes.Contains(h.OrganisationId) && h.GivenById != me)
                 .OrderBy(h => h.GivenAt)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).FirstOrDefault();
         return TypedResults.Ok(
             new Now(
@@ -87,7 +87,7 @@ internal static class ListShifts
                 [.. next.Select(s => Show(s, now, me))],
                 mine is null ? null : Show(mine, now, me),
                 waiting is null ? null : HandOver.Show(waiting),
-                await db.Alarms.CountAsync(a => a.AcknowledgedAt == null, stop)
+                await db.Alarms.CountAsync(a => a.AcknowledgedAt == null, ct)
             )
         );
     }

@@ -8,10 +8,10 @@ internal sealed class OpenAlarms(MonitoringDb db) : IOpenAlarms
     /// <summary>What is older waits on the desk's own board.</summary>
     public static readonly TimeSpan Within = TimeSpan.FromHours(24);
 
-    public async Task<IReadOnlyList<OpenAlarm>> Lately(CancellationToken stop)
+    public async Task<IReadOnlyList<OpenAlarm>> Lately(CancellationToken ct)
     {
         var since = db.Now - Within;
-        var open = await db.Alarms.AsNoTracking().Where(a => a.AcknowledgedAt == null && a.At >= since).ToListAsync(stop);
+        var open = await db.Alarms.AsNoTracking().Where(a => a.AcknowledgedAt == null && a.At >= since).ToListAsync(ct);
         return open.ConvertAll(a => new OpenAlarm(
             a.Division,
             a.EnterpriseId,

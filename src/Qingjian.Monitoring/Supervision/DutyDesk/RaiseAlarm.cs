@@ -32,7 +32,7 @@ internal sealed class RaiseAlarm(
         public bool JudgedAgain { get; init; }
     }
 
-    public Task Hear(VerdictReached fact, CancellationToken stop)
+    public Task Hear(VerdictReached fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         var end = fact.Period == "day" ? fact.Start.AddDays(1) : fact.Start.AddHours(1);
@@ -47,11 +47,11 @@ internal sealed class RaiseAlarm(
             $"/verdicts/{fact.VerdictId}",
             fact.Start,
             end,
-            stop
+            ct
         );
     }
 
-    public Task Hear(LinkSilent fact, CancellationToken stop)
+    public Task Hear(LinkSilent fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         return Raise(
@@ -65,11 +65,11 @@ internal sealed class RaiseAlarm(
             $"/links/{fact.MonitorId}",
             fact.Since,
             db.Now,
-            stop
+            ct
         );
     }
 
-    public Task Hear(SupervisionEvent fact, CancellationToken stop)
+    public Task Hear(SupervisionEvent fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         return Raise(
@@ -83,18 +83,18 @@ internal sealed class RaiseAlarm(
             $"/outlets/{fact.OutletId}/verdicts",
             fact.From,
             fact.To,
-            stop
+            ct
         );
     }
 
-    public async Task Hear(OrderUnanswered fact, CancellationToken stop)
+    public async Task Hear(OrderUnanswered fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         var cause = new Cause(fact.OrderId, "督办逐级升级后仍未反馈", null, fact.OutletId, "red", fact.Summary, $"/orders/{fact.OrderId}");
-        await Add("unanswered", [cause with { Order = fact.OrderId }], stop);
+        await Add("unanswered", [cause with { Order = fact.OrderId }], ct);
     }
 
-    public Task Hear(IReadOnlyList<AlarmConditionRaised> facts, CancellationToken stop) =>
+    public Task Hear(IReadOnlyList<AlarmConditionRaised> facts, CancellationToken ct) =>
         Add(
             "condition",
             [
@@ -108,7 +108,7 @@ internal sealed class RaiseAlarm(
                     $"/alarm-conditions/{fact.ConditionId}"
                 )),
             ],
-            stop
+            ct
         );
 
     private async Task Raise(
@@ -122,7 +122,7 @@ internal sealed class RaiseAlarm(
         string path,
         DateTimeOffset since,
         DateTimeOffset until,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (book.SupervisionOn(db.Today)?.Answer(trigger) is not var (known, orderClass) || db.Now - until > options.Value.OrderWithin)
@@ -133,16 +133,16 @@ internal sealed class RaiseAlarm(
             kind == "verdict"
             && await db
                 .Verdicts.Where(v => v.OutletId == outlet && v.Factor == factor.Code && v.StartAt == since && v.SupersededBy == source)
-                .AnyAsync(v => v.Outcome == VerdictOutcome.Exceeded || v.Outcome == VerdictOutcome.Warning, stop);
+                .AnyAsync(v => v.Outcome == VerdictOutcome.Exceeded || v.Outcome == VerdictOutcome.Warning, ct);
         var cause = new Cause(source, title, factor.Code.Length > 0 ? factor.Code : null, outlet, colour, sentence, path);
-        await Add(kind, [cause with { Order = order, JudgedAgain = again }], stop);
+        await Add(kind, [cause with { Order = order, JudgedAgain = again }], ct);
     }
 
-    private async Task Add(string kind, List<Cause> causes, CancellationToken stop)
+    private async Task Add(string kind, List<Cause> causes, CancellationToken ct)
     {
         var (ids, outletIds) = (causes.ConvertAll(cause => cause.SourceId), causes.Select(cause => cause.OutletId).Distinct().ToList());
-        var known = await db.Alarms.Where(a => a.Kind == kind && ids.Contains(a.SourceId)).Select(a => a.SourceId).ToHashSetAsync(stop);
-        var outlets = await sources.Outlets(outletIds, stop);
+        var known = await db.Alarms.Where(a => a.Kind == kind && ids.Contains(a.SourceId)).Select(a => a.SourceId).ToHashSetAsync(ct);
+        var outlets = await sources.Outlets(outletIds, ct);
         causes.RemoveAll(cause => !known.Add(cause.SourceId) || !outlets.ContainsKey(cause.OutletId));
         if (causes.Count == 0)
             return;
@@ -150,23 +150,23 @@ internal sealed class RaiseAlarm(
         var open = await db
             .Alarms.Where(a => outletIds.Contains(a.OutletId) && a.AcknowledgedAt == null && a.At >= today)
             .OrderBy(a => a.Position)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var before = open.Count;
-        await using (var transaction = await db.Database.BeginTransactionAsync(stop))
+        await using (var transaction = await db.Database.BeginTransactionAsync(ct))
         {
             // The first cause of every outlet, then the second: each audit record digests the alarm as its own cause left it.
             foreach (var round in causes.GroupBy(cause => cause.OutletId).SelectMany(own => own.Index()).GroupBy(each => each.Index, each => each.Item))
-                await db.CommitAll([.. round.Select(cause => Put(kind, cause, outlets[cause.OutletId], open))], stop);
-            await transaction.CommitAsync(stop);
+                await db.CommitAll([.. round.Select(cause => Put(kind, cause, outlets[cause.OutletId], open))], ct);
+            await transaction.CommitAsync(ct);
         }
         live.Raise("duty");
         foreach (var alarm in open.Skip(before))
             try
             {
-                await cameras.Want(alarm.Id, alarm.OutletId, stop);
+                await cameras.Want(alarm.Id, alarm.OutletId, ct);
             }
             // The receipts are stored, so the later alarms would get no second chance.
-            catch (Exception fault) when (!stop.IsCancellationRequested)
+            catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 log.LogError(fault, "No pictures could be ordered for alarm {Alarm}.", alarm.Id);
             }
@@ -221,7 +221,7 @@ internal sealed class RaiseAlarm(
 [Job("无人处置的警情外发")]
 internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> options) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var before = db.Now.AddMinutes(-options.Value.UnattendedMinutes);
         foreach (
@@ -229,7 +229,7 @@ internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> opti
                 .Alarms.Where(a => a.AcknowledgedAt == null && a.ToldAt == null && a.At < before)
                 .OrderBy(a => a.Position)
                 .Take(100)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
         {
             alarm.ToldAt = db.Now;
@@ -240,7 +240,7 @@ internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> opti
                     alarm.Id,
                     $"警情{options.Value.UnattendedMinutes}分钟无人处置：{alarm.EnterpriseName} {alarm.Title}"
                 ).Tell(new OutsideNotice("duty.unattended", alarm.Colour, $"警情{alarm.Position}", alarm.Division, alarm.EnterpriseId, ["county", "city"])),
-                stop
+                ct
             );
         }
     }

@@ -45,15 +45,15 @@ internal static class RosterActs
         MonitoringDb db,
         IOfficers officers,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await officers.Organisation(request.OrganisationId, stop) is not { } organisation)
+        if (await officers.Organisation(request.OrganisationId, ct) is not { } organisation)
             return Refusal.OfField("organisation-unknown", "organisationId", "请选择值班单位。").ToProblem();
         var area = DivisionScope.Prefix(organisation.Division);
         if (!area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("organisation-outside", "organisationId", "只能为本岗位管辖范围内的单位排班。").ToProblem();
-        if (!(await People(request.PersonIds, request.To, officers, stop)).Try(out var people, out var why))
+        if (!(await People(request.PersonIds, request.To, officers, ct)).Try(out var people, out var why))
             return why.ToProblem();
         var turns = new List<PlanShifts.ShiftPattern>();
         foreach (var turn in request.Turns)
@@ -70,7 +70,7 @@ internal static class RosterActs
             await db
                 .Shifts.Where(s => s.OrganisationId == organisation.Id && s.FromAt < last && s.ToAt > first)
                 .OrderBy(s => s.FromAt)
-                .FirstOrDefaultAsync(stop) is
+                .FirstOrDefaultAsync(ct) is
             { } there
         )
             return Refusal
@@ -88,7 +88,7 @@ internal static class RosterActs
                 organisation.Id,
                 $"{organisation.ShortName}排班：{request.From:yyyy-MM-dd}至{request.To:yyyy-MM-dd}共{planned.Count}班"
             ),
-            stop
+            ct
         );
         live.Raise("duty");
         return TypedResults.Ok(new Made(planned.Count));
@@ -117,10 +117,10 @@ internal static class RosterActs
         MonitoringDb db,
         IOfficers officers,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Shifts.FirstOrDefaultAsync(s => s.Id == id, stop) is not { } shift)
+        if (await db.Shifts.FirstOrDefaultAsync(s => s.Id == id, ct) is not { } shift)
             return Problems.NotFound();
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明换班的原因。").ToProblem();
@@ -128,7 +128,7 @@ internal static class RosterActs
             return Refusal.Of("shift-over", "这个班次已经结束，不能再改。").ToProblem();
         if (request.PersonIds.Count == 0)
             return Refusal.OfField("roster-people", "personIds", "班次至少要有一人。").ToProblem();
-        if (!(await People(request.PersonIds, BeijingTime.DayOf(shift.FromAt), officers, stop)).Try(out var people, out var why))
+        if (!(await People(request.PersonIds, BeijingTime.DayOf(shift.FromAt), officers, ct)).Try(out var people, out var why))
             return why.ToProblem();
         db.Entry(shift).Property(s => s.Version).OriginalValue = request.Version;
         var before = string.Join("、", shift.People.Select(each => each.Name));
@@ -143,18 +143,18 @@ internal static class RosterActs
             {
                 Reason = request.Reason.Trim(),
             },
-            stop
+            ct
         );
         live.Raise("duty");
         return TypedResults.Ok(new Changed(id, shift.Version));
     }
 
-    private static async Task<Outcome<IReadOnlyList<OnDuty>>> People(IReadOnlyList<string> ids, DateOnly last, IOfficers officers, CancellationToken stop)
+    private static async Task<Outcome<IReadOnlyList<OnDuty>>> People(IReadOnlyList<string> ids, DateOnly last, IOfficers officers, CancellationToken ct)
     {
         var people = new List<OnDuty>();
         foreach (var id in ids)
         {
-            if (await officers.Person(id, stop) is not { } person)
+            if (await officers.Person(id, ct) is not { } person)
                 return Refusal.OfField("person-unknown", "personIds", "值班人员里有不在册的人，请重新选择。");
             if (person.LeftOn is { } left && left < last)
                 return Refusal.OfField("person-left", "personIds", $"{person.Name}的离岗日期是{BeijingTime.InChinese(left)}，此后不能排班，请另选人员。");

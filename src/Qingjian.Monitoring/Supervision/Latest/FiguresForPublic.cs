@@ -29,10 +29,10 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         string? Unit
     );
 
-    public async Task<IReadOnlyDictionary<string, string>> Standing(CancellationToken stop)
+    public async Task<IReadOnlyDictionary<string, string>> Standing(CancellationToken ct)
     {
-        var worst = (await latest.Of(PeriodKind.Hour, null, stop)).DistinctBy(row => row.EnterpriseId).ToList();
-        var idle = await sources.Enterprises([.. worst.Where(row => row.State == LatestState.Stopped).Select(row => row.EnterpriseId)], stop);
+        var worst = (await latest.Of(PeriodKind.Hour, null, ct)).DistinctBy(row => row.EnterpriseId).ToList();
+        var idle = await sources.Enterprises([.. worst.Where(row => row.State == LatestState.Stopped).Select(row => row.EnterpriseId)], ct);
         return worst.ToDictionary(
             row => row.EnterpriseId,
             row =>
@@ -42,13 +42,13 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         );
     }
 
-    public async Task<PublicFigures> Of(string enterpriseId, CancellationToken stop)
+    public async Task<PublicFigures> Of(string enterpriseId, CancellationToken ct)
     {
-        var rows = await latest.Of(PeriodKind.Hour, null, stop, enterpriseId);
-        var duties = await sources.DutiesOf(rows.ConvertAll(row => row.Id), db.Today, stop);
-        var closed = await sources.Enterprise(enterpriseId, stop) is { State: EnterpriseState.Closed };
+        var rows = await latest.Of(PeriodKind.Hour, null, ct, enterpriseId);
+        var duties = await sources.DutiesOf(rows.ConvertAll(row => row.Id), db.Today, ct);
+        var closed = await sources.Enterprise(enterpriseId, ct) is { State: EnterpriseState.Closed };
         var year = db.Today.Year;
-        var sums = await amounts.Of(RateLevel.Enterprise, year, null, null, stop, enterpriseId: enterpriseId);
+        var sums = await amounts.Of(RateLevel.Enterprise, year, null, null, ct, enterpriseId: enterpriseId);
         sums.RemoveAll(row => row.PermitTonnes is not > 0);
         return new(
             [
@@ -79,21 +79,21 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                         ]
                     )),
             ],
-            await Days(enterpriseId, rows, stop),
+            await Days(enterpriseId, rows, ct),
             [
                 .. sums.Select(row => new PublicAmount(row.FactorName, decimal.Round(row.Total / 1000m, 3), row.PermitTonnes!.Value)
                 {
                     Incomplete = row.Unreplaced > 0,
                 }),
             ],
-            sums.Count == 0 ? null : await amounts.LastDay(year, stop)
+            sums.Count == 0 ? null : await amounts.LastDay(year, ct)
         );
     }
 
-    public async Task<IReadOnlyList<PublicExceedance>> Exceeding(DateOnly from, DateOnly until, CancellationToken stop)
+    public async Task<IReadOnlyList<PublicExceedance>> Exceeding(DateOnly from, DateOnly until, CancellationToken ct)
     {
         var (since, end) = (BeijingTime.StartOf(from), BeijingTime.StartOf(until.AddDays(1)));
-        var over = await Over(db.Verdicts.Where(v => v.StartAt >= since && v.StartAt < end && !v.AwaitsReview), stop);
+        var over = await Over(db.Verdicts.Where(v => v.StartAt >= since && v.StartAt < end && !v.AwaitsReview), ct);
         var orders = (
             await db
                 .Orders.Where(order => order.Day >= from && order.Day <= until && Exceeded.Contains(order.Trigger) && order.State != OrderState.Withdrawn)
@@ -104,7 +104,7 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
                     Answered = order.FirstAnsweredAt != null,
                     Closed = order.State == OrderState.Accepted || order.State == OrderState.Closed,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(order => order.EnterpriseId);
         return
         [
@@ -120,16 +120,16 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         ];
     }
 
-    private async Task<IReadOnlyList<PublicDay>> Days(string enterpriseId, List<LatestRow> shown, CancellationToken stop)
+    private async Task<IReadOnlyList<PublicDay>> Days(string enterpriseId, List<LatestRow> shown, CancellationToken ct)
     {
         var outlets = shown.ConvertAll(row => row.Id);
         var today = db.Today;
         var from = today.AddDays(-Back);
         var since = BeijingTime.StartOf(from);
-        var over = (await Over(db.Verdicts.Where(v => v.EnterpriseId == enterpriseId && v.StartAt >= since), stop)).ToLookup(v => BeijingTime.DayOf(v.StartAt));
-        var days = await Judged(LimitPeriod.Day, outlets, from, stop);
-        var hours = await Judged(LimitPeriod.Hour, [.. shown.Where(row => row.Medium == Medium.Air).Select(row => row.Id)], from, stop);
-        var unjudged = await db.Set<UnjudgedFactor>().AsNoTracking().Where(row => outlets.Contains(row.SubjectId) && row.WaivedBy == null).ToListAsync(stop);
+        var over = (await Over(db.Verdicts.Where(v => v.EnterpriseId == enterpriseId && v.StartAt >= since), ct)).ToLookup(v => BeijingTime.DayOf(v.StartAt));
+        var days = await Judged(LimitPeriod.Day, outlets, from, ct);
+        var hours = await Judged(LimitPeriod.Hour, [.. shown.Where(row => row.Medium == Medium.Air).Select(row => row.Id)], from, ct);
+        var unjudged = await db.Set<UnjudgedFactor>().AsNoTracking().Where(row => outlets.Contains(row.SubjectId) && row.WaivedBy == null).ToListAsync(ct);
         return [.. Enumerable.Range(0, Back).Select(at => Day(from.AddDays(at)))];
 
         PublicDay Day(DateOnly day)
@@ -162,22 +162,22 @@ internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, 
         LimitPeriod period,
         List<string> outlets,
         DateOnly first,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var start = first.ToDateTime(TimeOnly.MinValue);
-        var rows = await new JudgedRows(db).Read(period, outlets, JudgedRow.SlotOf(period, start), JudgedRow.SlotOf(period, start.AddDays(Back)), stop);
+        var rows = await new JudgedRows(db).Read(period, outlets, JudgedRow.SlotOf(period, start), JudgedRow.SlotOf(period, start.AddDays(Back)), ct);
         return rows
             .Values.SelectMany(row => row.Factors.Select(each => (row.Start, Verdict: (row.OutletId, each.Factor, each.Reason))))
             .ToLookup(each => DateOnly.FromDateTime(each.Start), each => each.Verdict);
     }
 
-    private static Task<List<Excess>> Over(IQueryable<VerdictRecord> verdicts, CancellationToken stop) =>
+    private static Task<List<Excess>> Over(IQueryable<VerdictRecord> verdicts, CancellationToken ct) =>
         verdicts
             .Where(VerdictRecord.IsSingle)
             .Where(v => v.SupersededAt == null && v.Outcome == VerdictOutcome.Exceeded)
             .Select(v => new Excess(v.EnterpriseId!, v.StartAt, v.FactorName, v.Period, v.Value, v.Limit, v.Unit))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     // Between the usual bounds of 6 and 9.
     private const decimal MiddlePh = 7.5m;

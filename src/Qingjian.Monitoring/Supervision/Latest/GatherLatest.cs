@@ -50,27 +50,27 @@ internal sealed class GatherLatest(
 
     /// <param name="kind">Hour, day, or realtime: moments with the curve of the hours before them.</param>
     /// <param name="division">Narrows to a division; null or empty for all the caller may see.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <param name="enterpriseId">Narrows to an enterprise.</param>
-    public async Task<List<LatestRow>> Of(PeriodKind kind, string? division, CancellationToken stop, string? enterpriseId = null) =>
+    public async Task<List<LatestRow>> Of(PeriodKind kind, string? division, CancellationToken ct, string? enterpriseId = null) =>
         // Real-time values arrive all the time, and in no table whose writes are followed.
         kind == PeriodKind.Realtime
         || enterpriseId is not null
-            ? await Read(kind, division, enterpriseId, stop)
-            : [.. await db.Shared($"latest {kind} {division}", () => Read(kind, division, null, stop), stop)];
+            ? await Read(kind, division, enterpriseId, ct)
+            : [.. await db.Shared($"latest {kind} {division}", () => Read(kind, division, null, ct), ct)];
 
-    private async Task<List<LatestRow>> Read(PeriodKind kind, string? division, string? enterpriseId, CancellationToken stop)
+    private async Task<List<LatestRow>> Read(PeriodKind kind, string? division, string? enterpriseId, CancellationToken ct)
     {
         var (now, today) = (db.Now, db.Today);
         var span = LatestSpan.Of(kind == PeriodKind.Day, BeijingTime.ClockOf(now));
         var area = string.IsNullOrEmpty(division) ? "" : DivisionScope.Prefix(division);
-        var outlets = enterpriseId is null ? await sources.MonitoredOutlets(stop) : await sources.OutletsOf(enterpriseId, stop);
+        var outlets = enterpriseId is null ? await sources.MonitoredOutlets(ct) : await sources.OutletsOf(enterpriseId, ct);
         var wanted = outlets.Where(outlet => !outlet.Closed && outlet.Division.StartsWith(area, StringComparison.Ordinal)).Select(outlet => outlet.Id);
-        var duties = (await sources.DutiesOf([.. wanted], today, stop)).Values.ToList();
+        var duties = (await sources.DutiesOf([.. wanted], today, ct)).Values.ToList();
         var mns = duties.SelectMany(duty => stations.SpeakingFor(duty.Outlet.Id)).Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var enterprises = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), stop);
+        var enterprises = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), ct);
         // The page of one enterprise also shows values that are older than the period that is due, and needs their verdicts.
-        var known = await Learn(kind, span, enterpriseId is null ? span.Due : span.First, now, duties.ConvertAll(duty => duty.Outlet.Id), mns, stop);
+        var known = await Learn(kind, span, enterpriseId is null ? span.Due : span.First, now, duties.ConvertAll(duty => duty.Outlet.Id), mns, ct);
         var rows = new List<LatestRow>(duties.Count);
         foreach (var duty in duties)
             if (enterprises.GetValueOrDefault(duty.Outlet.EnterpriseId) is { } enterprise && Speakers(duty.Outlet.Id, today) is { Count: > 0 } speakers)
@@ -92,16 +92,16 @@ internal sealed class GatherLatest(
         DateTimeOffset now,
         List<string> outlets,
         HashSet<string> mns,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var period = span.Kind == PeriodKind.Day ? LimitPeriod.Day : LimitPeriod.Hour;
-        var judged = await new JudgedRows(db).Read(period, outlets, JudgedRow.SlotOf(period, judgedFrom), JudgedRow.SlotOf(period, span.Last), stop);
+        var judged = await new JudgedRows(db).Read(period, outlets, JudgedRow.SlotOf(period, judgedFrom), JudgedRow.SlotOf(period, span.Last), ct);
         var open = await db
             .Orders.AsNoTracking()
             .Where(order => order.State == OrderState.Issued || order.State == OrderState.SentBack || order.State == OrderState.Answered)
             .Select(order => new OpenOrder(order.OutletId, order.Id, order.Trigger, order.IssuedAt))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return new(
             now,
             span,
@@ -116,8 +116,8 @@ internal sealed class GatherLatest(
                     .ToDictionary(group => group.Key, group => group.MaxBy(reading => reading.Time)!, StringComparer.OrdinalIgnoreCase),
             judged,
             open.GroupBy(order => order.OutletId).ToDictionary(group => group.Key, group => group.MaxBy(order => order.IssuedAt)!),
-            (await overlays.Between(null, now, null, stop)).Where(mark => mark.FromAt <= now).ToLookup(mark => mark.OutletId, mark => mark.Name),
-            (await db.Set<UnjudgedFactor>().AsNoTracking().Where(row => row.WaivedBy == null).ToListAsync(stop)).ToLookup(row => row.SubjectId)
+            (await overlays.Between(null, now, null, ct)).Where(mark => mark.FromAt <= now).ToLookup(mark => mark.OutletId, mark => mark.Name),
+            (await db.Set<UnjudgedFactor>().AsNoTracking().Where(row => row.WaivedBy == null).ToListAsync(ct)).ToLookup(row => row.SubjectId)
         );
     }
 

@@ -75,9 +75,9 @@ internal static class ListLatest
         latest.MapGet("/hours", OutletHours.Handle).Requires(Duty.ReadReadings).WithSummary("各排放口一天中逐时的状态");
     }
 
-    private static async Task<Ok<Answer>> Handle([AsParameters] Query query, GatherLatest gather, TimeProvider clock, CancellationToken stop)
+    private static async Task<Ok<Answer>> Handle([AsParameters] Query query, GatherLatest gather, TimeProvider clock, CancellationToken ct)
     {
-        var rows = Found(await gather.Of(query.Period, query.Division, stop, query.EnterpriseId), query);
+        var rows = Found(await gather.Of(query.Period, query.Division, ct, query.EnterpriseId), query);
         var counts = rows.CountBy(row => row.State).ToDictionary(each => new Word<LatestState>(each.Key).ToString(), each => each.Value);
         var shown = InState(rows, query.State);
         var span = LatestSpan.Of(query.Period == PeriodKind.Day, BeijingTime.ClockOf(clock.GetUtcNow()));
@@ -103,17 +103,17 @@ internal static class ListLatest
         [AsParameters] Query query,
         [AsParameters] SheetRequest sheet,
         GatherLatest gather,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var rows = InState(Found(await gather.Of(query.Period, query.Division, stop, query.EnterpriseId), query), query.State);
+        var rows = InState(Found(await gather.Of(query.Period, query.Division, ct, query.EnterpriseId), query), query.State);
         return await sheet.Answer(
             $"最新数据（{ReadSource.WordOf(query.Period)}）",
             scope: null,
             Sheet,
             rows,
             new Act("reading.latest-export", "list", "latest", $"导出最新数据 {rows.Count} 条"),
-            stop
+            ct
         );
     }
 

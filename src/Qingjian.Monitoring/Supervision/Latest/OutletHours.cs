@@ -30,25 +30,25 @@ internal sealed class OutletHours(VisibleStations stations, IReadings readings, 
     /// <param name="day">A Beijing day; that of the newest hour when absent.</param>
     /// <param name="division">Only outlets in it.</param>
     /// <param name="hours">Does the work.</param>
-    /// <param name="stop">Cancels.</param>
-    public static async Task<Ok<Answer>> Handle(DateOnly? day, string? division, OutletHours hours, CancellationToken stop) =>
-        TypedResults.Ok(await hours.Of(day, division, stop));
+    /// <param name="ct">Cancels.</param>
+    public static async Task<Ok<Answer>> Handle(DateOnly? day, string? division, OutletHours hours, CancellationToken ct) =>
+        TypedResults.Ok(await hours.Of(day, division, ct));
 
-    private async Task<Answer> Of(DateOnly? asked, string? division, CancellationToken stop)
+    private async Task<Answer> Of(DateOnly? asked, string? division, CancellationToken ct)
     {
         var span = LatestSpan.Of(false, BeijingTime.ClockOf(db.Now));
         var day = asked ?? DateOnly.FromDateTime(span.Due);
         var first = day.ToDateTime(TimeOnly.MinValue);
         var (over, due) = (HoursTo(span.Last), HoursTo(span.Due));
         var area = string.IsNullOrEmpty(division) ? "" : DivisionScope.Prefix(division);
-        var duties = (await sources.MonitoredDuties(day, stop)).Values.Where(duty => duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal)).ToList();
+        var duties = (await sources.MonitoredDuties(day, ct)).Values.Where(duty => duty.Outlet.Division.StartsWith(area, StringComparison.Ordinal)).ToList();
         var mns = duties.SelectMany(duty => stations.SpeakingFor(duty.Outlet.Id)).Select(station => station.Mn).ToHashSet(StringComparer.OrdinalIgnoreCase);
         var came = readings
             .All(PeriodKind.Hour, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)), mns)
             .ToLookup(reading => reading.Mn, StringComparer.OrdinalIgnoreCase);
         var slot = JudgedRow.SlotOf(LimitPeriod.Hour, first);
-        var judged = await new JudgedRows(db).Read(LimitPeriod.Hour, duties.ConvertAll(duty => duty.Outlet.Id), slot, slot + 23, stop);
-        var firms = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), stop);
+        var judged = await new JudgedRows(db).Read(LimitPeriod.Hour, duties.ConvertAll(duty => duty.Outlet.Id), slot, slot + 23, ct);
+        var firms = await sources.Enterprises(duties.ConvertAll(duty => duty.Outlet.EnterpriseId), ct);
         var operating = firms.Values.Where(each => each.State == EnterpriseState.Operating).Select(each => each.Id).ToHashSet();
         var outlets = new List<Outlet>();
         foreach (var duty in duties)

@@ -48,7 +48,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
         foreach (var mark in marks)
             db.NameForSigner(mark.Kind, mark.Name);
         var attached = ask.FileIds.Distinct().ToList();
-        if ((await files.Find(attached, work.Stop)).Count != attached.Count)
+        if ((await files.Find(attached, work.Cancellation)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
 
         var answer = new OrderAnswer

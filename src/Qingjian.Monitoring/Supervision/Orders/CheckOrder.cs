@@ -21,7 +21,7 @@ internal static class CheckOrder
             .Answers.Where(a => a.OrderId == order.Id && a.Outcome == null)
             .OrderByDescending(a => a.Position)
             .ThenByDescending(a => a.At)
-            .FirstOrDefaultAsync(work.Stop);
+            .FirstOrDefaultAsync(work.Cancellation);
         if (answer is not null)
             (answer.Outcome, answer.OutcomeReason, answer.OutcomeAt, answer.OutcomeBy) = (outcome, work.Act.Reason, work.Now, work.Caller.Name);
         return answer;

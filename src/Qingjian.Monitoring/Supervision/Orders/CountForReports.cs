@@ -17,7 +17,7 @@ internal sealed class CountForReports(
     IReadings readings
 ) : ISupervisionFigures
 {
-    public async Task<SupervisionFigures> Of(string division, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<SupervisionFigures> Of(string division, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var (area, since, until) = (DivisionScope.Prefix(division), BeijingTime.StartOf(from), BeijingTime.StartOf(to.AddDays(1)));
         var verdicts = await db
@@ -37,31 +37,31 @@ internal sealed class CountForReports(
                 v.StartAt,
                 v.Multiple,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var issued = await db
             .Orders.AsNoTracking()
             .Where(OrderMeasures.Of["issued"].Counts)
             .Where(o => o.Division.StartsWith(area) && o.IssuedAt >= since && o.IssuedAt < until)
             .Select(o => o.IssuedAt)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var alarms = await db
             .Alarms.AsNoTracking()
             .Where(a => a.Division.StartsWith(area) && a.At >= since && a.At < until)
             .Select(a => new { a.At, a.AcknowledgedAt })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var waits = alarms.Where(a => a.AcknowledgedAt is not null).Select(a => (a.AcknowledgedAt!.Value - a.At).TotalMinutes.ToDecimal()).Order().ToList();
 
         var query = new ListQuery(Division: division, From: from, To: to);
-        var byClass = await OrderStatistics.Read(query, StatisticsBy.Class, db, book, divisions, stop);
-        var silent = await silences.Of(query, stop);
+        var byClass = await OrderStatistics.Read(query, StatisticsBy.Class, db, book, divisions, ct);
+        var silent = await silences.Of(query, ct);
         // Days that have not come are no days without exceedance.
         var today = db.Today;
         var received = await db
             .DayTransmissions.Where(day => day.SupersededAt == null && day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0)
             .Select(day => day.Day)
             .Distinct()
-            .ToListAsync(stop);
-        var empty = await DaysWithoutData(area, received, from, to < today ? to : today, stop);
+            .ToListAsync(ct);
+        var empty = await DaysWithoutData(area, received, from, to < today ? to : today, ct);
         var days = Enumerable
             .Range(0, Math.Max(0, (to < today ? to : today).DayNumber - from.DayNumber + 1))
             .Select(at => from.AddDays(at))
@@ -76,8 +76,8 @@ internal sealed class CountForReports(
         return new(
             byClass.Sum.Counts(),
             [.. byClass.Rows.Select(row => row.Counts())],
-            await Table(query, StatisticsBy.Trigger, stop),
-            await Table(query, StatisticsBy.County, stop),
+            await Table(query, StatisticsBy.Trigger, ct),
+            await Table(query, StatisticsBy.County, ct),
             [.. days],
             [
                 .. verdicts
@@ -113,8 +113,8 @@ internal sealed class CountForReports(
             waits.Count == 0 ? null : Math.Round(waits[waits.Count / 2], 1)
         )
         {
-            Unjudged = (await unjudged.Open(division, stop)).Count(one => one.Shown.Any(each => each.Row.FirstDay <= to && each.Row.LastDay >= from)),
-            NothingArrived = verdicts.Count == 0 && !await Arrived(area, from, to, stop),
+            Unjudged = (await unjudged.Open(division, ct)).Count(one => one.Shown.Any(each => each.Row.FirstDay <= to && each.Row.LastDay >= from)),
+            NothingArrived = verdicts.Count == 0 && !await Arrived(area, from, to, ct),
         };
     }
 
@@ -169,31 +169,31 @@ internal sealed class CountForReports(
     }
 
     // Halving the period finds a long gap with few questions.
-    private async Task<List<DateOnly>> DaysWithoutData(string area, List<DateOnly> received, DateOnly from, DateOnly to, CancellationToken stop)
+    private async Task<List<DateOnly>> DaysWithoutData(string area, List<DateOnly> received, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var count = Math.Max(0, to.DayNumber - from.DayNumber + 1);
-        if (count == 0 || !(received.Exists(day => day >= from && day <= to) || await Arrived(area, from, to, stop)))
+        if (count == 0 || !(received.Exists(day => day >= from && day <= to) || await Arrived(area, from, to, ct)))
             return [.. Enumerable.Range(0, count).Select(at => from.AddDays(at))];
         if (count == 1)
             return [];
         var middle = from.AddDays(count / 2);
-        var earlier = await DaysWithoutData(area, received, from, middle.AddDays(-1), stop);
-        earlier.AddRange(await DaysWithoutData(area, received, middle, to, stop));
+        var earlier = await DaysWithoutData(area, received, from, middle.AddDays(-1), ct);
+        earlier.AddRange(await DaysWithoutData(area, received, middle, to, ct));
         return earlier;
     }
 
     // Days are counted only when they have ended, and readings are not kept for ever.
-    private async Task<bool> Arrived(string area, DateOnly from, DateOnly to, CancellationToken stop)
+    private async Task<bool> Arrived(string area, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var (since, until) = (BeijingTime.StartOf(from), BeijingTime.StartOf(to.AddDays(1)));
         PeriodKind[] kinds = [PeriodKind.Hour, PeriodKind.Day, PeriodKind.Minute];
-        return await db.DayTransmissions.AnyAsync(day => day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0, stop)
-            || await db.Verdicts.AnyAsync(v => v.Division.StartsWith(area) && v.StartAt >= since && v.StartAt < until, stop)
+        return await db.DayTransmissions.AnyAsync(day => day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0, ct)
+            || await db.Verdicts.AnyAsync(v => v.Division.StartsWith(area) && v.StartAt >= since && v.StartAt < until, ct)
             || stations.All.Any(station =>
                 station.Division.StartsWith(area, StringComparison.Ordinal) && kinds.Any(kind => readings.Latest(station.Mn, kind, since, until) is not null)
             );
     }
 
-    private async Task<List<OrderFigures>> Table(ListQuery query, StatisticsBy by, CancellationToken stop) =>
-        [.. (await OrderStatistics.Read(query, by, db, book, divisions, stop)).Rows.Select(row => row.Counts())];
+    private async Task<List<OrderFigures>> Table(ListQuery query, StatisticsBy by, CancellationToken ct) =>
+        [.. (await OrderStatistics.Read(query, by, db, book, divisions, ct)).Rows.Select(row => row.Counts())];
 }

@@ -6,15 +6,15 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>Delivers an order: to the enterprise's account and to the levels that the rules name, later to those it climbs to.</summary>
 internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficials officials)
 {
-    public async Task To(SupervisionOrder order, SourceOutlet outlet, IReadOnlyList<string> levels, CancellationToken stop)
+    public async Task To(SupervisionOrder order, SourceOutlet outlet, IReadOnlyList<string> levels, CancellationToken ct)
     {
         Add(order, "enterprise", outlet.EnterpriseName, null);
         foreach (var level in levels.Where(each => each != "enterprise").Distinct())
-            await Climb(order, level, stop);
+            await Climb(order, level, ct);
     }
 
     /// <summary>Delivers to the bureau of a level (county, city); a level without an organisation in the registry is named in general words.</summary>
-    public async Task Climb(SupervisionOrder order, string level, CancellationToken stop)
+    public async Task Climb(SupervisionOrder order, string level, CancellationToken ct)
     {
         var (division, word) = level switch
         {
@@ -25,7 +25,7 @@ internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficia
         };
         var kinds = level == "county" ? new[] { OrganisationKind.Branch, OrganisationKind.Bureau } : [OrganisationKind.Bureau];
         foreach (var kind in kinds)
-            if (await officers.OrganisationFor(division, kind, stop) is { } found && (level == "county" || found.Division == division))
+            if (await officers.OrganisationFor(division, kind, ct) is { } found && (level == "county" || found.Division == division))
             {
                 Add(order, level, found.Name, found.Id);
                 return;
@@ -34,18 +34,18 @@ internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficia
     }
 
     /// <summary>Whether anybody can see the order here for an addressee. If not, nothing may say that it was sent to him.</summary>
-    public async Task<bool> Reaches(SupervisionOrder order, OrderDelivery to, CancellationToken stop)
+    public async Task<bool> Reaches(SupervisionOrder order, OrderDelivery to, CancellationToken ct)
     {
         if (to.ReceivedAt is not null)
             return true;
         return to.To == "enterprise"
-            ? await officials.HasAccount(order.EnterpriseId!, stop)
-            : to.OrganisationId is { } id && await officials.HasStaff(id, stop);
+            ? await officials.HasAccount(order.EnterpriseId!, ct)
+            : to.OrganisationId is { } id && await officials.HasStaff(id, ct);
     }
 
     /// <summary>The same for a level to which the order has just climbed.</summary>
-    public async Task<bool> Reaches(SupervisionOrder order, string? level, CancellationToken stop) =>
-        db.Deliveries.Local.FirstOrDefault(each => each.OrderId == order.Id && each.To == level) is { } to && await Reaches(order, to, stop);
+    public async Task<bool> Reaches(SupervisionOrder order, string? level, CancellationToken ct) =>
+        db.Deliveries.Local.FirstOrDefault(each => each.OrderId == order.Id && each.To == level) is { } to && await Reaches(order, to, ct);
 
     private void Add(SupervisionOrder order, string to, string name, string? organisation)
     {

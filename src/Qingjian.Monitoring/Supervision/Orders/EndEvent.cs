@@ -12,13 +12,13 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionO
         IHear<LinkBack>,
         IHear<SupervisionEventEnded>
 {
-    public async Task Hear(ExceedanceEnded fact, CancellationToken stop)
+    public async Task Hear(ExceedanceEnded fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         var (today, before) = (BeijingTime.DayOf(fact.At), BeijingTime.DayOf(fact.At).AddDays(-1));
         var orders = await db
             .Orders.Where(o => o.OutletId == fact.OutletId && o.Factor == fact.Factor && (o.Day == today || o.Day == before))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var order in orders)
         {
             if (fact.Withdrawn is { } verdict)
@@ -26,16 +26,16 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionO
                 if (order.Occurrences.All(each => each.VerdictId != verdict || each.Withdrawn is not null))
                     continue;
                 order.Occurrences = [.. order.Occurrences.Select(each => each.VerdictId == verdict ? each with { Withdrawn = fact.Sentence } : each)];
-                await db.Restate(order, stop);
+                await db.Restate(order, ct);
                 if (book.SupervisionOn(BeijingTime.DayOf(order.IssuedAt))?.Answer(order.Trigger) is var (trigger, _))
                     order.Title = IssueOrder.TitleOf(order.FactorName, trigger, order.Standing.Count);
                 if (order.Standing.Count == 0)
                     order.Ongoing = false;
-                var groundless = order.Standing.Count == 0 && !OrderLife.Done.Contains(order.State) && await WasImported(verdict, stop);
+                var groundless = order.Standing.Count == 0 && !OrderLife.Done.Contains(order.State) && await WasImported(verdict, ct);
                 var rest = order.Standing.Count == 0 && !groundless ? "；原判定均已变更，请核查人员撤销或者办结本单" : "";
-                await desk.Commit(order, desk.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{fact.Sentence}{rest}", stop));
+                await desk.Commit(order, desk.BeginChange(order, "rejudged", $"数据或者标记变更后重新判定：{fact.Sentence}{rest}", ct));
                 if (groundless)
-                    await desk.Take<WithdrawOrder, CheckOrder.Request>(order, new(order.Version, ReissueOrder.Groundless), stop);
+                    await desk.Take<WithdrawOrder, CheckOrder.Request>(order, new(order.Version, ReissueOrder.Groundless), ct);
             }
             else
             {
@@ -43,42 +43,42 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Desk<SupervisionO
                 if (!order.Ongoing || order.Trigger == "day_exceeded" || (order.OfVerdicts && order.ToAt > fact.At))
                     continue;
                 order.Ongoing = false;
-                await Ended(order, $"数值已恢复：{fact.Sentence}", stop);
+                await Ended(order, $"数值已恢复：{fact.Sentence}", ct);
             }
         }
     }
 
-    public async Task Hear(SupervisionEventEnded fact, CancellationToken stop)
+    public async Task Hear(SupervisionEventEnded fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         var orders = await db
             .Orders.Where(o => o.OutletId == fact.OutletId && o.Factor == fact.Factor && o.Trigger == fact.Trigger && o.Ongoing)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var order in orders)
         {
             order.Ongoing = false;
-            await Ended(order, fact.Sentence, stop);
+            await Ended(order, fact.Sentence, ct);
         }
     }
 
-    private async Task<bool> WasImported(string verdictId, CancellationToken stop) =>
-        await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == verdictId, stop) is { } verdict && verdict.FileIds().Count > 0;
+    private async Task<bool> WasImported(string verdictId, CancellationToken ct) =>
+        await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == verdictId, ct) is { } verdict && verdict.FileIds().Count > 0;
 
     // A warning has done its work when what it warned of is over; an order still has to be explained.
-    private Task Ended(SupervisionOrder order, string title, CancellationToken stop) =>
+    private Task Ended(SupervisionOrder order, string title, CancellationToken ct) =>
         order.State == OrderState.Reminded
-            ? desk.Take<CloseOrder, CloseOrder.Result>(order, new(title, $"预警事项结束，自动办结：{title}"), stop)
-            : desk.Commit(order, desk.BeginChange(order, "ended", title, stop));
+            ? desk.Take<CloseOrder, CloseOrder.Result>(order, new(title, $"预警事项结束，自动办结：{title}"), ct)
+            : desk.Commit(order, desk.BeginChange(order, "ended", title, ct));
 
-    public async Task Hear(LinkBack fact, CancellationToken stop)
+    public async Task Hear(LinkBack fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         var day = BeijingTime.DayOf(fact.Since);
-        if (await db.Orders.FirstOrDefaultAsync(o => o.OutletId == fact.OutletId && o.Trigger == "silence" && o.Day == day && o.Ongoing, stop) is not { } order)
+        if (await db.Orders.FirstOrDefaultAsync(o => o.OutletId == fact.OutletId && o.Trigger == "silence" && o.Day == day && o.Ongoing, ct) is not { } order)
             return;
         order.Ongoing = false;
         order.ToAt = fact.At;
         order.Occurrences = [.. order.Occurrences.Select(each => each.VerdictId == fact.SilenceId ? each with { To = fact.At } : each)];
-        await desk.Commit(order, desk.BeginChange(order, "ended", $"数据传输已于{BeijingTime.ClockOf(fact.At):M月d日HH:mm}恢复", stop));
+        await desk.Commit(order, desk.BeginChange(order, "ended", $"数据传输已于{BeijingTime.ClockOf(fact.At):M月d日HH:mm}恢复", ct));
     }
 }

@@ -12,16 +12,16 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Act
 
     public override async Task<Refusal?> Do(SupervisionOrder thing, Late ask, Work work)
     {
-        await db.Deliveries.Where(delivery => delivery.OrderId == thing.Id).LoadAsync(work.Stop);
+        await db.Deliveries.Where(delivery => delivery.OrderId == thing.Id).LoadAsync(work.Cancellation);
         for (var step = thing.Level + 1; step <= ask.Level.Level; step++)
             if (WordOf(step) is { } word)
-                await deliver.Climb(thing, word, work.Stop);
+                await deliver.Climb(thing, word, work.Cancellation);
         (thing.Level, thing.UnansweredTold) = (ask.Level.Level, ask.Last);
-        var reached = await deliver.Reaches(thing, WordOf(ask.Level.Level), work.Stop);
+        var reached = await deliver.Reaches(thing, WordOf(ask.Level.Level), work.Cancellation);
         work.Say(reached ? $"逾期未反馈，升级至{ask.Level.Name}" : $"逾期未反馈；{ask.Level.Name}没有人使用本系统，需要时请另行报告")
             .Because($"应于{BeijingTime.ClockOf(thing.DueAt):M月d日HH:mm}前反馈")
             .Inform("order.overdue", thing, "enterprise", WordOf(ask.Level.Level) ?? "county");
-        var outcome = await deliver.Reaches(thing, "enterprise", work.Stop)
+        var outcome = await deliver.Reaches(thing, "enterprise", work.Cancellation)
             ? $"应于{BeijingTime.ClockOf(thing.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈"
             : "至今没有反馈。该企业没有账号，督办单未能在系统中送达";
         if (ask.Last && thing.Standing.Count > 0)

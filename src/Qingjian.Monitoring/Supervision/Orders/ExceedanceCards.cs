@@ -6,14 +6,14 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <inheritdoc cref="IExceedances"/>
 internal sealed class ExceedanceCards(MonitoringDb db) : IExceedances
 {
-    public async Task<IReadOnlyList<ExceedanceCard>> Of(IReadOnlyCollection<string> verdictIds, CancellationToken stop)
+    public async Task<IReadOnlyList<ExceedanceCard>> Of(IReadOnlyCollection<string> verdictIds, CancellationToken ct)
     {
-        var found = await db.Verdicts.AsNoTracking().Where(v => verdictIds.Contains(v.Id)).OrderBy(v => v.StartAt).ThenBy(v => v.Id).ToListAsync(stop);
+        var found = await db.Verdicts.AsNoTracking().Where(v => verdictIds.Contains(v.Id)).OrderBy(v => v.StartAt).ThenBy(v => v.Id).ToListAsync(ct);
         var (outlets, days) = (found.Select(v => v.OutletId).Distinct().ToList(), found.Select(v => BeijingTime.DayOf(v.StartAt)).Distinct().ToList());
         var orders = await db
             .Orders.AsNoTracking()
             .Where(o => outlets.Contains(o.OutletId) && days.Contains(o.Day) && o.State != OrderState.Withdrawn)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var orderOf = orders
             .SelectMany(order => order.Occurrences, (order, each) => (each.VerdictId, order.Number))
             .ToLookup(each => each.VerdictId, each => each.Number);
@@ -31,7 +31,7 @@ internal sealed class ExceedanceCards(MonitoringDb db) : IExceedances
                     v.StartAt,
                     v.Value,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(v => (v.OutletId, v.Factor, v.Period, v.StartAt), v => v.Value);
         return found.ConvertAll(v => new ExceedanceCard(
             v.Id,

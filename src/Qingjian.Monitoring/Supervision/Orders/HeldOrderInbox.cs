@@ -11,13 +11,13 @@ internal sealed class HeldOrderInbox(MonitoringDb db) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var confirms = db.Caller.May(Duty.ConfirmRules);
         if (box != InboxBox.Todo || !(confirms || db.Caller.May(Duty.ReviewData)))
             return InboxSlice.Empty;
         var ids = db.Set<HeldOrder>().Select(held => held.Id);
-        var judged = await db.Verdicts.Where(verdict => ids.Contains(verdict.Id)).Select(verdict => verdict.JudgedAt).ToListAsync(stop);
+        var judged = await db.Verdicts.Where(verdict => ids.Contains(verdict.Id)).Select(verdict => verdict.JudgedAt).ToListAsync(ct);
         if (judged.Count == 0)
             return InboxSlice.Empty;
         var title = $"排放标准尚未确认，{judged.Count}次超标暂未下发督办单";

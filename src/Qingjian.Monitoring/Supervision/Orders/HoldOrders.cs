@@ -9,15 +9,15 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 internal sealed class HoldOrders(MonitoringDb db, Rulebook book, IRuleConfirmations confirmations, LiveSignals live)
 {
     /// <summary>Whether the order for a verdict has to wait. If so, it is noted for <see cref="ReleaseHeldOrders"/>.</summary>
-    public async Task<bool> Holds(string verdictId, string trigger, CancellationToken cancellationToken)
+    public async Task<bool> Holds(string verdictId, string trigger, CancellationToken ct)
     {
-        if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == verdictId, cancellationToken) is not { } verdict)
+        if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == verdictId, ct) is not { } verdict)
             return false;
-        var missing = await confirmations.Missing(await Grounds(verdict, cancellationToken), cancellationToken);
+        var missing = await confirmations.Missing(await Grounds(verdict, ct), ct);
         var standards = missing.Where(rule => book.Find(rule.Digest)!.IsShippedStandard).ToList();
         if (standards.Count == 0)
             return false;
-        if (await db.Set<HeldOrder>().AnyAsync(held => held.Id == verdictId, cancellationToken))
+        if (await db.Set<HeldOrder>().AnyAsync(held => held.Id == verdictId, ct))
             return true;
         db.Add(
             new HeldOrder
@@ -28,17 +28,17 @@ internal sealed class HoldOrders(MonitoringDb db, Rulebook book, IRuleConfirmati
             }
         );
         var title = $"{string.Join('、', standards.Select(rule => rule.Document))}尚未确认，暂缓下发督办单";
-        await db.Commit(new Act("order.hold", "verdict", verdictId, title), cancellationToken);
+        await db.Commit(new Act("order.hold", "verdict", verdictId, title), ct);
         live.Raise("inbox");
         return true;
     }
 
     // Repeated exceedance cites only its own rule, but it counts the exceedances of the enterprise that wait.
-    private async Task<List<string>> Grounds(VerdictRecord verdict, CancellationToken cancellationToken)
+    private async Task<List<string>> Grounds(VerdictRecord verdict, CancellationToken ct)
     {
         if (verdict.Reason != "persistent")
             return VerdictRecord.RuleDigests(verdict.Canonical);
         var counted = db.Set<HeldOrder>().Where(held => db.Verdicts.Any(each => each.Id == held.Id && each.EnterpriseId == verdict.EnterpriseId));
-        return [.. (await counted.AsNoTracking().ToListAsync(cancellationToken)).SelectMany(held => held.Standards).Distinct()];
+        return [.. (await counted.AsNoTracking().ToListAsync(ct)).SelectMany(held => held.Standards).Distinct()];
     }
 }

@@ -53,17 +53,17 @@ internal sealed class IssueOrder(
         public bool IsPast { get; init; }
     }
 
-    public Task Hear(VerdictReached fact, CancellationToken stop)
+    public Task Hear(VerdictReached fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
-        return Issue(CauseOf(fact), stop);
+        return Issue(CauseOf(fact), ct);
     }
 
     /// <summary>Issues the order that waited for the confirmation of its standard.</summary>
-    public Task Release(VerdictReached fact, CancellationToken stop)
+    public Task Release(VerdictReached fact, CancellationToken ct)
     {
         var cause = CauseOf(fact);
-        return Issue(cause with { WasHeld = true, IsPast = db.Now - cause.Occurrence.To > TimeSpan.FromHours(1) }, stop);
+        return Issue(cause with { WasHeld = true, IsPast = db.Now - cause.Occurrence.To > TimeSpan.FromHours(1) }, ct);
     }
 
     private static Cause CauseOf(VerdictReached fact)
@@ -83,7 +83,7 @@ internal sealed class IssueOrder(
         );
     }
 
-    public Task Hear(LinkSilent fact, CancellationToken stop)
+    public Task Hear(LinkSilent fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         var sentence =
@@ -101,11 +101,11 @@ internal sealed class IssueOrder(
                 "blue",
                 Trust.SecondHand
             ),
-            stop
+            ct
         );
     }
 
-    public Task Hear(SupervisionEvent fact, CancellationToken stop)
+    public Task Hear(SupervisionEvent fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         return Issue(
@@ -121,11 +121,11 @@ internal sealed class IssueOrder(
                 fact.Colour,
                 TrustWords.Read(fact.Trust)
             ),
-            stop
+            ct
         );
     }
 
-    private async Task Issue(Cause cause, CancellationToken stop)
+    private async Task Issue(Cause cause, CancellationToken ct)
     {
         var now = db.Now;
         var day = BeijingTime.DayOf(cause.Occurrence.From);
@@ -133,47 +133,47 @@ internal sealed class IssueOrder(
             return;
         var known = await db.Orders.FirstOrDefaultAsync(
             o => o.OutletId == cause.OutletId && o.Factor == cause.Factor && o.Trigger == cause.Trigger && o.Day == day,
-            stop
+            ct
         );
         // Back-filled history is judged and shown, but nobody can act on it any more. An open order still follows the verdicts that it has.
         if (!cause.WasHeld && now - cause.Occurrence.To > options.Value.OrderWithin)
         {
             if (known is { OfVerdicts: true } && !OrderLife.Done.Contains(known.State) && known.Standing.Any(each => each.From == cause.Occurrence.From))
-                await Join(known, cause with { IsPast = true }, trigger, stop);
+                await Join(known, cause with { IsPast = true }, trigger, ct);
             return;
         }
         // An early warning asks nothing of the enterprise and accuses it of nothing.
-        if (kind.NeedsAnswer && !cause.WasHeld && await hold.Holds(cause.Occurrence.VerdictId, cause.Trigger, stop))
+        if (kind.NeedsAnswer && !cause.WasHeld && await hold.Holds(cause.Occurrence.VerdictId, cause.Trigger, ct))
             return;
         string[] levels = ["enterprise", kind.Recipient, .. kind.CopyTo, .. trigger.CopyTo];
         if (known is not null)
         {
-            await Join(known, cause, trigger, stop);
+            await Join(known, cause, trigger, ct);
             if (known is { State: OrderState.Withdrawn, CloseNote: ReissueOrder.Groundless, Standing.Count: > 0 })
-                await desk.Take<ReissueOrder, ReissueOrder.Again>(known, new(kind, DueAfter(now, trigger, kind, rule), [.. levels.Distinct()]), stop);
+                await desk.Take<ReissueOrder, ReissueOrder.Again>(known, new(kind, DueAfter(now, trigger, kind, rule), [.. levels.Distinct()]), ct);
             return;
         }
-        if (await sources.Outlet(cause.OutletId, stop) is not { } outlet)
+        if (await sources.Outlet(cause.OutletId, ct) is not { } outlet)
             return;
         if (
             cause.Trigger == "unmarked_gap"
-            && (await sources.IdleOn([outlet.EnterpriseId], day, stop)).Count > 0
+            && (await sources.IdleOn([outlet.EnterpriseId], day, ct)).Count > 0
             && !SignsOfProduction.On(day, gather.StationsOf(outlet.Id, day).Select(station => station.Mn), readings)
         )
             return;
 
-        var order = Order(cause, outlet, trigger, kind, rule, $"督〔{day.Year}〕{await db.NextNumber("order", "", day.Year, stop):D5}号", day, now);
+        var order = Order(cause, outlet, trigger, kind, rule, $"督〔{day.Year}〕{await db.NextNumber("order", "", day.Year, ct):D5}号", day, now);
         db.Orders.Add(order);
-        await deliver.To(order, outlet, levels, stop);
+        await deliver.To(order, outlet, levels, ct);
         await desk.Commit(
             order,
-            desk.Begin(order, "issue", $"下发{kind.Name}：{order.Title}", stop)
+            desk.Begin(order, "issue", $"下发{kind.Name}：{order.Title}", ct)
                 .Because(cause.Occurrence.Sentence)
                 .Inform(kind.NeedsAnswer ? "order.issued" : "order.warning", order, levels.Distinct().ToList())
         );
     }
 
-    private async Task Join(SupervisionOrder order, Cause cause, OrderTrigger trigger, CancellationToken stop)
+    private async Task Join(SupervisionOrder order, Cause cause, OrderTrigger trigger, CancellationToken ct)
     {
         if (order.Occurrences.Any(each => each.VerdictId == cause.Occurrence.VerdictId))
             return;
@@ -191,7 +191,7 @@ internal sealed class IssueOrder(
                 cause.LimitName,
                 cause.Unit
             );
-        await db.Restate(order, stop);
+        await db.Restate(order, ct);
         if (MessageLevel.Rank(cause.Colour) > MessageLevel.Rank(order.Colour))
             order.Colour = cause.Colour;
         (order.FromAt, order.ToAt) = (order.Occurrences.Min(each => each.From), order.Occurrences.Max(each => each.To));
@@ -200,7 +200,7 @@ internal sealed class IssueOrder(
         var title = replaced
             ? $"{(order.OfVerdicts ? "重新判定" : "情况更新")}：{cause.Occurrence.Sentence}"
             : $"再次发生（第{order.Standing.Count}次）：{cause.Occurrence.Sentence}";
-        await desk.Commit(order, desk.BeginChange(order, replaced ? "rejudged" : "again", title, stop));
+        await desk.Commit(order, desk.BeginChange(order, replaced ? "rejudged" : "again", title, ct));
     }
 
     private SupervisionOrder Order(

@@ -12,7 +12,7 @@ internal sealed class LateExceedanceInbox(MonitoringDb db, IOptions<JudgementOpt
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ReviewData))
             return InboxSlice.Empty;
@@ -31,7 +31,7 @@ internal sealed class LateExceedanceInbox(MonitoringDb db, IOptions<JudgementOpt
                 v.StartAt,
                 v.JudgedAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         late.RemoveAll(v => v.JudgedAt - v.StartAt.AddHours(v.Period == LimitPeriod.Day ? 24 : 1) <= within);
         if (late.Count == 0)
             return InboxSlice.Empty;

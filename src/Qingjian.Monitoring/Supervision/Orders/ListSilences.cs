@@ -27,7 +27,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
         "断线记录",
         Duty.ReadReadings,
         ("link.silences-export", "list", "silences"),
-        (ListQuery query, ListSilences silences, CancellationToken stop) => silences.Of(query, stop)
+        (ListQuery query, ListSilences silences, CancellationToken ct) => silences.Of(query, ct)
     )
     {
         County = r => r.Division,
@@ -59,7 +59,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
     }
 
     /// <summary>The loggers of the query's area and days, those that were silent longest first.</summary>
-    public async Task<IReadOnlyList<Row>> Of(ListQuery query, CancellationToken stop)
+    public async Task<IReadOnlyList<Row>> Of(ListQuery query, CancellationToken ct)
     {
         var since = query.From is { } first ? BeijingTime.StartOf(first) : DateTimeOffset.MinValue;
         var until = query.To is { } last && BeijingTime.StartOf(last.AddDays(1)) is var end && end < db.Now ? end : db.Now;
@@ -67,8 +67,8 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
             .Silences.AsNoTracking()
             .In(query.Division)
             .Where(s => s.Since < until && (s.EndedAt == null || s.EndedAt > since))
-            .ToListAsync(stop);
-        var ours = await OurFault.Read(db, stop);
+            .ToListAsync(ct);
+        var ours = await OurFault.Read(db, ct);
         var names = stations.All.ToDictionary(station => station.MonitorId);
         var rows = found
             .GroupBy(silence => silence.MonitorId)

@@ -42,7 +42,7 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
 
     public DatasetModel Model => Described;
 
-    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop)
+    public Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var (rule, now) = (book.SupervisionOn(db.Today), db.Now);
         Func<string, Member> classOf = code => new(code, rule?.Classes.FirstOrDefault(each => each.Code == code)?.Name ?? "督办"),
@@ -86,7 +86,7 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
                 {
                     EnterpriseId = o.EnterpriseId,
                 },
-                stop
+                ct
             );
     }
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>The first steps on the way to a case: orders that ask for an answer, and those that got one.</summary>
 internal sealed class OrderStages(MonitoringDb db) : IStageSource
 {
-    public async Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken stop)
+    public async Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken ct)
     {
         var (since, from) = (BeijingTime.StartOf(span.Before), BeijingTime.StartOf(span.From));
         var orders = await db
@@ -14,7 +14,7 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
             .Where(OrderMeasures.Of["needed"].Counts)
             .Where(o => o.IssuedAt >= since)
             .Select(o => new { o.IssuedAt, o.FirstAnsweredAt })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var mine = orders.FindAll(o => o.IssuedAt >= from);
         var answered = mine.FindAll(o => o.FirstAnsweredAt is not null);
         var now = db.Now;
@@ -28,11 +28,11 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
                     Title = "须反馈督办",
                 },
                 [
-                    Waits("待反馈", "已下发、企业还没有反馈的督办单", await all.CountAsync(o => o.State == OrderState.Issued, stop), "state=issued"),
+                    Waits("待反馈", "已下发、企业还没有反馈的督办单", await all.CountAsync(o => o.State == OrderState.Issued, ct), "state=issued"),
                     Waits(
                         "逾期",
                         "反馈期限已过、还在等反馈的督办单",
-                        await all.CountAsync(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now, stop),
+                        await all.CountAsync(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now, ct),
                         "overdue=true"
                     ),
                 ],
@@ -46,7 +46,7 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
                 {
                     Title = "企业反馈",
                 },
-                [Waits("待核查", "已反馈、还没有核查的督办单", await all.CountAsync(o => o.State == OrderState.Answered, stop), "state=answered")],
+                [Waits("待核查", "已反馈、还没有核查的督办单", await all.CountAsync(o => o.State == OrderState.Answered, ct), "state=answered")],
                 StageSpan.Median(answered.Select(o => o.FirstAnsweredAt!.Value - o.IssuedAt)),
                 StageSpan.Median(orders.Where(o => o.IssuedAt < from && o.FirstAnsweredAt is not null).Select(o => o.FirstAnsweredAt!.Value - o.IssuedAt)),
                 Duty.ReadOrders

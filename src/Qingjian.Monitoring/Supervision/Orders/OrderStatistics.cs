@@ -96,9 +96,9 @@ internal static class OrderStatistics
         MonitoringDb db,
         Rulebook book,
         IDivisions divisions,
-        CancellationToken stop,
+        CancellationToken ct,
         Word<StatisticsBy>? by = null
-    ) => TypedResults.Ok(await Read(query, by ?? default, db, book, divisions, stop));
+    ) => TypedResults.Ok(await Read(query, by ?? default, db, book, divisions, ct));
 
     private static async Task<FileStreamHttpResult> Export(
         [AsParameters] ListQuery query,
@@ -106,29 +106,29 @@ internal static class OrderStatistics
         MonitoringDb db,
         Rulebook book,
         IDivisions divisions,
-        CancellationToken stop,
+        CancellationToken ct,
         Word<StatisticsBy>? by = null
     )
     {
-        var table = await Read(query, by ?? default, db, book, divisions, stop);
+        var table = await Read(query, by ?? default, db, book, divisions, ct);
         return await sheet.Answer(
             "电子督办统计",
-            query.Scope + await db.EarlyNote(query.From, stop),
+            query.Scope + await db.EarlyNote(query.From, ct),
             Columns,
             table.Rows.Append(table.Sum),
             new Act("order.statistics.export", "order", "statistics", "导出督办统计"),
-            stop
+            ct
         );
     }
 
     /// <summary>The table of a period; days are those of issue, Beijing time.</summary>
-    public static async Task<Table> Read(ListQuery query, StatisticsBy by, MonitoringDb db, Rulebook book, IDivisions divisions, CancellationToken stop)
+    public static async Task<Table> Read(ListQuery query, StatisticsBy by, MonitoringDb db, Rulebook book, IDivisions divisions, CancellationToken ct)
     {
         var rows = db.Orders.AsNoTracking().In(query.Division).Between(query, o => o.IssuedAt);
 
         var counts = new Dictionary<string, Dictionary<string, int>>();
         foreach (var (measure, counted) in OrderMeasures.At(db.Now))
-            counts[measure] = await Count(rows.Where(counted.Counts), by, stop);
+            counts[measure] = await Count(rows.Where(counted.Counts), by, ct);
         var rule = book.SupervisionOn(db.Today);
         var keys = counts["issued"].Keys.Order(StringComparer.Ordinal).ToList();
         if (by == StatisticsBy.Class && rule is not null)
@@ -160,10 +160,10 @@ internal static class OrderStatistics
             );
     }
 
-    private static async Task<Dictionary<string, int>> Count(IQueryable<SupervisionOrder> rows, StatisticsBy by, CancellationToken stop)
+    private static async Task<Dictionary<string, int>> Count(IQueryable<SupervisionOrder> rows, StatisticsBy by, CancellationToken ct)
     {
         if (by == StatisticsBy.Month)
-            return (await rows.Select(o => o.IssuedAt).ToListAsync(stop))
+            return (await rows.Select(o => o.IssuedAt).ToListAsync(ct))
                 .GroupBy(at => BeijingTime.ClockOf(at).ToString("yyyy-MM", CultureInfo.InvariantCulture))
                 .ToDictionary(g => g.Key, g => g.Count());
         Expression<Func<SupervisionOrder, string>> key = by switch
@@ -172,7 +172,7 @@ internal static class OrderStatistics
             StatisticsBy.Trigger => o => o.Trigger,
             _ => o => o.Division,
         };
-        var found = await rows.GroupBy(key).Select(g => new { g.Key, Count = g.Count() }).ToListAsync(stop);
+        var found = await rows.GroupBy(key).Select(g => new { g.Key, Count = g.Count() }).ToListAsync(ct);
         return found
             .GroupBy(g =>
                 by switch

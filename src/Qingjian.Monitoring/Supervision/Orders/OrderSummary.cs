@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 internal static class OrderSummary
 {
     /// <summary>Chooses that verdict anew, if the one that the order leads with was withdrawn or replaced.</summary>
-    public static async Task Restate(this MonitoringDb db, SupervisionOrder order, CancellationToken stop)
+    public static async Task Restate(this MonitoringDb db, SupervisionOrder order, CancellationToken ct)
     {
         if (order.Standing.Any(each => each.Sentence == order.Summary))
             return;
@@ -16,7 +16,7 @@ internal static class OrderSummary
             return;
         }
         (order.Summary, order.Value, order.Multiple) = (gravest.Sentence, gravest.Value, gravest.Multiple);
-        if (await db.Verdicts.AsNoTracking().SingleOrDefaultAsync(each => each.Id == gravest.VerdictId, stop) is { } verdict)
+        if (await db.Verdicts.AsNoTracking().SingleOrDefaultAsync(each => each.Id == gravest.VerdictId, ct) is { } verdict)
             (order.Limit, order.LimitName, order.Unit) = (Bound(verdict.Limit), verdict.LimitName, verdict.Unit);
     }
 

@@ -6,25 +6,25 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>Answers Matters about orders, and takes back what came of them.</summary>
 internal sealed class Orders(MonitoringDb db, Desk<SupervisionOrder> desk) : IOrders
 {
-    public async Task<OrderCard?> Find(string orderId, CancellationToken stop) =>
-        await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == orderId, stop) is { } order ? await Card(order, stop) : null;
+    public async Task<OrderCard?> Find(string orderId, CancellationToken ct) =>
+        await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == orderId, ct) is { } order ? await Card(order, ct) : null;
 
-    public async Task<Outcome<OrderCard>> CloseOrder(string orderId, string result, string path, bool established, CancellationToken stop)
+    public async Task<Outcome<OrderCard>> CloseOrder(string orderId, string result, string path, bool established, CancellationToken ct)
     {
-        if (await db.Orders.FirstOrDefaultAsync(o => o.Id == orderId, stop) is not { } order)
+        if (await db.Orders.FirstOrDefaultAsync(o => o.Id == orderId, ct) is not { } order)
             return Refusal.Of("order-not-found", "没有找到这张督办单。");
         // A closed order hears again only that the penalty has fallen, or stands once more.
         if (order.State == OrderState.Closed && order.Established == established)
-            return await Card(order, stop);
-        return await desk.Take<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, established), stop) is { } why
+            return await Card(order, ct);
+        return await desk.Take<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, established), ct) is { } why
             ? why
-            : await Card(order, stop);
+            : await Card(order, ct);
     }
 
-    private async Task<OrderCard> Card(SupervisionOrder order, CancellationToken stop)
+    private async Task<OrderCard> Card(SupervisionOrder order, CancellationToken ct)
     {
         var ids = order.Standing.Select(each => each.VerdictId).ToList();
-        var canonical = await db.Verdicts.AsNoTracking().Where(v => ids.Contains(v.Id)).Select(v => v.Canonical).ToListAsync(stop);
+        var canonical = await db.Verdicts.AsNoTracking().Where(v => ids.Contains(v.Id)).Select(v => v.Canonical).ToListAsync(ct);
         var digests = canonical.SelectMany(VerdictRecord.RuleDigests).Distinct().ToList();
         return new(order.Id, order.Number, order.State.InChinese(), order.Title, order.Summary, order.IssuedAt, ids, digests);
     }

@@ -109,27 +109,27 @@ internal static class ReadOrder
         DeliverOrder deliver,
         FileStore files,
         Desk<SupervisionOrder> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == id, stop) is not { } o)
+        if (await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == id, ct) is not { } o)
             return Problems.NotFound();
         var answers = await db
             .Answers.AsNoTracking()
             .Where(a => a.OrderId == id)
             .OrderByDescending(a => a.Position)
             .ThenByDescending(a => a.At)
-            .ToListAsync(stop);
-        var deliveries = await db.Deliveries.AsNoTracking().Where(d => d.OrderId == id).OrderBy(d => d.At).ToListAsync(stop);
-        var steps = await db.Steps.AsNoTracking().Where(s => s.ObjectId == id).OrderByDescending(s => s.Position).ToListAsync(stop);
-        var kept = (await files.Find([.. answers.SelectMany(a => a.FileIds).Distinct()], stop)).ToDictionary(f => f.Id);
+            .ToListAsync(ct);
+        var deliveries = await db.Deliveries.AsNoTracking().Where(d => d.OrderId == id).OrderBy(d => d.At).ToListAsync(ct);
+        var steps = await db.Steps.AsNoTracking().Where(s => s.ObjectId == id).OrderByDescending(s => s.Position).ToListAsync(ct);
+        var kept = (await files.Find([.. answers.SelectMany(a => a.FileIds).Distinct()], ct)).ToDictionary(f => f.Id);
         var rule = book.SupervisionOn(BeijingTime.DayOf(o.IssuedAt));
         var reached = new HashSet<string?>();
         foreach (var delivery in deliveries)
-            if (await deliver.Reaches(o, delivery, stop))
+            if (await deliver.Reaches(o, delivery, ct))
                 reached.Add(delivery.To);
         var level = rule?.Levels.Where(l => l.Level == 0 || (l.Level <= o.Level && reached.Contains(EscalateOrder.WordOf(l.Level)))).MaxBy(l => l.Level);
-        var next = await desk.Next(o, stop);
+        var next = await desk.Next(o, ct);
         return TypedResults.Ok(
             new OrderFile(
                 o.Id,
@@ -178,7 +178,7 @@ internal static class ReadOrder
                 o.Returns,
                 o.Urged,
                 o.OfVerdicts,
-                await DaysIn30(db, o, stop),
+                await DaysIn30(db, o, ct),
                 [
                     .. answers.Select(a => new AnswerView(
                         a.Id,
@@ -215,23 +215,23 @@ internal static class ReadOrder
                 ],
                 [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
                 next,
-                await ImportedFiles(db, o, stop)
+                await ImportedFiles(db, o, ct)
             )
         );
     }
 
     // They may hold the values of other firms.
-    private static async Task<List<string>> ImportedFiles(MonitoringDb db, SupervisionOrder order, CancellationToken stop)
+    private static async Task<List<string>> ImportedFiles(MonitoringDb db, SupervisionOrder order, CancellationToken ct)
     {
         if (db.Caller.EnterpriseId is not null || !order.OfVerdicts)
             return [];
         var ids = order.Occurrences.Select(each => each.VerdictId).ToList();
-        var verdicts = await db.Verdicts.AsNoTracking().Where(v => ids.Contains(v.Id)).OrderBy(v => v.StartAt).ToListAsync(stop);
+        var verdicts = await db.Verdicts.AsNoTracking().Where(v => ids.Contains(v.Id)).OrderBy(v => v.StartAt).ToListAsync(ct);
         return [.. verdicts.SelectMany(v => v.FileIds()).Where(id => id.Length > 0).Distinct()];
     }
 
     // The last 30 days include today (ruling M45).
-    private static async Task<int> DaysIn30(MonitoringDb db, SupervisionOrder order, CancellationToken stop)
+    private static async Task<int> DaysIn30(MonitoringDb db, SupervisionOrder order, CancellationToken ct)
     {
         var from = BeijingTime.StartOf(order.Day.AddDays(-29));
         var to = BeijingTime.StartOf(order.Day.AddDays(1));
@@ -246,7 +246,7 @@ internal static class ReadOrder
                     && v.SupersededAt == null
                     && v.StartAt >= from
                     && v.StartAt < to,
-                stop
+                ct
             );
     }
 

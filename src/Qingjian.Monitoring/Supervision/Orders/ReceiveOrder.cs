@@ -8,12 +8,12 @@ internal static class ReceiveOrder
     public static void Map(RouteGroupBuilder orders) => orders.MapPost("/{id}/receive", Handle).Requires(Duty.ReadOrders).WithSummary("企业签收督办单");
 
     // An order grows while it is opened. Opening rests on no version of it, so it is simply noted on the newer one.
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, MonitoringDb db, Desk<SupervisionOrder> desk, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, MonitoringDb db, Desk<SupervisionOrder> desk, CancellationToken ct)
     {
         for (var tried = 1; ; tried++)
             try
             {
-                return await Receive(id, db, desk, stop);
+                return await Receive(id, db, desk, ct);
             }
             catch (DbUpdateConcurrencyException) when (tried < Tries)
             {
@@ -21,12 +21,12 @@ internal static class ReceiveOrder
             }
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Receive(string id, MonitoringDb db, Desk<SupervisionOrder> desk, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Receive(string id, MonitoringDb db, Desk<SupervisionOrder> desk, CancellationToken ct)
     {
-        if (await db.Orders.FirstOrDefaultAsync(o => o.Id == id, stop) is not { } order)
+        if (await db.Orders.FirstOrDefaultAsync(o => o.Id == id, ct) is not { } order)
             return Problems.NotFound();
         var caller = db.Caller;
-        var deliveries = await db.Deliveries.Where(delivery => delivery.OrderId == id && delivery.ReceivedAt == null).ToListAsync(stop);
+        var deliveries = await db.Deliveries.Where(delivery => delivery.OrderId == id && delivery.ReceivedAt == null).ToListAsync(ct);
         var mine = caller.EnterpriseId is not null
             ? deliveries.Where(delivery => delivery.To == "enterprise").ToList()
             : deliveries.Where(delivery => delivery.OrganisationId is { } organisation && organisation == caller.OrganisationId).ToList();
@@ -36,7 +36,7 @@ internal static class ReceiveOrder
             (delivery.ReceivedAt, delivery.ReceivedBy) = (db.Now, caller.Name);
         if (caller.EnterpriseId is not null)
             (order.ReceivedAt, order.ReceivedBy) = (db.Now, caller.Name);
-        await desk.Commit(order, desk.BeginChange(order, "receive", $"{mine[0].Name}签收", stop));
+        await desk.Commit(order, desk.BeginChange(order, "receive", $"{mine[0].Name}签收", ct));
         return TypedResults.NoContent();
     }
 }

@@ -9,19 +9,19 @@ internal sealed class ReleaseHeldOrders(MonitoringDb db, IRuleConfirmations conf
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        var held = await db.Set<HeldOrder>().AsNoTracking().OrderBy(each => each.Id).ToListAsync(stop);
+        var held = await db.Set<HeldOrder>().AsNoTracking().OrderBy(each => each.Id).ToListAsync(ct);
         if (held.Count == 0)
             return;
-        var missing = (await confirmations.Missing([.. held.SelectMany(each => each.Standards).Distinct()], stop)).Select(rule => rule.Digest).ToHashSet();
+        var missing = (await confirmations.Missing([.. held.SelectMany(each => each.Standards).Distinct()], ct)).Select(rule => rule.Digest).ToHashSet();
         foreach (var ready in held.Where(each => !missing.Overlaps(each.Standards)))
         {
-            if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == ready.Id && each.SupersededAt == null, stop) is { } verdict)
-                await issue.Release(verdict.Reached(ready.Trigger), stop);
-            await db.Set<HeldOrder>().Where(each => each.Id == ready.Id).ExecuteDeleteAsync(stop);
+            if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == ready.Id && each.SupersededAt == null, ct) is { } verdict)
+                await issue.Release(verdict.Reached(ready.Trigger), ct);
+            await db.Set<HeldOrder>().Where(each => each.Id == ready.Id).ExecuteDeleteAsync(ct);
             db.ChangeTracker.Clear();
         }
-        await db.Set<HeldOrder>().Where(each => !db.Verdicts.Any(verdict => verdict.Id == each.Id && verdict.SupersededAt == null)).ExecuteDeleteAsync(stop);
+        await db.Set<HeldOrder>().Where(each => !db.Verdicts.Any(verdict => verdict.Id == each.Id && verdict.SupersededAt == null)).ExecuteDeleteAsync(ct);
     }
 }

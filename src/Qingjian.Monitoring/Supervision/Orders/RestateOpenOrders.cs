@@ -3,16 +3,16 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>Earlier versions left the figures of a withdrawn verdict in its order.</summary>
 internal sealed class RestateOpenOrders(MonitoringDb db, Desk<SupervisionOrder> desk) : IDataMigration
 {
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
-        var open = await db.Orders.AsNoTracking().Where(order => !OrderLife.Done.Contains(order.State)).ToListAsync(stop);
+        var open = await db.Orders.AsNoTracking().Where(order => !OrderLife.Done.Contains(order.State)).ToListAsync(ct);
         foreach (
             var stale in open.Where(order => order is { OfVerdicts: true, Standing.Count: > 0 } && order.Standing.All(each => each.Sentence != order.Summary))
         )
         {
-            var order = await db.Orders.SingleAsync(each => each.Id == stale.Id, stop);
-            await db.Restate(order, stop);
-            await desk.Commit(order, desk.BeginChange(order, "rejudged", "原判定已经变更，本单的数值改按仍然有效的判定", stop));
+            var order = await db.Orders.SingleAsync(each => each.Id == stale.Id, ct);
+            await db.Restate(order, ct);
+            await desk.Commit(order, desk.BeginChange(order, "rejudged", "原判定已经变更，本单的数值改按仍然有效的判定", ct));
         }
         return true;
     }

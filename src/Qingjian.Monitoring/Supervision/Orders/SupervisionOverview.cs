@@ -8,7 +8,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
 {
     public int Order => 15;
 
-    public async Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken stop)
+    public async Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken ct)
     {
         var now = db.Now;
         var verdicts = db.Verdicts.AsNoTracking().Where(v => v.Division.StartsWith(area) && v.SupersededAt == null && v.Outcome == VerdictOutcome.Exceeded);
@@ -19,7 +19,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                 "verdicts",
                 "督办",
                 "超标判定",
-                await verdicts.CountAsync(stop),
+                await verdicts.CountAsync(ct),
                 "次",
                 "判定为超标、至今有效的结论",
                 "/verdicts?state=exceeded",
@@ -29,7 +29,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                 "verdicts-review",
                 "督办",
                 "待审核数据",
-                await db.Verdicts.AsNoTracking().CountAsync(v => v.Division.StartsWith(area) && v.SupersededAt == null && v.AwaitsReview, stop),
+                await db.Verdicts.AsNoTracking().CountAsync(v => v.Division.StartsWith(area) && v.SupersededAt == null && v.AwaitsReview, ct),
                 "项",
                 "须由人员审核决定的判定",
                 "/verdicts?state=review",
@@ -39,7 +39,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                     "orders-issued",
                     "待企业反馈",
                     "已下发、企业还没有反馈的督办单",
-                    await orders.CountAsync(o => o.State == OrderState.Issued, stop),
+                    await orders.CountAsync(o => o.State == OrderState.Issued, ct),
                     "/orders?state=issued"
                 )
                 .NearAboveZero(),
@@ -47,7 +47,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                     "orders-overdue",
                     "反馈逾期",
                     "反馈期限已过、还在等反馈的督办单",
-                    await orders.CountAsync(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now, stop),
+                    await orders.CountAsync(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now, ct),
                     "/orders?overdue=true"
                 )
                 .BadAboveZero(),
@@ -55,7 +55,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                 "duty-alarms",
                 "督办",
                 "未处置警情",
-                await db.Alarms.CountAsync(a => a.Division.StartsWith(area) && a.AcknowledgedAt == null, stop),
+                await db.Alarms.CountAsync(a => a.Division.StartsWith(area) && a.AcknowledgedAt == null, ct),
                 "条",
                 "值班人员还没有处置的警情",
                 "/duty/alarms?state=open",
@@ -65,7 +65,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                     "orders-answered",
                     "待核查",
                     "已反馈、还没有核查的督办单",
-                    await orders.CountAsync(o => o.State == OrderState.Answered, stop),
+                    await orders.CountAsync(o => o.State == OrderState.Answered, ct),
                     "/orders?state=answered"
                 )
                 .NearAboveZero(),

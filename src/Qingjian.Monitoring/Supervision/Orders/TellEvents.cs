@@ -8,26 +8,26 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// over, so that looking again writes nothing.</summary>
 internal sealed class TellEvents(MonitoringDb db, Rulebook book, IOptions<JudgementOptions> options)
 {
-    public async Task Tell(SupervisionEvent found, CancellationToken stop)
+    public async Task Tell(SupervisionEvent found, CancellationToken ct)
     {
         if (book.SupervisionOn(db.Today)?.Answer(found.Trigger) is not var (trigger, _) || db.Now - found.To > options.Value.OrderWithin)
             return;
         // What was told already is nearly always in the newest order.
         var told = Orders(found.Trigger, found.OutletId, found.Factor).OrderByDescending(order => order.Day).Select(order => order.Occurrences);
         foreach (var some in new[] { told.Take(1), told })
-            if ((await some.ToListAsync(stop)).Exists(occurrences => occurrences.Any(each => each.VerdictId == found.EventId)))
+            if ((await some.ToListAsync(ct)).Exists(occurrences => occurrences.Any(each => each.VerdictId == found.EventId)))
                 return;
-        await db.Commit(new Act("supervision.event", "outlet", found.OutletId, $"{trigger.Name}：{found.Sentence}").Tell(found), stop);
+        await db.Commit(new Act("supervision.event", "outlet", found.OutletId, $"{trigger.Name}：{found.Sentence}").Tell(found), ct);
     }
 
     /// <summary>What was told of is over, where an order still says that it goes on.</summary>
-    public async Task End(string trigger, string outletId, string factor, string sentence, CancellationToken stop)
+    public async Task End(string trigger, string outletId, string factor, string sentence, CancellationToken ct)
     {
-        if (!await Orders(trigger, outletId, factor).AnyAsync(order => order.Ongoing, stop))
+        if (!await Orders(trigger, outletId, factor).AnyAsync(order => order.Ongoing, ct))
             return;
         await db.Commit(
             new Act("supervision.event.end", "outlet", outletId, sentence).Tell(new SupervisionEventEnded(trigger, outletId, factor, db.Now, sentence)),
-            stop
+            ct
         );
     }
 

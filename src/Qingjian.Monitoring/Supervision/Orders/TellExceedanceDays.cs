@@ -10,15 +10,15 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 [StoredName("Qingjian.Monitoring.Incineration.ExceedanceDays", Title = "统计焚烧超标天数")]
 internal sealed class TellExceedanceDays(ExceedanceDays days, ISources sources, JudgeFurnace furnaces, TellEvents tell) : IHear<VerdictReached>
 {
-    public async Task Hear(VerdictReached fact, CancellationToken stop)
+    public async Task Hear(VerdictReached fact, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(fact);
         if (fact.Trigger != "day_exceeded")
             return;
         var day = BeijingTime.DayOf(fact.Start);
-        if (await sources.DutiesOf(fact.OutletId, day, stop) is not { } duties || furnaces.RuleOf(duties) is not ({ }, { ExceedanceDaysAMonth: { } most } rule))
+        if (await sources.DutiesOf(fact.OutletId, day, ct) is not { } duties || furnaces.RuleOf(duties) is not ({ }, { ExceedanceDaysAMonth: { } most } rule))
             return;
-        var all = await days.In(fact.EnterpriseId, new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)), stop);
+        var all = await days.In(fact.EnterpriseId, new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)), ct);
         var count = all.Count;
         // Several days judged at once say the same number: it is said of the last of them, once.
         if (count > most || !rule.QuotaWarn.Any(share => count >= share * most))
@@ -45,7 +45,7 @@ internal sealed class TellExceedanceDays(ExceedanceDays days, ISources sources, 
                 LimitName = rule.Rule.Document,
                 Unit = "天",
             },
-            stop
+            ct
         );
     }
 }

@@ -12,7 +12,7 @@ internal sealed class UpholdOrder(MonitoringDb db) : ActOn<SupervisionOrder, Che
             return why;
         // A furnace is ordered to act before its day is over and judged.
         var standing = thing.Standing.Select(each => each.VerdictId).ToList();
-        return await db.Verdicts.AnyAsync(verdict => standing.Contains(verdict.Id), work.Stop)
+        return await db.Verdicts.AnyAsync(verdict => standing.Contains(verdict.Id), work.Cancellation)
             ? null
             : Refusal.Of("no-exceedance", "本单所依据的判定尚未作出（日终后判定），现在不能核实为超标；请待判定后再核实，急需查处的请登记线索。");
     }

@@ -12,10 +12,10 @@ internal sealed class UrgeCheck(MonitoringDb db, DeliverOrder deliver) : ActOn<S
     {
         thing.Level = ask.Level.Level;
         (thing.Urged, thing.UrgedAt) = (thing.Urged + 1, work.Now);
-        await db.Deliveries.Where(delivery => delivery.OrderId == thing.Id).LoadAsync(work.Stop);
+        await db.Deliveries.Where(delivery => delivery.OrderId == thing.Id).LoadAsync(work.Cancellation);
         var to = ask.Level.Level >= 3 ? "province" : "city";
-        await deliver.Climb(thing, to, work.Stop);
-        var reached = await deliver.Reaches(thing, to, work.Stop);
+        await deliver.Climb(thing, to, work.Cancellation);
+        var reached = await deliver.Reaches(thing, to, work.Cancellation);
         work.Say(reached ? $"核查逾期，由{ask.Level.Name}催办" : "核查逾期，系统自动催办")
             .Because($"应于{BeijingTime.ClockOf(thing.CheckDueAt!.Value):M月d日HH:mm}前核查")
             .Inform("order.urged", thing, "county", to);

@@ -13,7 +13,7 @@ internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents 
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(30);
     private const int HistoryDays = 400;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var (now, since) = (BeijingTime.ClockOf(db.Now), db.Now.AddDays(-HistoryDays));
         var today = DateOnly.FromDateTime(now);
@@ -22,7 +22,7 @@ internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents 
         var words = triggers.Missed.Values.Select(pull => pull.Trigger).Where(word => supervision.Answer(word) is not null).ToList();
         if (words.Count == 0)
             return;
-        var checks = await db.Set<QualityCheck>().AsNoTracking().Where(check => check.State != QualityState.Refused && check.MadeOn > since).ToListAsync(stop);
+        var checks = await db.Set<QualityCheck>().AsNoTracking().Where(check => check.State != QualityState.Refused && check.MadeOn > since).ToListAsync(ct);
         var told = new HashSet<(string Outlet, string Factor)>();
         foreach (var outlet in checks.GroupBy(check => (check.OutletId, Medium: LayOutOfControl.MediumOf(check.Factor))))
         {
@@ -32,7 +32,7 @@ internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents 
                 if (triggers.OfMissed(missed.Kind) is { } pull)
                 {
                     told.Add((outlet.Key.OutletId, missed.Factor));
-                    await tell.Tell(Event(outlet.Key.OutletId, outlet.First(check => check.Factor == missed.Factor).FactorName, missed, pull, rule), stop);
+                    await tell.Tell(Event(outlet.Key.OutletId, outlet.First(check => check.Factor == missed.Factor).FactorName, missed, pull, rule), ct);
                 }
         }
         var open = await db
@@ -44,9 +44,9 @@ internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents 
                 order.OutletId,
                 order.Factor,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         foreach (var order in open.Distinct().Where(order => !told.Contains((order.OutletId, order.Factor))))
-            await tell.End(order.Trigger, order.OutletId, order.Factor, "已登记新的校准、校验记录", stop);
+            await tell.End(order.Trigger, order.OutletId, order.Factor, "已登记新的校准、校验记录", ct);
     }
 
     private SupervisionEvent Event(string outletId, string factorName, MissedCheck missed, FindingPull pull, InstrumentRule rule)

@@ -20,27 +20,27 @@ internal sealed class WatchFurnaces(
     TimeProvider clock
 ) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var day = BeijingTime.DayOf(now);
         if (book.SupervisionOn(day) is null)
             return;
-        var burning = await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, stop);
-        foreach (var duties in (await sources.DutiesOf([.. burning.Where(outlet => stations.SpeakingFor(outlet).Count > 0)], day, stop)).Values)
+        var burning = await sources.OutletsUnder(standard => book.MarksOn([standard], day)?.Incineration is not null, ct);
+        foreach (var duties in (await sources.DutiesOf([.. burning.Where(outlet => stations.SpeakingFor(outlet).Count > 0)], day, ct)).Values)
         {
             if (furnaces.RuleOf(duties) is not var (catalogue, rule))
                 continue;
-            var year = await years.Of(duties.Outlet.Id, catalogue, rule, day, stop);
-            await Temperatures(duties.Outlet, day, year, rule, stop);
+            var year = await years.Of(duties.Outlet.Id, catalogue, rule, day, ct);
+            await Temperatures(duties.Outlet, day, year, rule, ct);
             foreach (var use in year.Accounts.Where(use => use.Period == use.Account.PeriodOf(day.ToDateTime(TimeOnly.MinValue))))
-                await Account(duties.Outlet, use, rule, now, stop);
+                await Account(duties.Outlet, use, rule, now, ct);
         }
     }
 
-    private async Task Temperatures(SourceOutlet outlet, DateOnly day, FurnaceYear year, IncinerationRule rule, CancellationToken stop)
+    private async Task Temperatures(SourceOutlet outlet, DateOnly day, FurnaceYear year, IncinerationRule rule, CancellationToken ct)
     {
-        var low = FurnaceTemperature.Judge(day, slots.Of(outlet.Id, day, await furnaces.Spare(outlet.Id, stop)), year, rule);
+        var low = FurnaceTemperature.Judge(day, slots.Of(outlet.Id, day, await furnaces.Spare(outlet.Id, ct)), year, rule);
         var begin = BeijingTime.StartOf(day);
         var said = $"{BeijingTime.InChinese(day)}，焚烧炉炉膛温度5分钟均值低于{rule.FurnaceCelsius:0.##}℃的已有{low.Low.Count}个";
         if (low.Outcome == LowTemperatureOutcome.Clue)
@@ -51,7 +51,7 @@ internal sealed class WatchFurnaces(
                     $"{said}，超过一日内允许的{rule.LowSlotsAllowed}个（第十一条）。请立即查明原因，使炉温恢复；属于启停炉、故障等情形的请在规定时限内标记。",
                     "orange"
                 ),
-                stop
+                ct
             );
         else
         {
@@ -60,7 +60,7 @@ internal sealed class WatchFurnaces(
                 outlet.Id,
                 FurnaceVerdict.Temperature,
                 $"标记后当日计入的低温5分钟均值为{low.Low.Count}个，在允许次数之内",
-                stop
+                ct
             );
             if (rule.LowSlotsWarn.Where(count => low.Low.Count >= count).DefaultIfEmpty(0).Max() is > 0 and var step)
                 await tell.Tell(
@@ -70,10 +70,10 @@ internal sealed class WatchFurnaces(
                         $"{said}，一日内允许不超过{rule.LowSlotsAllowed}个。请立即调整工况，使炉温恢复。",
                         "yellow"
                     ),
-                    stop
+                    ct
                 );
             else
-                await tell.End("low_temperature", outlet.Id, FurnaceVerdict.Temperature, "标记后当日计入的低温5分钟均值在提醒次数之内", stop);
+                await tell.End("low_temperature", outlet.Id, FurnaceVerdict.Temperature, "标记后当日计入的低温5分钟均值在提醒次数之内", ct);
         }
 
         // From midnight, as the verdict of the day says it: that then takes the place of this.
@@ -99,7 +99,7 @@ internal sealed class WatchFurnaces(
     }
 
     // What is left out of means has its own verdict (article 12); these are the accounts of article 10.
-    private async Task Account(SourceOutlet outlet, AccountUse use, IncinerationRule rule, DateTimeOffset now, CancellationToken stop)
+    private async Task Account(SourceOutlet outlet, AccountUse use, IncinerationRule rule, DateTimeOffset now, CancellationToken ct)
     {
         if (rule.Marks.Any(mark => mark.Account == use.Account && mark.Effect == FurnaceEffect.LeftOut))
             return;
@@ -115,7 +115,7 @@ internal sealed class WatchFurnaces(
                     $"{said}，另有{use.Beyond / 60m:0.#}小时的标记超出，超出部分照常判定（第十条）。",
                     "orange"
                 ),
-                stop
+                ct
             );
             return;
         }
@@ -127,7 +127,7 @@ internal sealed class WatchFurnaces(
                     $"{said}，已达到{passed * 100:0}%。用完之后的时段照常判定，请合理安排检修和启停炉。",
                     passed >= 1 ? "yellow" : "blue"
                 ),
-                stop
+                ct
             );
 
         SupervisionEvent Event(string id, string trigger, string sentence, string colour) =>

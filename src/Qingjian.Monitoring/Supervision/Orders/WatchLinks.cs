@@ -29,7 +29,7 @@ internal sealed class WatchLinks(
     private const string Abnormal = "link_abnormal";
     private static readonly TimeSpan LookBack = TimeSpan.FromDays(7);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var today = BeijingTime.DayOf(now);
@@ -40,10 +40,10 @@ internal sealed class WatchLinks(
                 .Orders.AsNoTracking()
                 .Where(order => order.Trigger == Abnormal && order.Ongoing && order.Factor == "")
                 .Select(order => order.OutletId)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToHashSet();
-        var open = await db.Silences.AsNoTracking().Where(silence => silence.EndedAt == null).ToDictionaryAsync(silence => silence.MonitorId, stop);
-        var ours = await OurFault.Read(db, stop);
+        var open = await db.Silences.AsNoTracking().Where(silence => silence.EndedAt == null).ToDictionaryAsync(silence => silence.MonitorId, ct);
+        var ours = await OurFault.Read(db, ct);
         foreach (var station in stations.All)
         {
             var last = LastHeard(station, now);
@@ -51,7 +51,7 @@ internal sealed class WatchLinks(
             var blamed = LinkSilence.At(ours.Excused(last, now), now, station.RtdInterval, rule);
             // A line that is silent through our fault alone is neither warned of nor said to be back.
             if (blamed.State == Judgement.LinkState.Silent || link.State != Judgement.LinkState.Silent)
-                await Warn(station, last, blamed, rule, warned, now, stop);
+                await Warn(station, last, blamed, rule, warned, now, ct);
             if (open.TryGetValue(station.MonitorId, out var silence))
             {
                 var back = last > silence.Since && link.State != Judgement.LinkState.Silent ? last : TakenOver(station, silence, now);
@@ -62,7 +62,7 @@ internal sealed class WatchLinks(
                     new Act("link.back", "monitor", station.MonitorId, $"{station.Name} 恢复通讯").Tell(
                         new LinkBack(silence.Id, silence.OutletId, silence.Since, back.Value)
                     ),
-                    stop
+                    ct
                 );
                 // Each commit looks at all that the context holds, and a cut line silences thousands.
                 db.ChangeTracker.Clear();
@@ -72,7 +72,7 @@ internal sealed class WatchLinks(
                 && blamed.OrderDue
                 && now - listening.At >= rule.SilenceOrderAfter
                 && station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(today)) is { } binding
-                && (!station.Idle || await Resumed(station, last!.Value, now, stop))
+                && (!station.Idle || await Resumed(station, last!.Value, now, ct))
             )
             {
                 var found = new Silence
@@ -90,7 +90,7 @@ internal sealed class WatchLinks(
                     new Act("link.silent", "monitor", station.MonitorId, $"{station.Name} 断线超过{rule.SilenceOrderAfter.TotalMinutes:0}分钟").Tell(
                         new LinkSilent(found.Id, found.MonitorId, found.Mn, found.OutletId, station.EnterpriseId, found.Division, found.Since)
                     ),
-                    stop
+                    ct
                 );
                 db.ChangeTracker.Clear();
             }
@@ -114,11 +114,11 @@ internal sealed class WatchLinks(
     }
 
     // Its last hour shows production, although its file said 停产 or 关闭 on the day before already.
-    private async Task<bool> Resumed(Station station, DateTimeOffset last, DateTimeOffset now, CancellationToken stop) =>
+    private async Task<bool> Resumed(Station station, DateTimeOffset last, DateTimeOffset now, CancellationToken ct) =>
         now - last < LookBack
         && readings.Latest(station.Mn, PeriodKind.Hour, last.AddDays(-1), last) is { } hour
         && SignsOfProduction.In([hour])
-        && (await sources.IdleOn([station.EnterpriseId], BeijingTime.DayOf(hour.Time).AddDays(-1), stop)).Count > 0;
+        && (await sources.IdleOn([station.EnterpriseId], BeijingTime.DayOf(hour.Time).AddDays(-1), ct)).Count > 0;
 
     // Before the time of an order the plant is warned, and told that it is over.
     private async Task Warn(
@@ -128,7 +128,7 @@ internal sealed class WatchLinks(
         SupervisionRule rule,
         HashSet<string> warned,
         DateTimeOffset now,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (station.Bindings.FirstOrDefault(binding => binding.Record && binding.Holds(BeijingTime.DayOf(now))) is not { } binding)
@@ -154,10 +154,10 @@ internal sealed class WatchLinks(
                     "blue",
                     rule.Rule.Trust.Word()
                 ),
-                stop
+                ct
             );
         else if (link.State is Judgement.LinkState.Online or Judgement.LinkState.Late && warned.Contains(binding.OutletId))
-            await tell.End(Abnormal, binding.OutletId, "", $"数采仪{station.Mn}已恢复通讯", stop);
+            await tell.End(Abnormal, binding.OutletId, "", $"数采仪{station.Mn}已恢复通讯", ct);
     }
 
     // After a restart the board is empty: the newest reading says when the line last spoke.

@@ -16,7 +16,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
     // An hour may come until the hour after it is over.
     private static readonly TimeSpan Settling = TimeSpan.FromHours(1);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var today = BeijingTime.DayOf(now);
@@ -28,13 +28,13 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
         // What the house slept through may still be sent again: nobody is warned of it.
         if (now - listening.At < Settling + Settling)
             return;
-        var silent = await db.Silences.Where(silence => silence.EndedAt == null).Select(silence => silence.MonitorId).ToHashSetAsync(stop);
+        var silent = await db.Silences.Where(silence => silence.EndedAt == null).Select(silence => silence.MonitorId).ToHashSetAsync(ct);
         var known = await db
             .Orders.AsNoTracking()
             .Where(o => o.Trigger == "data_missing" && o.State == OrderState.Reminded)
-            .ToDictionaryAsync(o => (o.OutletId, o.Day), o => o, stop);
+            .ToDictionaryAsync(o => (o.OutletId, o.Day), o => o, ct);
         var warned = known.Keys.Select(key => key.OutletId).ToHashSet();
-        var ours = await OurFault.Read(db, stop);
+        var ours = await OurFault.Read(db, ct);
         var due = Enumerable.Range(0, within).Select(at => from.AddHours(at)).Where(at => ours.OfHour(at) is null).ToList();
         var speaking = stations.All.Where(station => station.State == MonitorState.Active && !silent.Contains(station.MonitorId)).ToList();
         var ahead = readings.Ahead(speaking.Select(station => new ReadingSpan(station.Mn, PeriodKind.Hour, from, until)));
@@ -68,17 +68,17 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
                         Value = missing.Count,
                         Unit = "个",
                     },
-                    stop
+                    ct
                 );
             else if (missing.Count < least && warned.Contains(binding.OutletId))
                 await Tell(
                     station.Mn,
                     new SupervisionEventEnded("data_missing", binding.OutletId, "", now, $"缺失的小时数据已补齐到{missing.Count}个以内"),
-                    stop
+                    ct
                 );
         }
     }
 
-    private Task Tell(string mn, object fact, CancellationToken stop) =>
-        db.Commit(new Act("supervision.missing", "monitor", mn, fact is SupervisionEvent ? "小时数据缺失" : "小时数据补齐").Tell(fact), stop);
+    private Task Tell(string mn, object fact, CancellationToken ct) =>
+        db.Commit(new Act("supervision.missing", "monitor", mn, fact is SupervisionEvent ? "小时数据缺失" : "小时数据补齐").Tell(fact), ct);
 }

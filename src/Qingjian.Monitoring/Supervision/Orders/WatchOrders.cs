@@ -7,36 +7,36 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 [Job("督办单逾期升级")]
 internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Desk<SupervisionOrder> desk, ReadOutages outages) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
         if (book.SupervisionOn(BeijingTime.DayOf(now)) is not { } rule)
             return;
 
         // An enterprise cannot answer while the platform is down, so that time does not count against it.
-        var ours = (await outages.Excused(stop)).Ours;
+        var ours = (await outages.Excused(ct)).Ours;
         EscalateOrder.Late? Late(SupervisionOrder order) => EscalateOrder.Due(order, now - ours.Within(order.IssuedAt, now), rule);
         var unanswered = await Climbing(
             db.Orders.Where(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now && !o.UnansweredTold).OrderBy(o => o.DueAt),
             order => Late(order) is not null,
-            stop
+            ct
         );
-        await desk.Each<EscalateOrder, EscalateOrder.Late>(unanswered, Late, stop);
+        await desk.Each<EscalateOrder, EscalateOrder.Late>(unanswered, Late, ct);
 
         var highest = rule.Levels.Max(each => each.Level);
         var answered = await Climbing(
             db.Orders.Where(o => o.State == OrderState.Answered && o.CheckDueAt < now && o.Level < highest).OrderBy(o => o.CheckDueAt),
             order => UrgeCheck.Due(order, now, rule) is not null,
-            stop
+            ct
         );
-        await desk.Each<UrgeCheck, UrgeCheck.Late>(answered, order => UrgeCheck.Due(order, now, rule), stop);
+        await desk.Each<UrgeCheck, UrgeCheck.Late>(answered, order => UrgeCheck.Due(order, now, rule), ct);
 
         var until = now.AddHours(-rule.WarningClosesAfterHours);
-        var warnings = await db.Orders.Where(o => o.State == OrderState.Reminded && o.IssuedAt < until).Select(o => o.Id).ToListAsync(stop);
-        await desk.Each<CloseOrder, CloseOrder.Result>(warnings, _ => new("预警期满", $"预警满{rule.WarningClosesAfterHours}小时，自动办结"), stop);
+        var warnings = await db.Orders.Where(o => o.State == OrderState.Reminded && o.IssuedAt < until).Select(o => o.Id).ToListAsync(ct);
+        await desk.Each<CloseOrder, CloseOrder.Result>(warnings, _ => new("预警期满", $"预警满{rule.WarningClosesAfterHours}小时，自动办结"), ct);
     }
 
     // Most late orders stand between two levels, so they are read together instead of one by one.
-    private static ValueTask<List<string>> Climbing(IQueryable<SupervisionOrder> late, Func<SupervisionOrder, bool> due, CancellationToken stop) =>
-        late.AsNoTracking().AsAsyncEnumerable().Where(due).Select(order => order.Id).ToListAsync(stop);
+    private static ValueTask<List<string>> Climbing(IQueryable<SupervisionOrder> late, Func<SupervisionOrder, bool> due, CancellationToken ct) =>
+        late.AsNoTracking().AsAsyncEnumerable().Where(due).Select(order => order.Id).ToListAsync(ct);
 }

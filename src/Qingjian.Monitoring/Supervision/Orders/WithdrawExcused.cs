@@ -13,23 +13,23 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
     /// <summary>Stored with the order, which is known by it afterwards.</summary>
     public const string Reason = "数据缺失由平台中断造成，不是企业的原因";
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        if (await recounts.Waiting(RecountSubject.Verdicts, stop) is not [_, ..] waiting)
+        if (await recounts.Waiting(RecountSubject.Verdicts, ct) is not [_, ..] waiting)
             return;
         var (first, last) = (waiting.Min(row => row.FirstDay), waiting.Max(row => row.LastDay));
-        var ours = await OurFault.Read(db, stop);
-        var silences = await ExcusedSilences(ours, BeijingTime.StartOf(first), BeijingTime.EndOf(last), stop);
+        var ours = await OurFault.Read(db, ct);
+        var silences = await ExcusedSilences(ours, BeijingTime.StartOf(first), BeijingTime.EndOf(last), ct);
         var open = await db
             .Orders.AsNoTracking()
             .Where(o => (o.Trigger == "silence" || o.Trigger == "unmarked_gap") && o.Day >= first && o.Day <= last && !OrderLife.Done.Contains(o.State))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var grounds = open.Where(order => order.Standing.Count == 0).SelectMany(order => order.Occurrences).Select(each => each.VerdictId).ToList();
-        var gaps = await db.Verdicts.Where(v => grounds.Contains(v.Id) && v.SupersededWhy == RejudgeOutages.Why).Select(v => v.Id).ToHashSetAsync(stop);
+        var gaps = await db.Verdicts.Where(v => grounds.Contains(v.Id) && v.SupersededWhy == RejudgeOutages.Why).Select(v => v.Id).ToHashSetAsync(ct);
         await desk.Each<WithdrawOrder, CheckOrder.Request>(
             open.Where(IsExcused).Select(order => order.Id),
             order => IsExcused(order) ? new(order.Version, Reason) : null,
-            stop
+            ct
         );
 
         bool IsExcused(SupervisionOrder order) =>
@@ -39,12 +39,12 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
     }
 
     // One that lasts may still become the plant's own.
-    private async Task<HashSet<string>> ExcusedSilences(OurFault ours, DateTimeOffset start, DateTimeOffset end, CancellationToken stop) =>
+    private async Task<HashSet<string>> ExcusedSilences(OurFault ours, DateTimeOffset start, DateTimeOffset end, CancellationToken ct) =>
         [
             .. from silence in await db
                 .Silences.AsNoTracking()
                 .Where(each => each.Since >= start && each.Since <= end && each.EndedAt != null)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
             let back = silence.EndedAt!.Value
             where
                 ours.Within(silence.Since, back) > TimeSpan.Zero

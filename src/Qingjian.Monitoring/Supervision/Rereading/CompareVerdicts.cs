@@ -25,12 +25,12 @@ internal sealed class CompareVerdicts(
     }
 
     /// <summary>Keeps the present verdicts of a day, unless an interrupted run has kept earlier ones.</summary>
-    public async Task Remember(string outletId, DateOnly day, IEnumerable<int> hours, int lost, string cause, CancellationToken stop)
+    public async Task Remember(string outletId, DateOnly day, IEnumerable<int> hours, int lost, string cause, CancellationToken ct)
     {
         // A day that is done twice reports its lost packets once.
-        if (lost > 0 && await db.Set<VerdictChange>().AnyAsync(each => each.OutletId == outletId && each.Day == day && each.Lost > 0, stop))
+        if (lost > 0 && await db.Set<VerdictChange>().AnyAsync(each => each.OutletId == outletId && each.Day == day && each.Lost > 0, ct))
             lost = 0;
-        var row = await db.Set<RereadDay>().SingleOrDefaultAsync(each => each.OutletId == outletId && each.Day == day, stop);
+        var row = await db.Set<RereadDay>().SingleOrDefaultAsync(each => each.OutletId == outletId && each.Day == day, ct);
         if (row is null)
             db.Add(
                 row = new RereadDay
@@ -40,34 +40,34 @@ internal sealed class CompareVerdicts(
                     Day = day,
                     Cause = cause,
                     Lost = lost,
-                    Earlier = await Stored(outletId, day, stop),
+                    Earlier = await Stored(outletId, day, ct),
                 }
             );
         row.Hours = [.. row.Hours.Union(hours)];
-        await db.Commit(new Act("verdict.reread", "outlet", outletId, $"{day:yyyy-MM-dd} {cause}"), stop);
+        await db.Commit(new Act("verdict.reread", "outlet", outletId, $"{day:yyyy-MM-dd} {cause}"), ct);
         db.ChangeTracker.Clear();
     }
 
     /// <summary>Judges what was remembered of a day, at one outlet or at all, and compares.</summary>
-    public async Task Settle(DateOnly day, CancellationToken stop, string? outletId = null)
+    public async Task Settle(DateOnly day, CancellationToken ct, string? outletId = null)
     {
         foreach (
             var row in await db.Set<RereadDay>()
                 .AsNoTracking()
                 .Where(each => each.Day == day && (outletId == null || each.OutletId == outletId))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
         {
-            await using var mine = await turn.Take(db, stop);
-            var closed = await db.States.AnyAsync(state => state.Key == JudgementState.ClosedDay && state.Value >= day.DayNumber, stop);
+            await using var mine = await turn.Take(db, ct);
+            var closed = await db.States.AnyAsync(state => state.Key == JudgementState.ClosedDay && state.Value >= day.DayNumber, ct);
             JudgeDays.Wanted[] wanted = [new(row.OutletId, day, row.Hours, closed)];
-            await notice.In(wanted, stop);
-            await write.Write(await judge.Judge(wanted, stop), row.Cause, [], stop);
+            await notice.In(wanted, ct);
+            await write.Write(await judge.Judge(wanted, ct), row.Cause, [], ct);
             db.Remove(row);
-            if (await ChangeOf(row, stop) is { } change)
+            if (await ChangeOf(row, ct) is { } change)
                 await desk.Commit(
                     change,
-                    desk.Begin(change, "find", $"{row.Cause}：{change.Summary}", stop)
+                    desk.Begin(change, "find", $"{row.Cause}：{change.Summary}", ct)
                         .Keep(
                             new
                             {
@@ -78,14 +78,14 @@ internal sealed class CompareVerdicts(
                         )
                 );
             else
-                await db.Commit(new Act("verdict.reread", "outlet", row.OutletId, $"{day:yyyy-MM-dd} 的判定没有变化"), stop);
+                await db.Commit(new Act("verdict.reread", "outlet", row.OutletId, $"{day:yyyy-MM-dd} 的判定没有变化"), ct);
             db.ChangeTracker.Clear();
         }
     }
 
-    private async Task<VerdictChange?> ChangeOf(RereadDay row, CancellationToken stop)
+    private async Task<VerdictChange?> ChangeOf(RereadDay row, CancellationToken ct)
     {
-        var (before, after) = (ByPeriod(row.Earlier), ByPeriod(await Stored(row.OutletId, row.Day, stop)));
+        var (before, after) = (ByPeriod(row.Earlier), ByPeriod(await Stored(row.OutletId, row.Day, ct)));
         // A period that is judged for the first time has not changed.
         var periods = row.Earlier.Select(each => each.Hour).ToHashSet();
         var changed = before
@@ -94,9 +94,9 @@ internal sealed class CompareVerdicts(
             .Where(each => each.OfLimit || (each.Before?.Reason, each.Before?.Value) != (each.After?.Reason, each.After?.Value))
             .OrderBy(each => each.Hour ?? 24)
             .ToList();
-        if ((changed.Count == 0 && row.Lost == 0) || await sources.DutiesOf(row.OutletId, row.Day, stop) is not { } duties)
+        if ((changed.Count == 0 && row.Lost == 0) || await sources.DutiesOf(row.OutletId, row.Day, ct) is not { } duties)
             return null;
-        var orders = await OrdersOn(row, changed, stop);
+        var orders = await OrdersOn(row, changed, ct);
         var (law, outlet) = (OutletLaw.Of(book, duties), duties.Outlet);
         return new()
         {
@@ -126,17 +126,17 @@ internal sealed class CompareVerdicts(
     }
 
     // By factor and not by verdict, because an order may name an earlier verdict of the same period.
-    private async Task<List<AffectedOrder>> OrdersOn(RereadDay row, List<Difference> changed, CancellationToken stop)
+    private async Task<List<AffectedOrder>> OrdersOn(RereadDay row, List<Difference> changed, CancellationToken ct)
     {
         var factors = changed.Where(each => Accuses(each.Before)).Select(each => each.Factor).Distinct().ToList();
         return await db
             .Orders.Where(order => order.OutletId == row.OutletId && order.Day == row.Day && factors.Contains(order.Factor))
             .OrderBy(order => order.Id)
             .Select(order => new AffectedOrder(order.Id, order.Number))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
     }
 
-    private async Task<List<BriefVerdict>> Stored(string outletId, DateOnly day, CancellationToken stop)
+    private async Task<List<BriefVerdict>> Stored(string outletId, DateOnly day, CancellationToken ct)
     {
         var (start, end) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));
         var records = await db
@@ -150,13 +150,13 @@ internal sealed class CompareVerdicts(
                 v.Unit,
                 v.Limit,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var values = records.ToLookup(v => (v.Period, BeijingTime.ClockOf(v.StartAt), v.Factor), v => (v.Value, v.Unit, v.Limit));
         var found = new List<BriefVerdict>();
         foreach (var period in (LimitPeriod[])[LimitPeriod.Hour, LimitPeriod.Day])
         {
             var (first, last) = (JudgedRow.SlotOf(period, day.ToDateTime(TimeOnly.MinValue)), JudgedRow.SlotOf(period, day.ToDateTime(new(23, 0))));
-            foreach (var row in (await new JudgedRows(db).Read(period, [outletId], first, last, stop)).Values)
+            foreach (var row in (await new JudgedRows(db).Read(period, [outletId], first, last, ct)).Values)
             foreach (var (factor, reason, _, _) in row.Factors)
             {
                 var (value, unit, limit) = values[(period, row.Start, factor)].FirstOrDefault();

@@ -32,12 +32,12 @@ internal sealed class FlaggedValues(MonitoringDb db, IReadingStore store, Compar
     }
 
     // Writing also tells rates, amounts, checks, ambient sites and the change feed to look at these periods again.
-    public async Task Apply(Station station, DateOnly day, List<IncomingReading> found, string cause, CancellationToken stop)
+    public async Task Apply(Station station, DateOnly day, List<IncomingReading> found, string cause, CancellationToken ct)
     {
         var hours = found.Where(each => each.Kind is PeriodKind.Hour or PeriodKind.Minute).Select(each => Beijing.FromLocalSeconds(each.Time).Hour).ToHashSet();
         var lost = PackedParts.Unpack(found.Select(each => each.Part)).FindAll(cell => cell.Marks.HasFlag(FactorMarks.CutFlag));
         foreach (var binding in station.Bindings.Where(each => each.Holds(day)))
-            await compare.Remember(binding.OutletId, day, hours, lost.Count(cell => station.OutletOf(cell.Code, day) == binding), cause, stop);
+            await compare.Remember(binding.OutletId, day, hours, lost.Count(cell => station.OutletOf(cell.Code, day) == binding), cause, ct);
         try
         {
             store.WriteAgain(found, db.Now.ToUnixTimeMilliseconds());

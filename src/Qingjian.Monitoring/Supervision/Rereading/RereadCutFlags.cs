@@ -12,15 +12,15 @@ internal sealed class RereadCutFlags(MonitoringDb db, IStations stations, Flagge
 
     private IEnumerable<Station> Loggers => stations.All.Concat(stations.Others);
 
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
-        var progress = await RereadProgress.Read(db, stop) ?? await Begin(stop);
+        var progress = await RereadProgress.Read(db, ct) ?? await Begin(ct);
         var day = progress.Next;
         for (var done = 0; day <= progress.Last && done < LoggerDaysAtOnce; day = day.AddDays(1))
         {
             foreach (var station in Loggers)
             {
-                stop.ThrowIfCancellationRequested();
+                ct.ThrowIfCancellationRequested();
                 done++;
                 // Realtime values are many and nothing is judged by them, so they are read only on days on which others were cut.
                 if (values.Find(station, day, FlaggedValues.Periods, Recovered) is { Count: > 0 } found)
@@ -29,25 +29,25 @@ internal sealed class RereadCutFlags(MonitoringDb db, IStations stations, Flagge
                         day,
                         [.. found, .. values.Find(station, day, [PeriodKind.Realtime], Recovered)],
                         "按原始报文重读数据标记",
-                        stop
+                        ct
                     );
 
                 IEnumerable<Cell> Recovered(StoredReading reading) => recover.Of(station, reading);
             }
-            await compare.Settle(day, stop);
-            await db.MoveTo(RereadProgress.NextKey, day.DayNumber + 1, stop);
+            await compare.Settle(day, ct);
+            await db.MoveTo(RereadProgress.NextKey, day.DayNumber + 1, ct);
             live.Raise("verdict-changes");
         }
         return day > progress.Last;
     }
 
-    private async Task<RereadProgress> Begin(CancellationToken stop)
+    private async Task<RereadProgress> Begin(CancellationToken ct)
     {
-        await stations.Refresh(stop);
+        await stations.Refresh(ct);
         var (first, last) = (Loggers.Min(values.FirstDayOf) ?? db.Today, db.Today);
-        await db.MoveTo(RereadProgress.FirstKey, first.DayNumber, stop);
-        await db.MoveTo(RereadProgress.LastKey, last.DayNumber, stop);
-        await db.MoveTo(RereadProgress.NextKey, first.DayNumber, stop);
+        await db.MoveTo(RereadProgress.FirstKey, first.DayNumber, ct);
+        await db.MoveTo(RereadProgress.LastKey, last.DayNumber, ct);
+        await db.MoveTo(RereadProgress.NextKey, first.DayNumber, ct);
         return new(first, last, first);
     }
 }

@@ -20,15 +20,15 @@ internal sealed class RereadFlags(
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(20);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        foreach (var flag in await db.Set<DeviceFlag>().AsNoTracking().Where(each => each.Rejudging).ToListAsync(stop))
-            await ByNewMeaning(flag, stop);
+        foreach (var flag in await db.Set<DeviceFlag>().AsNoTracking().Where(each => each.Rejudging).ToListAsync(ct))
+            await ByNewMeaning(flag, ct);
     }
 
-    private async Task ByNewMeaning(DeviceFlag flag, CancellationToken stop)
+    private async Task ByNewMeaning(DeviceFlag flag, CancellationToken ct)
     {
-        await registered.Changed(stop);
+        await registered.Changed(ct);
         List<DateOnly> days = [];
         if (stations.Find(flag.Mn) is { } station)
             for (var day = values.FirstDayOf(station) ?? db.Today; day <= db.Today; day = day.AddDays(1))
@@ -38,15 +38,15 @@ internal sealed class RereadFlags(
                 );
                 if (found.Count == 0)
                     continue;
-                await values.Apply(station, day, found, $"设备自定标记“{flag.Flag}”的含义变更", stop);
+                await values.Apply(station, day, found, $"设备自定标记“{flag.Flag}”的含义变更", ct);
                 days.Add(day);
             }
-        await states.WithdrawOutdated(flag.Mn, meanings.Of(flag.Mn, flag.Flag, FlagTable.Of2025, db.Today), stop);
+        await states.WithdrawOutdated(flag.Mn, meanings.Of(flag.Mn, flag.Flag, FlagTable.Of2025, db.Today), ct);
         foreach (var day in days)
-            await compare.Settle(day, stop);
+            await compare.Settle(day, ct);
         // A meaning that was changed again meanwhile still waits.
         await db.Set<DeviceFlag>()
             .Where(each => each.Id == flag.Id && each.Version == flag.Version)
-            .ExecuteUpdateAsync(set => set.SetProperty(each => each.Rejudging, false), stop);
+            .ExecuteUpdateAsync(set => set.SetProperty(each => each.Rejudging, false), ct);
     }
 }

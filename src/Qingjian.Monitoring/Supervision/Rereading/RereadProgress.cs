@@ -15,17 +15,17 @@ internal sealed record RereadProgress(DateOnly First, DateOnly Last, DateOnly Ne
     internal sealed record Shown(int? Days, int Done, int Lost);
 
     /// <summary>Null before the work has begun.</summary>
-    public static async Task<RereadProgress?> Read(MonitoringDb db, CancellationToken stop)
+    public static async Task<RereadProgress?> Read(MonitoringDb db, CancellationToken ct)
     {
         var days = await db
             .States.AsNoTracking()
             .Where(state => state.Key == FirstKey || state.Key == LastKey || state.Key == NextKey)
-            .ToDictionaryAsync(state => state.Key, state => DateOnly.FromDayNumber((int)state.Value), stop);
+            .ToDictionaryAsync(state => state.Key, state => DateOnly.FromDayNumber((int)state.Value), ct);
         return days.TryGetValue(NextKey, out var next) ? new(days[FirstKey], days[LastKey], next) : null;
     }
 
-    public static async Task<Shown> Show(MonitoringDb db, CancellationToken stop) =>
-        await Read(db, stop) is var (first, last, next)
-            ? new(last.DayNumber - first.DayNumber + 1, next.DayNumber - first.DayNumber, await db.Set<VerdictChange>().SumAsync(each => each.Lost, stop))
+    public static async Task<Shown> Show(MonitoringDb db, CancellationToken ct) =>
+        await Read(db, ct) is var (first, last, next)
+            ? new(last.DayNumber - first.DayNumber + 1, next.DayNumber - first.DayNumber, await db.Set<VerdictChange>().SumAsync(each => each.Lost, ct))
             : new(null, 0, 0);
 }

@@ -11,46 +11,46 @@ internal static class CountSupervision
 
     public static void Map(RouteGroupBuilder screen) => screen.MapGet("/supervision", Handle).Requires(Duty.ReadDuty).WithSummary("驾驶舱：督办");
 
-    private static async Task<Ok<Answer>> Handle(MonitoringDb db, CancellationToken stop)
+    private static async Task<Ok<Answer>> Handle(MonitoringDb db, CancellationToken ct)
     {
         var (now, month) = (db.Now, StageSpan.MonthTo(db.Today));
         var (from, asked, issued) = (BeijingTime.StartOf(month.From), month.Asked(null), OrderMeasures.Of["issued"]);
         return TypedResults.Ok(
             new Answer(
-                new("警情", "条", "本月的值守警情", $"/duty/alarms?{asked}", await Tally.Count(db.Alarms.Where(a => a.At >= from), stop)),
+                new("警情", "条", "本月的值守警情", $"/duty/alarms?{asked}", await Tally.Count(db.Alarms.Where(a => a.At >= from), ct)),
                 new(
                     "未处置",
                     "条",
                     "值班人员还没有处置的警情",
                     "/duty/alarms?state=open",
-                    await Tally.Count(db.Alarms.Where(a => a.AcknowledgedAt == null), stop)
+                    await Tally.Count(db.Alarms.Where(a => a.AcknowledgedAt == null), ct)
                 ),
                 new(
                     "督办单",
                     "件",
                     $"本月{issued.Definition}",
                     $"/orders?measure=issued&{asked}",
-                    await Tally.Count(db.Orders.Where(issued.Counts).Where(o => o.IssuedAt >= from), stop)
+                    await Tally.Count(db.Orders.Where(issued.Counts).Where(o => o.IssuedAt >= from), ct)
                 ),
                 new(
                     "等企业反馈",
                     "件",
                     "已下发、企业还没有反馈的督办单",
                     "/orders?state=issued",
-                    await Tally.Count(db.Orders.Where(o => o.State == OrderState.Issued), stop)
+                    await Tally.Count(db.Orders.Where(o => o.State == OrderState.Issued), ct)
                 ),
                 new(
                     "反馈逾期",
                     "件",
                     "反馈期限已过、还在等反馈的督办单",
                     "/orders?overdue=true",
-                    await Tally.Count(db.Orders.Where(ListOrders.Overdue(now)), stop)
+                    await Tally.Count(db.Orders.Where(ListOrders.Overdue(now)), ct)
                 ),
                 new("黄红牌", "张", "已公布、还没有解除的黄牌和红牌", "/cards?state=published", await Cards(CardState.Published)),
                 new("待公布", "张", "已审定、还没有公布的黄牌和红牌", "/cards?state=approved", await Cards(CardState.Approved))
             )
         );
 
-        Task<IReadOnlyDictionary<string, int>> Cards(CardState state) => Tally.Count(db.Set<Card>().Where(card => card.State == state), stop);
+        Task<IReadOnlyDictionary<string, int>> Cards(CardState state) => Tally.Count(db.Set<Card>().Where(card => card.State == state), ct);
     }
 }

@@ -18,10 +18,10 @@ internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurna
         SlotsOfDay = 288,
         FreshSlots = 3;
 
-    public async Task<List<ShowOutlets.Curve>> Of(List<LatestRow> rows, CancellationToken stop)
+    public async Task<List<ShowOutlets.Curve>> Of(List<LatestRow> rows, CancellationToken ct)
     {
         var since = db.Now - OpenAlarms.Within;
-        var alarms = await db.Alarms.AsNoTracking().Where(a => a.At >= since).ToListAsync(stop);
+        var alarms = await db.Alarms.AsNoTracking().Where(a => a.At >= since).ToListAsync(ct);
         // The alarm that the list of matters names: the gravest of the unanswered, then the oldest.
         var alarmed = alarms
             .OrderBy(a => a.AcknowledgedAt is not null)
@@ -33,7 +33,7 @@ internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurna
         foreach (var row in rows.Where(row => row.State == LatestState.Over || alarmed.ContainsKey(row.Id)).Take(Most))
         {
             var code = alarmed.GetValueOrDefault(row.Id) ?? (row.State is LatestState.Over or LatestState.Missing ? row.Worst : null);
-            if ((code == FurnaceVerdict.Temperature ? await OfFurnace(row.Id, stop) : OfHours(row, code)) is { } curve)
+            if ((code == FurnaceVerdict.Temperature ? await OfFurnace(row.Id, ct) : OfHours(row, code)) is { } curve)
                 curves.Add(curve);
         }
         return curves;
@@ -49,12 +49,12 @@ internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurna
     }
 
     // By five-minute means, as it is judged: the mean of an hour hides a dip.
-    private async Task<ShowOutlets.Curve?> OfFurnace(string outletId, CancellationToken stop)
+    private async Task<ShowOutlets.Curve?> OfFurnace(string outletId, CancellationToken ct)
     {
         var (today, clock) = (db.Today, BeijingTime.ClockOf(db.Now));
-        if ((await sources.MonitoredDuties(today, stop)).GetValueOrDefault(outletId) is not { } duties || furnaces.RuleOf(duties) is not var (_, rule))
+        if ((await sources.MonitoredDuties(today, ct)).GetValueOrDefault(outletId) is not { } duties || furnaces.RuleOf(duties) is not var (_, rule))
             return null;
-        var spare = await furnaces.Spare(outletId, stop);
+        var spare = await furnaces.Spare(outletId, ct);
         var means = slots.Of(outletId, today.AddDays(-1), spare).Concat(slots.Of(outletId, today, spare)).ToDictionary();
         var running = clock.Date.AddHours(clock.Hour).AddMinutes(clock.Minute - clock.Minute % SlotMinutes);
         List<decimal?> values =

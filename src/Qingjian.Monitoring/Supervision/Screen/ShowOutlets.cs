@@ -59,12 +59,12 @@ internal static class ShowOutlets
         ScreenCurves curves,
         VisibleStations stations,
         LinkBoard links,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var now = db.Now;
         var span = LatestSpan.Of(days: false, BeijingTime.ClockOf(now));
-        var rows = await gather.Of(PeriodKind.Hour, null, stop);
+        var rows = await gather.Of(PeriodKind.Hour, null, ct);
         var loggers = stations.All.ToLookup(station => links.Find(station.Mn)?.StateAt(station, now) ?? LinkState.Never);
         return TypedResults.Ok(
             new Answer(
@@ -84,7 +84,7 @@ internal static class ShowOutlets
                     select new Dot(row.Longitude!.Value.RoundTo(4), row.Latitude!.Value.RoundTo(4), row.State),
                 ],
                 BeijingTime.InstantOf(span.First),
-                await curves.Of(rows, stop),
+                await curves.Of(rows, ct),
                 new(
                     Loggers(LinkState.Online, "在线", "按时上报的"),
                     Loggers(LinkState.Late, "迟报", "超过上报间隔、还没有到离线时限的"),

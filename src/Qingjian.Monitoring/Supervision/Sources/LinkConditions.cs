@@ -11,7 +11,7 @@ internal sealed class LinkConditions(IStations stations, LinkBoard links, TimePr
         Late = new("迟报", "near", 40),
         Silent = new("离线", "orange", 60);
 
-    public Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken stop)
+    public Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct)
     {
         var wanted = enterpriseIds.ToHashSet();
         var now = clock.GetUtcNow();

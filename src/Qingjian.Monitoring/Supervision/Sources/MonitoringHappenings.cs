@@ -13,7 +13,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
 
     public IReadOnlyDictionary<string, Duty> Stepwise { get; } = new Dictionary<string, Duty> { ["card"] = Duty.ReadOrders };
 
-    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop)
+    public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
     {
         var found = new List<SourceHappening>();
         if (db.Caller.May(Duty.ReadOrders))
@@ -23,7 +23,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
                 .Where(o => o.EnterpriseId == enterpriseId && (until == null || o.IssuedAt <= until))
                 .OrderByDescending(o => o.IssuedAt)
                 .Take(most)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             foreach (var order in orders)
             {
                 var path = $"/orders/{order.Id}";
@@ -46,21 +46,21 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
             }
         }
         if (db.Caller.May(Duty.ReadVerdicts))
-            found.AddRange(await Days(enterpriseId, until, most, stop));
+            found.AddRange(await Days(enterpriseId, until, most, ct));
         if (db.Caller.May(Duty.ReadReadings))
-            found.AddRange(await Samples(enterpriseId, until, most, stop));
+            found.AddRange(await Samples(enterpriseId, until, most, ct));
         return [.. found.OrderByDescending(each => each.At).Take(most)];
     }
 
     // One line for an outlet and day of sampling.
-    private async Task<IEnumerable<SourceHappening>> Samples(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop)
+    private async Task<IEnumerable<SourceHappening>> Samples(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
     {
         var results = await db.Set<ManualResult>()
             .AsNoTracking()
             .Where(r => r.EnterpriseId == enterpriseId && (until == null || r.SampledAt <= until))
             .OrderByDescending(r => r.SampledAt)
             .Take(most * 10)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return results
             .GroupBy(r => (r.OutletId, r.Purpose, Day: BeijingTime.DayOf(r.SampledAt)))
             .Select(group =>
@@ -80,7 +80,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
     }
 
     // One line for an outlet, factor and day; it opens the gravest verdict.
-    private async Task<IEnumerable<SourceHappening>> Days(string enterpriseId, DateTimeOffset? until, int most, CancellationToken stop)
+    private async Task<IEnumerable<SourceHappening>> Days(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
     {
         var verdicts = await db
             .Verdicts.AsNoTracking()
@@ -101,7 +101,7 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
                 v.Multiple,
                 v.Sentence,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return verdicts
             .GroupBy(v => (v.OutletName, v.Factor, Day: BeijingTime.DayOf(v.StartAt)))
             .Select(group =>

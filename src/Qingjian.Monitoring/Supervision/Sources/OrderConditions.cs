@@ -10,7 +10,7 @@ internal sealed class OrderConditions(MonitoringDb db, TimeProvider clock) : ISo
         Overdue = new("督办逾期", "bad", 80),
         Open = new("督办中", "near", 50);
 
-    public async Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken stop)
+    public async Task<IReadOnlyDictionary<string, SourceCondition>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var wanted = enterpriseIds.ToHashSet();
@@ -26,7 +26,7 @@ internal sealed class OrderConditions(MonitoringDb db, TimeProvider clock) : ISo
                 o.ToAt,
                 o.DueAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var worst = new Dictionary<string, SourceCondition>();
         foreach (var order in open)
         {

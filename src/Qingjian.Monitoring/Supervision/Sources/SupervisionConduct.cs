@@ -10,7 +10,7 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
 {
     private sealed record OrderTimes(string Id, string? EnterpriseId, string Number, DateTimeOffset? CheckedAt, DateTimeOffset? FirstDueAt);
 
-    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken stop)
+    public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var (begin, end, now) = (BeijingTime.StartOf(from), BeijingTime.EndOf(to), db.Now);
         return kind switch
@@ -41,7 +41,7 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
                     await orders
                         .Where(o => o.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(o.EnterpriseId)))
                         .Select(o => new OrderTimes(o.Id, o.EnterpriseId, o.Number, o.CheckedAt, o.FirstDueAt))
-                        .ToListAsync(stop)
+                        .ToListAsync(ct)
                 )
                     .OrderByDescending(at)
                     .ThenBy(o => o.Number, StringComparer.Ordinal)
@@ -54,7 +54,7 @@ internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
                     await db.OnRecord<Card>()
                         .Where(c => c.Colour == colour && c.PublishedAt >= begin && c.PublishedAt <= end)
                         .Where(c => c.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(c.EnterpriseId)))
-                        .ToListAsync(stop)
+                        .ToListAsync(ct)
                 )
                     .OrderByDescending(c => c.PublishedAt)
                     .Select(c => new Deed(c.EnterpriseId!, BeijingTime.DayOf(c.PublishedAt!.Value), $"{c.Period}{colour.InChinese()}", $"/cards/{c.Id}")),

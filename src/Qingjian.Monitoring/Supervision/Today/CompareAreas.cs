@@ -41,11 +41,11 @@ internal static class CompareAreas
         RateRows rates,
         ISources sources,
         IDivisions divisions,
-        CancellationToken stop,
+        CancellationToken ct,
         string? division = null
-    ) => db.Shared($"areas {division}", () => Read(db, rates, sources, divisions, division, stop), stop);
+    ) => db.Shared($"areas {division}", () => Read(db, rates, sources, divisions, division, ct), ct);
 
-    private static async Task<Ok<Areas>> Read(MonitoringDb db, RateRows rates, ISources sources, IDivisions divisions, string? division, CancellationToken stop)
+    private static async Task<Ok<Areas>> Read(MonitoringDb db, RateRows rates, ISources sources, IDivisions divisions, string? division, CancellationToken ct)
     {
         var (now, today) = (db.Now, db.Today);
         var span = new StageSpan(today.AddDays(1 - Length), today);
@@ -62,7 +62,7 @@ internal static class CompareAreas
             .Where(HoursOver.Is)
             .Where(v => v.StartAt >= before)
             .Select(v => new { Place = new Place(v.Division, v.EnterpriseId, v.OutletId), Now = v.StartAt >= from })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var orders = await db
             .Orders.AsNoTracking()
             .In(division)
@@ -74,13 +74,13 @@ internal static class CompareAreas
                 // One that may still be answered in time says nothing yet.
                 OnTime = o.FirstAnsweredAt == null && o.FirstDueAt >= now ? (bool?)null : o.FirstAnsweredAt != null && o.FirstAnsweredAt <= o.FirstDueAt,
             })
-            .ToListAsync(stop);
-        var counted = (await rates.Sums(span.From, span.To, division, stop)).ToLookup(
+            .ToListAsync(ct);
+        var counted = (await rates.Sums(span.From, span.To, division, ct)).ToLookup(
             sum => Key(new(sum.Division, sum.EnterpriseId, sum.OutletId)),
             sum => sum.Now
         );
         var (over, needed) = (hours.ToLookup(each => Key(each.Place), each => each.Now), orders.ToLookup(each => Key(each.Place), each => each.OnTime));
-        var comparable = await db.DayTransmissions.AsNoTracking().In(division).AnyAsync(row => row.SupersededAt == null && row.Day <= span.Before, stop);
+        var comparable = await db.DayTransmissions.AsNoTracking().In(division).AnyAsync(row => row.SupersededAt == null && row.Day <= span.Before, ct);
         var names = await Names();
         return TypedResults.Ok(
             new Areas(
@@ -115,8 +115,8 @@ internal static class CompareAreas
                 .Distinct()
                 .ToList();
             return part == Part.Enterprise
-                ? (await sources.Enterprises(known, stop)).ToDictionary(each => each.Key, each => each.Value.Name)
-                : (await sources.Outlets(known, stop)).ToDictionary(each => each.Key, each => each.Value.Name);
+                ? (await sources.Enterprises(known, ct)).ToDictionary(each => each.Key, each => each.Value.Name)
+                : (await sources.Outlets(known, ct)).ToDictionary(each => each.Key, each => each.Value.Name);
         }
 
         Row Row(string key, string name)

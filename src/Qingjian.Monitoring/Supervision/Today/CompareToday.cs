@@ -52,10 +52,10 @@ internal static class CompareToday
 
     public static void Map(RouteGroupBuilder overview) => overview.MapGet("/today", Handle).Requires(Duty.ReadOrders).WithSummary("今天与平日的对比");
 
-    private static Task<Ok<Today>> Handle(MonitoringDb db, GatherLatest gather, FindUnjudged unjudged, CancellationToken stop, string? division = null) =>
-        db.Shared($"today {division}", () => Read(db, gather, unjudged, division, stop), stop);
+    private static Task<Ok<Today>> Handle(MonitoringDb db, GatherLatest gather, FindUnjudged unjudged, CancellationToken ct, string? division = null) =>
+        db.Shared($"today {division}", () => Read(db, gather, unjudged, division, ct), ct);
 
-    private static async Task<Ok<Today>> Read(MonitoringDb db, GatherLatest gather, FindUnjudged unjudged, string? division, CancellationToken stop)
+    private static async Task<Ok<Today>> Read(MonitoringDb db, GatherLatest gather, FindUnjudged unjudged, string? division, CancellationToken ct)
     {
         var (now, today) = (db.Now, db.Today);
         var before = UsualDay.Before(today).ToList();
@@ -66,25 +66,25 @@ internal static class CompareToday
                 .In(division)
                 .Where(row => row.SupersededAt == null && before.Contains(row.Day))
                 .Select(row => new { row.Day, row.Cells })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(row => row.Day, row => row.Cells);
         // A weekday of which nothing came is none without exceedance.
         var days = before.Where(counted.Contains).ToList();
         var over = await UsualDay.Count(
             db.Verdicts.AsNoTracking().In(division).Where(HoursOver.Is).Where(v => v.StartAt >= since).Select(v => v.StartAt),
             days.Append(today),
-            stop
+            ct
         );
         var issued = await UsualDay.Count(
             db.Orders.AsNoTracking().In(division).Where(OrderMeasures.Of["issued"].Counts).Where(o => o.IssuedAt >= since).Select(o => o.IssuedAt),
             days.Append(today),
-            stop
+            ct
         );
         // Nor did a house that issued none yet hold back.
-        var first = await db.Orders.AsNoTracking().MinAsync(order => (DateTimeOffset?)order.IssuedAt, stop);
+        var first = await db.Orders.AsNoTracking().MinAsync(order => (DateTimeOffset?)order.IssuedAt, ct);
         var issuing = days.FindAll(day => first is { } began && day >= BeijingTime.DayOf(began));
-        var overdue = await db.Orders.AsNoTracking().In(division).CountAsync(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now, stop);
-        var latest = await gather.Of(PeriodKind.Hour, division, stop);
+        var overdue = await db.Orders.AsNoTracking().In(division).CountAsync(o => OrderLife.Waiting.Contains(o.State) && o.DueAt < now, ct);
+        var latest = await gather.Of(PeriodKind.Hour, division, ct);
 
         var area = StageSpan.Area('&', division);
         var asked = string.Create(CultureInfo.InvariantCulture, $"from={today:yyyy-MM-dd}&to={today:yyyy-MM-dd}{area}");
@@ -107,7 +107,7 @@ internal static class CompareToday
                     Counted("issued", "下发督办", "件", issued, issuing, OrderMeasures.Figure("issued", (int)issued[today][^1], asked)),
                 ],
                 days,
-                ListUnjudged.Figure((await unjudged.Open(division, stop)).Count, area),
+                ListUnjudged.Figure((await unjudged.Open(division, ct)).Count, area),
                 latest.Count(row => row.State != LatestState.Stopped && row.Values.Any(value => value.Share is not null))
             )
         );

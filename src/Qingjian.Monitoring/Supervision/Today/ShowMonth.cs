@@ -22,10 +22,10 @@ internal static class ShowMonth
 
     public static void Map(RouteGroupBuilder overview) => overview.MapGet("/month", Handle).Requires(Duty.ReadOrders).WithSummary("本月概况");
 
-    private static Task<Ok<Month>> Handle(MonitoringDb db, CancellationToken stop, string? division = null) =>
-        db.Shared($"month {division}", () => Read(db, division, stop), stop);
+    private static Task<Ok<Month>> Handle(MonitoringDb db, CancellationToken ct, string? division = null) =>
+        db.Shared($"month {division}", () => Read(db, division, ct), ct);
 
-    private static async Task<Ok<Month>> Read(MonitoringDb db, string? division, CancellationToken stop)
+    private static async Task<Ok<Month>> Read(MonitoringDb db, string? division, CancellationToken ct)
     {
         var today = db.Today;
         var (from, since) = (today.AddDays(1 - Length), BeijingTime.StartOf(today.AddDays(1 - Length)));
@@ -35,20 +35,20 @@ internal static class ShowMonth
             .Where(HoursOver.Is)
             .Where(v => v.StartAt >= since)
             .Select(v => new { v.StartAt, v.Factor })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var first = await db
             .DayTransmissions.AsNoTracking()
             .In(division)
             .Where(row => row.SupersededAt == null && row.Day >= from)
             .OrderBy(row => row.Day)
             .Select(row => (DateOnly?)row.Day)
-            .FirstOrDefaultAsync(stop)
+            .FirstOrDefaultAsync(ct)
             ?? today.AddDays(-1);
         var byDay = hours.ToLookup(hour => BeijingTime.DayOf(hour.StartAt), hour => hour.Factor.StartsWith('w'));
         var days = Enumerable.Range(0, Length).Select(at => Day(from.AddDays(at))).ToList();
         var over = days.Where(day => day.Behind is not null && day.Day < today).ToList();
         return TypedResults.Ok(
-            new Month(days, over.Count == 0 ? null : decimal.Round(over.Average(day => day.Behind!.Value!.Value), 1), await Warnings(db, since, stop))
+            new Month(days, over.Count == 0 ? null : decimal.Round(over.Average(day => day.Behind!.Value!.Value), 1), await Warnings(db, since, ct))
         );
 
         DayHours Day(DateOnly day)
@@ -60,7 +60,7 @@ internal static class ShowMonth
         }
     }
 
-    private static async Task<List<Warning>> Warnings(MonitoringDb db, DateTimeOffset since, CancellationToken stop)
+    private static async Task<List<Warning>> Warnings(MonitoringDb db, DateTimeOffset since, CancellationToken ct)
     {
         var now = db.Now;
         return (
@@ -69,7 +69,7 @@ internal static class ShowMonth
                 .AsNoTracking()
                 .Where(order => order.Kind == ControlKind.HeavyPollution && order.ToAt > since && order.FromAt <= now)
                 .OrderBy(order => order.FromAt)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ConvertAll(order => new Warning(
             BeijingTime.DayOf(order.FromAt),
             BeijingTime.DayOf(order.ToAt.AddTicks(-1)),

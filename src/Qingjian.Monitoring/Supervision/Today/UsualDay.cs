@@ -24,10 +24,10 @@ internal static class UsualDay
     }
 
     /// <summary>Counts instants of some days: how many there were by the end of each hour.</summary>
-    public static async Task<Dictionary<DateOnly, decimal[]>> Count(IQueryable<DateTimeOffset> instants, IEnumerable<DateOnly> days, CancellationToken stop)
+    public static async Task<Dictionary<DateOnly, decimal[]>> Count(IQueryable<DateTimeOffset> instants, IEnumerable<DateOnly> days, CancellationToken ct)
     {
         var counts = days.ToDictionary(day => day, _ => new decimal[Hours]);
-        foreach (var clock in (await instants.ToListAsync(stop)).Select(BeijingTime.ClockOf))
+        foreach (var clock in (await instants.ToListAsync(ct)).Select(BeijingTime.ClockOf))
             if (counts.TryGetValue(DateOnly.FromDateTime(clock), out var day))
                 day[clock.Hour]++;
         foreach (var day in counts.Values)

@@ -5,5 +5,5 @@ namespace Qingjian.Platform.Access;
 public interface IEndedPosts
 {
     /// <summary>Those of some posts in which nobody can work today: the term is over, the holder has left, or his account is disabled.</summary>
-    Task<IReadOnlySet<string>> Among(IReadOnlyList<string> postIds, CancellationToken stop);
+    Task<IReadOnlySet<string>> Among(IReadOnlyList<string> postIds, CancellationToken ct);
 }

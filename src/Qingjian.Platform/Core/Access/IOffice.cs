@@ -4,8 +4,8 @@ namespace Qingjian.Platform.Access;
 public interface IOffice
 {
     /// <summary>Whether it has recorded that its administrators may hold further posts.</summary>
-    Task<bool> IsSmall(CancellationToken stop);
+    Task<bool> IsSmall(CancellationToken ct);
 
     /// <summary>Whether it has said that it has no loggers, and has no outlet yet. What concerns loggers is then not shown.</summary>
-    Task<bool> HasNoLoggers(CancellationToken stop);
+    Task<bool> HasNoLoggers(CancellationToken ct);
 }

@@ -7,8 +7,8 @@ public interface ISignedIn
     string? SessionName { get; }
 
     /// <summary>Those of some sessions that have not ended.</summary>
-    Task<IReadOnlySet<string>> Lasting(IReadOnlyList<string> sessionNames, CancellationToken stop);
+    Task<IReadOnlySet<string>> Lasting(IReadOnlyList<string> sessionNames, CancellationToken ct);
 
     /// <summary>Some people in each post that they hold today, also as deputies.</summary>
-    Task<IReadOnlyList<Caller>> PostsOf(IReadOnlyList<string> personIds, CancellationToken stop);
+    Task<IReadOnlyList<Caller>> PostsOf(IReadOnlyList<string> personIds, CancellationToken ct);
 }

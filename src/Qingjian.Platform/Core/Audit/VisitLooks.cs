@@ -15,14 +15,14 @@ public static class VisitLooks
     private const string Kind = "task.look";
 
     /// <summary>The looks at a task, the latest first.</summary>
-    public static async Task<IReadOnlyList<VisitLook>> LooksOf(this ModuleDb db, string taskId, CancellationToken stop)
+    public static async Task<IReadOnlyList<VisitLook>> LooksOf(this ModuleDb db, string taskId, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
         var rows = await db.Set<AuditRow>()
             .AsNoTracking()
             .Where(row => row.ObjectId == taskId && row.Kind == Kind)
             .OrderBy(row => row.Position)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // Two requests of one moment may both have been the first of the day.
         return [.. rows.DistinctBy(row => (row.PersonId, BeijingTime.DayOf(row.At))).Reverse().Select(row => new VisitLook(row.PersonName, row.Post, row.At))];
     }

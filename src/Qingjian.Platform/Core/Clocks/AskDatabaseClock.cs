@@ -11,23 +11,23 @@ internal sealed class AskDatabaseClock(HouseStore house, HouseClock clock) : IRe
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(10);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        if (await Time(house, stop) is { } time)
+        if (await Time(house, ct) is { } time)
             clock.Hear("数据库服务器", time);
     }
 
     /// <summary>Null where the database is on this machine.</summary>
-    public static async Task<DateTimeOffset?> Time(HouseStore house, CancellationToken stop)
+    public static async Task<DateTimeOffset?> Time(HouseStore house, CancellationToken ct)
     {
         if (house.Kind != StorageKind.Postgres)
             return null;
-        await using var connection = await house.Postgres.OpenConnectionAsync(stop);
+        await using var connection = await house.Postgres.OpenConnectionAsync(ct);
         // Without an address, or with the program's own, it is the same machine and the same clock.
         await using var ask = new NpgsqlCommand(
             "SELECT CASE WHEN inet_server_addr() IS DISTINCT FROM inet_client_addr() THEN clock_timestamp() END",
             connection
         );
-        return await ask.ExecuteScalarAsync(stop) is DateTime time ? new DateTimeOffset(time) : null;
+        return await ask.ExecuteScalarAsync(ct) is DateTime time ? new DateTimeOffset(time) : null;
     }
 }

@@ -29,37 +29,37 @@ public static class ClockHoldModule
 
     /// <summary>Compares the clock with the stored time, before anything acts on it.</summary>
     /// <returns>What is wrong, in Chinese; null when the clock is trusted.</returns>
-    public static async Task<string?> CheckClock(this IServiceProvider services, CancellationToken cancellationToken)
+    public static async Task<string?> CheckClock(this IServiceProvider services, CancellationToken ct)
     {
         var watch = services.GetRequiredService<WatchClockHold>();
-        await watch.Begin(cancellationToken);
+        await watch.Begin(ct);
         return watch.Notice;
     }
 
     /// <summary>Confirms the date for a command. Programs that run learn of it within a second.</summary>
     /// <returns>Why not, or null.</returns>
-    public static async Task<Refusal?> ConfirmDate(this IServiceProvider services, DateOnly today, CancellationToken cancellationToken)
+    public static async Task<Refusal?> ConfirmDate(this IServiceProvider services, DateOnly today, CancellationToken ct)
     {
         await using var scope = services.AsHouse();
-        return await StoredTime.Confirm(scope.ServiceProvider.GetRequiredService<PlatformDb>(), today, "（命令行）", cancellationToken);
+        return await StoredTime.Confirm(scope.ServiceProvider.GetRequiredService<PlatformDb>(), today, "（命令行）", ct);
     }
 
-    private static async Task<Ok<ClockState>> Read(WatchClockHold watch, HouseStore house, CancellationToken cancellationToken) =>
-        TypedResults.Ok(new ClockState(watch.Notice ?? (await StoredTime.Read(house, cancellationToken))?.Notice));
+    private static async Task<Ok<ClockState>> Read(WatchClockHold watch, HouseStore house, CancellationToken ct) =>
+        TypedResults.Ok(new ClockState(watch.Notice ?? (await StoredTime.Read(house, ct))?.Notice));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Confirm(
         DateConfirmation request,
         PlatformDb db,
         WatchClockHold watch,
         LiveSignals live,
-        CancellationToken cancellationToken
+        CancellationToken ct
     )
     {
         // A hold that began less than a second ago is recorded before its confirmation.
-        await watch.Look(cancellationToken);
-        if (await StoredTime.Confirm(db, request.Today, "", cancellationToken) is { } why)
+        await watch.Look(ct);
+        if (await StoredTime.Confirm(db, request.Today, "", ct) is { } why)
             return why.ToProblem();
-        await watch.Look(cancellationToken);
+        await watch.Look(ct);
         live.Raise("clock");
         return TypedResults.NoContent();
     }

@@ -27,7 +27,7 @@ internal sealed partial class ClockJumps(
     private (DateTimeOffset Time, long Timer) last = (clock.GetUtcNow(), clock.GetTimestamp());
 
     /// <summary>One look. A jump that cannot be written now is written at a later one.</summary>
-    public async Task Look(CancellationToken stop)
+    public async Task Look(CancellationToken ct)
     {
         var (timer, now) = (clock.GetTimestamp(), clock.GetUtcNow());
         // A program that was held up between the two readings would see a jump.
@@ -45,7 +45,7 @@ internal sealed partial class ClockJumps(
         for (; unwritten.TryPeek(out var act); unwritten.Dequeue())
         {
             await using var scope = scopes.AsHouse();
-            await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(act, stop);
+            await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(act, ct);
         }
     }
 

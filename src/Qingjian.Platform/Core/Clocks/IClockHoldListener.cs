@@ -6,6 +6,6 @@ public interface IClockHoldListener
 {
     /// <summary>Does what follows from it.</summary>
     /// <param name="held">False when the clock is trusted again.</param>
-    /// <param name="cancellationToken">Cancels.</param>
-    Task Changed(bool held, CancellationToken cancellationToken);
+    /// <param name="ct">Cancels.</param>
+    Task Changed(bool held, CancellationToken ct);
 }

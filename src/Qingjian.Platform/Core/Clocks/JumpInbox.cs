@@ -10,14 +10,14 @@ internal sealed class JumpInbox(PlatformDb db, CallerContext caller) : IInboxSou
 {
     public IReadOnlyList<string> Kinds { get; } = ["系统"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !caller.Current.May(Duty.ManageSettings))
             return InboxSlice.Empty;
         var jump = await db
             .Audit.Where(row => row.ObjectId == ClockJumps.Subject && row.ObjectType == ClockJumps.Subject && row.Kind == "clock.jump")
             .OrderByDescending(row => row.Position)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         if (jump is null || (db.Now - jump.At).Duration() >= TimeSpan.FromDays(1))
             return InboxSlice.Empty;
         var id = string.Create(CultureInfo.InvariantCulture, $"clock-jump-{jump.Position}");

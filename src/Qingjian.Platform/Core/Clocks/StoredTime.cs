@@ -10,37 +10,37 @@ namespace Qingjian.Platform.Clocks;
 internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string? HeldBy, string? Notice)
 {
     /// <summary>Null until a program has stored a time.</summary>
-    public static async Task<StoredTime?> Read(HouseStore house, CancellationToken cancellationToken) =>
+    public static async Task<StoredTime?> Read(HouseStore house, CancellationToken ct) =>
         (
             await house.Rows(
                 "SELECT at, confirmations, held_by, notice FROM platform_clock",
                 row => new StoredTime(row.Instant(0), row.GetInt64(1), row.TextOrNull(2), row.TextOrNull(3)),
-                cancellationToken
+                ct
             )
         ).SingleOrDefault();
 
     /// <summary>Stores a later time, unless somebody has confirmed the date since the caller read <paramref name="confirmations"/>.</summary>
-    public static Task Advance(HouseStore house, DateTimeOffset time, long confirmations, CancellationToken cancellationToken) =>
+    public static Task Advance(HouseStore house, DateTimeOffset time, long confirmations, CancellationToken ct) =>
         house.Execute(
             """
             INSERT INTO platform_clock (id, at, confirmations) VALUES ('only', @p0, @p1) ON CONFLICT (id) DO UPDATE SET at = excluded.at
             WHERE platform_clock.at < excluded.at AND platform_clock.confirmations = excluded.confirmations
             """,
-            cancellationToken,
+            ct,
             time.ToUnixTimeMilliseconds(),
             confirmations
         );
 
     /// <summary>Lets the pages of all programs show that the clock of one is held.</summary>
-    public static Task Announce(HouseStore house, string program, string notice, CancellationToken cancellationToken) =>
-        house.Execute("UPDATE platform_clock SET held_by = @p0, notice = @p1", cancellationToken, program, notice);
+    public static Task Announce(HouseStore house, string program, string notice, CancellationToken ct) =>
+        house.Execute("UPDATE platform_clock SET held_by = @p0, notice = @p1", ct, program, notice);
 
-    public static Task Withdraw(HouseStore house, string program, CancellationToken cancellationToken) =>
-        house.Execute("UPDATE platform_clock SET held_by = NULL, notice = NULL WHERE held_by = @p0", cancellationToken, program);
+    public static Task Withdraw(HouseStore house, string program, CancellationToken ct) =>
+        house.Execute("UPDATE platform_clock SET held_by = NULL, notice = NULL WHERE held_by = @p0", ct, program);
 
     /// <summary>A person says which day it is. If the clock shows that day, its time becomes the stored one; otherwise this says why not.</summary>
     /// <param name="how">Added to the audit record, e.g. （命令行）.</param>
-    public static async Task<Refusal?> Confirm(PlatformDb db, DateOnly today, string how, CancellationToken cancellationToken)
+    public static async Task<Refusal?> Confirm(PlatformDb db, DateOnly today, string how, CancellationToken ct)
     {
         var now = db.Now;
         if (BeijingTime.DayOf(now) is var shown && shown != today)
@@ -49,15 +49,15 @@ internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string?
                 "today",
                 $"所填日期与服务器的日期（{BeijingTime.InChinese(shown)}）不一致。如所填无误，请校正服务器的时钟。"
             );
-        await db.BeginAct(cancellationToken);
+        await db.BeginAct(ct);
         await db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO platform_clock (id, at, confirmations) VALUES ('only', {now.ToUnixTimeMilliseconds()}, 1)
             ON CONFLICT (id) DO UPDATE SET at = excluded.at, confirmations = platform_clock.confirmations + 1, held_by = NULL, notice = NULL
             """,
-            cancellationToken
+            ct
         );
-        await db.Commit(new Act("clock.confirm", ClockJumps.Subject, ClockJumps.Subject, $"确认今天是{BeijingTime.InChinese(today)}{how}"), cancellationToken);
+        await db.Commit(new Act("clock.confirm", ClockJumps.Subject, ClockJumps.Subject, $"确认今天是{BeijingTime.InChinese(today)}{how}"), ct);
         return null;
     }
 }

@@ -39,42 +39,42 @@ internal sealed partial class WatchClockHold(
             : null;
 
     /// <summary>Reads the time that the clock is compared with, unless that was done. It writes nothing.</summary>
-    public async Task Begin(CancellationToken cancellationToken)
+    public async Task Begin(CancellationToken ct)
     {
         // A restored copy holds its schedule too, but runs on the real clock.
         var playsThePast = demo is { Released.IsCompleted: false } && !house.Restored.OnlyReads;
         if (hold.HasBegun || clock is ISimulatedClock { IsSimulated: true } || playsThePast)
             return;
-        if (await StoredTime.Read(house, cancellationToken) is { } stored)
+        if (await StoredTime.Read(house, ct) is { } stored)
         {
             (confirmations, holdIsRecorded) = (stored.Confirmations, stored.HeldBy == node.Name);
             hold.Expect(stored.At);
             return;
         }
         var now = clock.GetUtcNow();
-        var records = await house.Rows("SELECT at FROM platform_audit ORDER BY position DESC LIMIT 1", row => row.Instant(0), cancellationToken);
+        var records = await house.Rows("SELECT at FROM platform_audit ORDER BY position DESC LIMIT 1", row => row.Instant(0), ct);
         hold.Expect(records is [var last] && (last > now || now - last > MostAfterLastRecord) ? last : now);
     }
 
     /// <summary>One look. What cannot be written now is written at a later one.</summary>
-    public async Task Look(CancellationToken cancellationToken)
+    public async Task Look(CancellationToken ct)
     {
-        await turn.WaitAsync(cancellationToken);
+        await turn.WaitAsync(ct);
         try
         {
-            await Begin(cancellationToken);
+            await Begin(ct);
             if (!hold.HasBegun)
                 return;
             var time = hold.Follow();
             if (storedAt is not { } last || clock.GetElapsedTime(last) >= StoreEvery)
             {
                 storedAt = clock.GetTimestamp();
-                await StoredTime.Advance(house, time, confirmations, cancellationToken);
+                await StoredTime.Advance(house, time, confirmations, ct);
             }
             else if (!hold.IsHeld && !holdIsRecorded)
                 return;
-            if (await StoredTime.Read(house, cancellationToken) is { } stored)
-                await Agree(stored, cancellationToken);
+            if (await StoredTime.Read(house, ct) is { } stored)
+                await Agree(stored, ct);
         }
         finally
         {
@@ -82,7 +82,7 @@ internal sealed partial class WatchClockHold(
         }
     }
 
-    private async Task Agree(StoredTime stored, CancellationToken cancellationToken)
+    private async Task Agree(StoredTime stored, CancellationToken ct)
     {
         var confirmed = stored.Confirmations != confirmations;
         if (confirmed)
@@ -92,33 +92,33 @@ internal sealed partial class WatchClockHold(
         }
         var notice = Notice;
         if (notice is not null && notice != stored.Notice && (stored.HeldBy ?? node.Name) == node.Name)
-            await StoredTime.Announce(house, node.Name, notice, cancellationToken);
+            await StoredTime.Announce(house, node.Name, notice, ct);
         if (notice is null && stored.HeldBy == node.Name)
-            await StoredTime.Withdraw(house, node.Name, cancellationToken);
+            await StoredTime.Withdraw(house, node.Name, ct);
         if (holdIsRecorded == (notice is not null))
             return;
 
         if (notice is not null)
         {
             Held(log, notice);
-            await Record(held: true, "服务器日期待确认，暂停办理和定时任务", notice, cancellationToken);
+            await Record(held: true, "服务器日期待确认，暂停办理和定时任务", notice, ct);
         }
         else
         {
-            await Record(held: false, $"服务器 {node.Name} 恢复办理和定时任务", confirmed ? "日期已确认" : "时钟已校正", cancellationToken);
+            await Record(held: false, $"服务器 {node.Name} 恢复办理和定时任务", confirmed ? "日期已确认" : "时钟已校正", ct);
             jobs.AskSkipped();
         }
         holdIsRecorded = notice is not null;
         live.Raise("clock");
     }
 
-    private async Task Record(bool held, string title, string reason, CancellationToken cancellationToken)
+    private async Task Record(bool held, string title, string reason, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         foreach (var listener in scope.ServiceProvider.GetServices<IClockHoldListener>())
-            await listener.Changed(held, cancellationToken);
+            await listener.Changed(held, ct);
         var act = new Act(held ? "clock.hold" : "clock.release", ClockJumps.Subject, ClockJumps.Subject, title) { Reason = reason };
-        await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(act, cancellationToken);
+        await scope.ServiceProvider.GetRequiredService<AuditTrail>().Note(act, ct);
     }
 
     private static string Told(DateTimeOffset time) =>

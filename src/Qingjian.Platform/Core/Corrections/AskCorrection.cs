@@ -55,15 +55,15 @@ internal sealed class AskCorrection(
 
     private sealed record Approval(string? Why, IReadOnlyList<Duty> Duties, IReadOnlyList<string> Names);
 
-    public static Task<Results<Ok<Previewed>, ProblemHttpResult>> Preview(Request request, AskCorrection ask, CancellationToken stop) =>
+    public static Task<Results<Ok<Previewed>, ProblemHttpResult>> Preview(Request request, AskCorrection ask, CancellationToken ct) =>
         ask.Run<Previewed>(
             request,
             preview: true,
             (_, tried, approval) => Task.FromResult(new Previewed(tried.Run.Changes, Sorted(tried), tried.Line, approval.Why, approval.Names)),
-            stop
+            ct
         );
 
-    public static Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCorrection ask, CancellationToken stop) => ask.Make(request, stop);
+    public static Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCorrection ask, CancellationToken ct) => ask.Make(request, ct);
 
     /// <summary>Puts the line of each thing on its time line, as a part of the act that makes the correction.</summary>
     public static void Note(Correction correction, TriedCorrection tried, Work work)
@@ -82,20 +82,20 @@ internal sealed class AskCorrection(
     private static List<CorrectionConsequence> Sorted(TriedCorrection tried) =>
         [.. tried.Run.Consequences.OrderBy(each => each.Kind != ConsequenceKind.Unlawful).ThenBy(each => each.Kind)];
 
-    private async Task<Results<Ok<Asked>, ProblemHttpResult>> Make(Request request, CancellationToken stop)
+    private async Task<Results<Ok<Asked>, ProblemHttpResult>> Make(Request request, CancellationToken ct)
     {
         if (Typed.Text(request.Reason).Length == 0)
             return Refusal.OfField("reason-missing", "reason", $"请写明{request.Purpose.InChinese()}的理由，理由会留在办理记录里。").ToProblem();
-        if (await files.Lacking(request.FileIds, stop) is { } lacking)
+        if (await files.Lacking(request.FileIds, ct) is { } lacking)
             return lacking.ToProblem();
         // A refusal leaves no record, so it must not depend on what the mask hides. The preview, which does not mask, refuses first.
-        var masked = await kinds.OfThing(request.ObjectId, stop) is { Life: { } life } && KeptLines.Types.Contains(life.Type);
-        if (masked && (await Preview(request, this, stop)).Result is ProblemHttpResult refused)
+        var masked = await kinds.OfThing(request.ObjectId, ct) is { Life: { } life } && KeptLines.Types.Contains(life.Type);
+        if (masked && (await Preview(request, this, ct)).Result is ProblemHttpResult refused)
             return refused;
-        return await Run<Asked>(request, preview: false, (desk, tried, approval) => Keep(request, desk, tried, approval, stop), stop);
+        return await Run<Asked>(request, preview: false, (desk, tried, approval) => Keep(request, desk, tried, approval, ct), ct);
     }
 
-    private static async Task<Asked> Keep(Request request, Desk<Correction> desk, TriedCorrection tried, Approval approval, CancellationToken stop)
+    private static async Task<Asked> Keep(Request request, Desk<Correction> desk, TriedCorrection tried, Approval approval, CancellationToken ct)
     {
         var (db, run, waits) = (desk.Db, tried.Run, approval.Names.Count > 0);
         var labels = string.Join("、", run.Changes.Where(change => change.Key.Length > 0).Select(change => change.Label));
@@ -128,7 +128,7 @@ internal sealed class AskCorrection(
         };
         if (waits)
             await db.Forget();
-        var work = desk.Begin(correction, "ask", waits ? $"申请{request.Purpose.InChinese()}" : $"{request.Purpose.InChinese()}，当即生效", stop)
+        var work = desk.Begin(correction, "ask", waits ? $"申请{request.Purpose.InChinese()}" : $"{request.Purpose.InChinese()}，当即生效", ct)
             .Because(run.Reason);
         if (!waits)
             Note(correction, tried, work);
@@ -140,18 +140,18 @@ internal sealed class AskCorrection(
         Request request,
         bool preview,
         Func<Desk<Correction>, TriedCorrection, Approval, Task<TAnswer>> finish,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.Reason?.Length > LongestReason || request.Values?.Count > MostValues)
             return Refusal.OfField("field-unfit", "reason", $"理由不超过{LongestReason}个字，一次更正不超过{MostValues}项。").ToProblem();
-        if (await kinds.OfThing(request.ObjectId, stop) is not { } kind)
+        if (await kinds.OfThing(request.ObjectId, ct) is not { } kind)
             return Problems.NotFound();
         var desk = kind.DeskOf(services);
         try
         {
             var wish = new CorrectionWish(request.ObjectId, request.Purpose, request.Values ?? [], request.Declined ?? [], request.Reason ?? "");
-            if (!(await kind.Try(services, NewId.Make(), wish with { IsPreview = preview }, approved: false, stop)).Try(out var tried, out var why))
+            if (!(await kind.Try(services, NewId.Make(), wish with { IsPreview = preview }, approved: false, ct)).Try(out var tried, out var why))
                 return why.Code == CorrectionsModule.Missing ? Problems.NotFound() : why.ToProblem();
             if (tried.Version != request.Version)
                 return Problems.ChangedByOther();
@@ -159,9 +159,9 @@ internal sealed class AskCorrection(
                 .Db.Set<Correction>()
                 .IgnoreQueryFilters()
                 .Where(each => each.ObjectId == request.ObjectId && each.State == CorrectionState.Waiting);
-            if (await waiting.Select(each => each.AskedBy).FirstOrDefaultAsync(stop) is { } asker)
+            if (await waiting.Select(each => each.AskedBy).FirstOrDefaultAsync(ct) is { } asker)
                 return Refusal.Of("correction-waiting", $"{asker}的申请还在等待批准。请等它办完，或者由申请人取消后再提。").ToProblem();
-            return TypedResults.Ok(await finish(desk, tried, await ApprovalOf(tried, desk.Db.Caller, stop)));
+            return TypedResults.Ok(await finish(desk, tried, await ApprovalOf(tried, desk.Db.Caller, ct)));
         }
         finally
         {
@@ -170,7 +170,7 @@ internal sealed class AskCorrection(
     }
 
     // In a small team the only head may be the one who asks: then a colleague is the second person. Where there is nobody at all, it takes effect.
-    private async Task<Approval> ApprovalOf(TriedCorrection tried, Caller caller, CancellationToken stop)
+    private async Task<Approval> ApprovalOf(TriedCorrection tried, Caller caller, CancellationToken ct)
     {
         // A secret is not kept anywhere while it would wait.
         if (tried.Secret || tried.Run.Reliances.Count == 0 || options.Value.Approver == CorrectionApprover.Nobody)
@@ -180,7 +180,7 @@ internal sealed class AskCorrection(
         {
             var names = new List<string>();
             foreach (var duty in duties)
-                names.AddRange(await lookups.Others(duty, division, stop));
+                names.AddRange(await lookups.Others(duty, division, ct));
             if (names.Count > 0)
                 return new(tried.Run.Reliances[0], duties, [.. names.Distinct()]);
         }

@@ -55,10 +55,10 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, Ask
 
     public string ValueOf(T thing) => Written(Part?.Value ?? property?.GetValue(thing));
 
-    public async Task<IReadOnlyList<CorrectionChoice>?> Choices(IServiceProvider services, T thing, CancellationToken stop)
+    public async Task<IReadOnlyList<CorrectionChoice>?> Choices(IServiceProvider services, T thing, CancellationToken ct)
     {
         if (Options is not null)
-            return [.. await Options(services, thing, stop)];
+            return [.. await Options(services, thing, ct)];
         if (!Type.IsEnum)
             return Part?.Choices;
         return [.. Says.Of(Type).Select(each => new CorrectionChoice(JsonNamingPolicy.CamelCase.ConvertName(each.Key), each.Value.Word))];

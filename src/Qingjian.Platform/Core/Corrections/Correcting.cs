@@ -5,12 +5,12 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Corrections;
 
 /// <summary>What one correction gathers from all things that it touches. It runs whole for a preview too, which then forgets the changes.</summary>
-internal sealed class CorrectionRun(string id, IServiceProvider services, IReadOnlyList<string> declined, CancellationToken stop)
+internal sealed class CorrectionRun(string id, IServiceProvider services, IReadOnlyList<string> declined, CancellationToken ct)
 {
     public string Id => id;
     public IServiceProvider Services => services;
     public IReadOnlyList<string> Declined => declined;
-    public CancellationToken Stop => stop;
+    public CancellationToken Stop => ct;
     public string Reason { get; set; } = "";
     public bool IsPreview { get; init; }
     public bool IsApproved { get; init; }

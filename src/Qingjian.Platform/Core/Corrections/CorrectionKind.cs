@@ -45,13 +45,13 @@ internal interface ICorrectionKind
     /// <summary>The desk of corrections on the context of the thing, so that both commit together.</summary>
     Desk<Correction> DeskOf(IServiceProvider services);
 
-    Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken stop);
+    Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken ct);
 
     /// <summary>Why a waiting request no longer fits its thing; null while it does.</summary>
-    Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken stop);
+    Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken ct);
 
     /// <summary>Changes the tracked rows. The caller commits or forgets them.</summary>
-    Task<Outcome<TriedCorrection>> Try(IServiceProvider services, string id, CorrectionWish wish, bool approved, CancellationToken stop);
+    Task<Outcome<TriedCorrection>> Try(IServiceProvider services, string id, CorrectionWish wish, bool approved, CancellationToken ct);
 }
 
 internal sealed record CorrectionsOf<T>(Action<CorrectionRules<T>> Declare)
@@ -80,15 +80,15 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
 
     public Desk<Correction> DeskOf(IServiceProvider services) => services.GetRequiredService<Desk<T>>().For(CorrectionLife.Table);
 
-    public async Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken stop)
+    public async Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken ct)
     {
         var (db, lookups) = (services.GetRequiredService<Desk<T>>().Db, services.GetRequiredService<ICorrectionLookups>());
-        if (await db.Set<T>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } thing)
+        if (await db.Set<T>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } thing)
             return null;
-        var withdrawn = thing is IWithdrawable && await db.Withdrawals.AnyAsync(mark => mark.Id == id, stop);
+        var withdrawn = thing is IWithdrawable && await db.Withdrawals.AnyAsync(mark => mark.Id == id, ct);
         var suits = !withdrawn && Suits(db.Caller) && IsOwn(thing, db.Caller);
         var bar = suits ? Bar(thing, db.Caller) : null;
-        var open = suits && bar is null ? (await FieldsOf(services, thing, stop)).FindAll(field => field.IsOpen(thing, db.Caller)) : [];
+        var open = suits && bar is null ? (await FieldsOf(services, thing, ct)).FindAll(field => field.IsOpen(thing, db.Caller)) : [];
         var kept = suits && bar is null ? Kept(thing) : null;
         var offer = new CorrectionOffer(withdrawn, open.Count > 0, suits && Rules.CanWithdraw && bar is null && kept is null)
         {
@@ -99,37 +99,37 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         var fields = new List<CorrectionOffer.Input>();
         foreach (var field in open)
         {
-            var choices = await field.Choices(services, thing, stop);
-            var shown = await Shown(field, thing, choices, lookups, stop);
+            var choices = await field.Choices(services, thing, ct);
+            var shown = await Shown(field, thing, choices, lookups, ct);
             var (value, asks) = (field.ValueOf(thing), field.Asks);
             fields.Add(new(field.Key, field.Label, field.Input, value, shown, !asks.Optional, asks.Most, choices, asks.Picks) { Of = field.Part?.Of });
         }
-        var begun = await db.Set<Step>().AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).FirstOrDefaultAsync(stop);
+        var begun = await db.Set<Step>().AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct);
         var standing = thing.Standing();
         return offer with { Thing = new(life!.Word, standing.Title, standing.State, standing.Path, thing.Version, begun?.PersonName, begun?.At, fields) };
     }
 
-    public async Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken stop)
+    public async Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken ct)
     {
-        if (await services.GetRequiredService<Desk<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, stop) is not { } thing)
+        if (await services.GetRequiredService<Desk<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, ct) is not { } thing)
             return $"这个{life!.Word}已经撤回，或者不在您的管辖范围内";
         if (request.Purpose == CorrectionPurpose.Withdraw)
             return $"{life!.StateOf(thing)}" == request.ObjectState ? null : $"申请之后{life.Word}又往下办了，现在是“{life.WordOf(thing)}”";
-        var fields = await FieldsOf(services, thing, stop);
+        var fields = await FieldsOf(services, thing, ct);
         var moved = request.Changes.FirstOrDefault(change =>
             change.Key.Length > 0 && fields.Find(field => field.Key == change.Key)?.ValueOf(thing) != change.OldValue
         );
         return moved is null ? null : $"申请之后，{moved.Label}已经被改过";
     }
 
-    public async Task<Outcome<TriedCorrection>> Try(IServiceProvider services, string id, CorrectionWish wish, bool approved, CancellationToken stop)
+    public async Task<Outcome<TriedCorrection>> Try(IServiceProvider services, string id, CorrectionWish wish, bool approved, CancellationToken ct)
     {
         var desk = services.GetRequiredService<Desk<T>>();
         if (!approved)
             desk.Db.StandInPostThat(Suits);
         var (db, caller) = (desk.Db, desk.Db.Caller);
         // Whoever corrects nothing of this kind may not be allowed to read it either, so he does not learn what the id names.
-        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, stop) is not { } thing || !(approved || Suits(caller)))
+        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, ct) is not { } thing || !(approved || Suits(caller)))
             return Refusal.Of(CorrectionsModule.Missing, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
         if (!approved && !IsOwn(thing, caller))
             return Refusal.OfCaller("correction-others", $"这个{life!.Word}不由您的岗位或单位登记，请找登记它的人{wish.Purpose.InChinese()}。");
@@ -138,7 +138,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         if (Bar(thing, asker) is { } bar)
             return Refusal.Of("correction-barred", bar);
         var (standing, division, state, version) = (thing.Standing(), thing.Division, $"{life!.StateOf(thing)}", thing.Version);
-        var run = new CorrectionRun(id, services, wish.Declined, stop)
+        var run = new CorrectionRun(id, services, wish.Declined, ct)
         {
             Reason = Typed.Text(wish.Reason),
             Word = life.Word,
@@ -152,9 +152,9 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         var withdraws = wish.Purpose == CorrectionPurpose.Withdraw;
         if ((withdraws ? await Withdraw(slip, run) : await Correct(slip, run, wish, asker)) is { } refused)
             return refused;
-        if (!approved && await Others(db, thing.Id, withdraws, stop) is { } others)
+        if (!approved && await Others(db, thing.Id, withdraws, ct) is { } others)
             run.Reliances.Add(others);
-        var papers = await db.Set<Paper>().CountAsync(paper => paper.OwnerId == thing.Id, stop);
+        var papers = await db.Set<Paper>().CountAsync(paper => paper.OwnerId == thing.Id, ct);
         if (papers > 0)
             slip.Stays("已出具的文书", $"{papers}份文书保持原样，不会改写");
         slip.Stays("编号和办理记录", withdraws ? "编号不再使用；原记录保留，随时可查" : "编号照旧；原来的内容留在办理记录里");
@@ -162,11 +162,11 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     }
 
     // The parts are made anew each time, so each may hold its new value.
-    private async Task<List<CorrectedField<T>>> FieldsOf(IServiceProvider services, T thing, CancellationToken stop)
+    private async Task<List<CorrectedField<T>>> FieldsOf(IServiceProvider services, T thing, CancellationToken ct)
     {
         List<CorrectedField<T>> fields = [.. Rules.Fields];
         foreach (var parts in Rules.PartSources)
-            fields.AddRange((await parts(services, thing, stop)).Select(CorrectedField<T>.Of));
+            fields.AddRange((await parts(services, thing, ct)).Select(CorrectedField<T>.Of));
         return fields;
     }
 
@@ -286,20 +286,20 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         T thing,
         IReadOnlyList<CorrectionChoice>? choices,
         ICorrectionLookups lookups,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         field is { Control: "firm", Name: null } && field.ValueOf(thing) is { Length: > 0 } id
-            ? (await lookups.Firm(id, stop))?.Name ?? "辖区以外的企业"
+            ? (await lookups.Firm(id, ct))?.Name ?? "辖区以外的企业"
             : field.Shown(thing, choices, lookups);
 
     // One's own slip is put right at once, as long as nobody has built on it. A head may also correct what others entered, but not withdraw it alone.
-    private async Task<string?> Others(ModuleDb db, string id, bool withdraws, CancellationToken stop)
+    private async Task<string?> Others(ModuleDb db, string id, bool withdraws, CancellationToken ct)
     {
         var steps = await db.Set<Step>()
             .Where(step => step.ObjectId == id)
             .OrderBy(step => step.Position)
             .Select(step => new { step.PersonId, step.PersonName })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (steps.Skip(1).FirstOrDefault(step => !db.Caller.Is(step.PersonId) && step.PersonId != Caller.System.PersonId) is { } other)
             return $"{(other.PersonName.Length > 0 ? other.PersonName : "他人")}已经办理过这个{life!.Word}";
         var entered = steps.Count > 0 && db.Caller.Is(steps[0].PersonId);

@@ -8,8 +8,8 @@ internal sealed class CorrectionKinds(IEnumerable<ICorrectionKind> all, Platform
 {
     public ICorrectionKind? Of(string? type) => type is null ? null : all.FirstOrDefault(kind => kind.Life?.Type == type);
 
-    public async Task<ICorrectionKind?> OfThing(string id, CancellationToken stop) =>
-        Of(await db.Set<TurnRow>().Where(row => row.ObjectId == id && row.Ordinal == 0).Select(row => row.ObjectType).FirstOrDefaultAsync(stop));
+    public async Task<ICorrectionKind?> OfThing(string id, CancellationToken ct) =>
+        Of(await db.Set<TurnRow>().Where(row => row.ObjectId == id && row.Ordinal == 0).Select(row => row.ObjectType).FirstOrDefaultAsync(ct));
 
     /// <summary>The kinds that the caller may correct.</summary>
     public List<string> Own() => [.. all.Where(kind => kind.Life is not null && kind.Suits(db.Caller)).Select(kind => kind.Life!.Type)];

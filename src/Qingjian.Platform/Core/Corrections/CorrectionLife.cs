@@ -42,18 +42,18 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
         PlatformDb db,
         CorrectionKinds kinds,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (kinds.Of(await db.Set<Correction>().Where(each => each.Id == id).Select(each => each.ObjectType).FirstOrDefaultAsync(stop)) is not { } kind)
+        if (kinds.Of(await db.Set<Correction>().Where(each => each.Id == id).Select(each => each.ObjectType).FirstOrDefaultAsync(ct)) is not { } kind)
             return Problems.NotFound();
-        var answer = await kind.DeskOf(http.RequestServices).Ask<ApproveCorrection, Plain>(id, request, stop);
+        var answer = await kind.DeskOf(http.RequestServices).Ask<ApproveCorrection, Plain>(id, request, ct);
         return answer.Try(out _, out var problem) ? TypedResults.NoContent() : problem;
     }
 
     public override async Task<Refusal?> Not(Correction thing, Work work) =>
         CorrectionLife.NotBefore(thing, work.Caller)
-        ?? (kinds.Of(thing.ObjectType) is { } kind && await kind.Stale(services, thing, work.Stop) is { } why ? Stale(why) : null);
+        ?? (kinds.Of(thing.ObjectType) is { } kind && await kind.Stale(services, thing, work.Cancellation) is { } why ? Stale(why) : null);
 
     public override async Task<Refusal?> Do(Correction thing, Plain ask, Work work)
     {
@@ -66,7 +66,7 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
             [.. thing.Consequences.Where(each => !each.Chosen).Select(each => each.Choice).OfType<string>()],
             thing.Reason
         );
-        if (!(await kind.Try(services, thing.Id, wish, approved: true, work.Stop)).Try(out var tried, out var why))
+        if (!(await kind.Try(services, thing.Id, wish, approved: true, work.Cancellation)).Try(out var tried, out var why))
             return Stale($"现在已经不能这样{thing.Purpose.InChinese()}：{why.Message.TrimEnd('。')}");
         if (tried.Run.Touches != thing.Touches)
             return Stale("申请之后，牵动的事项有了变化");

@@ -73,7 +73,7 @@ public sealed class CorrectionRules<T>
 
     /// <summary>The same where a class that is made of services has to look them up.</summary>
     public CorrectionRules<T> Parts<TFinder>(Func<TFinder, T, CancellationToken, Task<IEnumerable<CorrectedPart>>> parts) =>
-        With(() => PartSources.Add((services, thing, stop) => parts(ActivatorUtilities.GetServiceOrCreateInstance<TFinder>(services), thing, stop)));
+        With(() => PartSources.Add((services, thing, ct) => parts(ActivatorUtilities.GetServiceOrCreateInstance<TFinder>(services), thing, ct)));
 
     /// <summary>The field before this is chosen from a list.</summary>
     public CorrectionRules<T> Among(Func<IServiceProvider, T, CancellationToken, Task<IEnumerable<CorrectionChoice>>> options) =>

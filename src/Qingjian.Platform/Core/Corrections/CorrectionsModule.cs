@@ -24,18 +24,18 @@ public static class CorrectionsModule
     }
 
     /// <summary>Whether a request that would change a thing waits for its approval.</summary>
-    public static Task<bool> AwaitsCorrection(this ModuleDb db, string id, CancellationToken stop)
+    public static Task<bool> AwaitsCorrection(this ModuleDb db, string id, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
         var named = NameList.Of([id]);
-        return db.Set<Correction>().IgnoreQueryFilters().AnyAsync(each => each.State == CorrectionState.Waiting && each.Touches.Contains(named), stop);
+        return db.Set<Correction>().IgnoreQueryFilters().AnyAsync(each => each.State == CorrectionState.Waiting && each.Touches.Contains(named), ct);
     }
 
     /// <summary>Ids of the corrections of some things, whoever may read them. They tell what the things tell, and are sealed with them.</summary>
-    public static Task<List<string>> CorrectionIds(this ModuleDb db, IReadOnlyList<string> things, CancellationToken stop)
+    public static Task<List<string>> CorrectionIds(this ModuleDb db, IReadOnlyList<string> things, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
-        return db.Set<Correction>().IgnoreQueryFilters().Where(each => things.Contains(each.ObjectId)).Select(each => each.Id).ToListAsync(stop);
+        return db.Set<Correction>().IgnoreQueryFilters().Where(each => things.Contains(each.ObjectId)).Select(each => each.Id).ToListAsync(ct);
     }
 
     internal static void AddCorrections(this IServiceCollection services)

@@ -59,12 +59,12 @@ internal static class DoubleEntries
     }
 
     // The text may name an informant, so it travels in a body.
-    internal static async Task<Ok<List<LikelyDouble>>> Handle(Request request, CallerContext caller, HttpContext http, CancellationToken stop)
+    internal static async Task<Ok<List<LikelyDouble>>> Handle(Request request, CallerContext caller, HttpContext http, CancellationToken ct)
     {
         var sources = http.RequestServices.GetServices<DoubleSource>();
         if (sources.FirstOrDefault(each => each.Type == request.Type) is not { } source || !caller.Current.May(source.Reads))
             return TypedResults.Ok(new List<LikelyDouble>());
-        var near = await source.Near(http.RequestServices, request.Matter, stop);
+        var near = await source.Near(http.RequestServices, request.Matter, ct);
         var firm = source.FirmSuffices && !string.IsNullOrEmpty(request.Matter.EnterpriseId);
         var entered = new Compared(request.Matter);
         return TypedResults.Ok(near.Where(each => firm || entered.IsLike(new(each.Matter))).Take(Most).ToList());

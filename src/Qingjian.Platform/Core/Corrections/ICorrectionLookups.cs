@@ -13,11 +13,11 @@ public sealed record CorrectedFirm(string Id, string Name, string Division, IRea
 public interface ICorrectionLookups
 {
     /// <summary>An enterprise of the caller's area; null for any other.</summary>
-    Task<CorrectedFirm?> Firm(string id, CancellationToken stop);
+    Task<CorrectedFirm?> Firm(string id, CancellationToken ct);
 
     /// <summary>Name of a division; null where there is none of this code.</summary>
     string? County(string code);
 
     /// <summary>Names of those besides the caller who hold a duty in a division, the nearest posts first.</summary>
-    Task<IReadOnlyList<string>> Others(Duty duty, string division, CancellationToken stop);
+    Task<IReadOnlyList<string>> Others(Duty duty, string division, CancellationToken ct);
 }

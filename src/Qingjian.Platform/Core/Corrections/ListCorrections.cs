@@ -66,10 +66,10 @@ internal static class ListCorrections
         PlatformDb db,
         CorrectionKinds kinds,
         Desk<Correction> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Rows(db, kinds).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } one)
+        if (await Rows(db, kinds).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } one)
             return Problems.NotFound();
         var row = new Row(one.Id, one.Division, one.Summary, one.Kind, one.Title, one.Cause, one.Reason, one.State, one.AskedBy, one.AskedAt, one.DecidedBy);
         // A correction may have removed a name that the mask had missed. While it waits, the old words still stand on the page of the thing.
@@ -78,8 +78,8 @@ internal static class ListCorrections
         var view = new View(row, one.Purpose, one.Path, changes, one.Consequences, one.FileIds, one.ApprovalWhy);
         // What follows for a planned visit says how far it has come.
         var touched = one.Touches.Split('|', StringSplitOptions.RemoveEmptyEntries).ToList();
-        if (await db.WithheldVisits().AnyAsync(visit => touched.Contains(visit.ObjectId), stop))
+        if (await db.WithheldVisits().AnyAsync(visit => touched.Contains(visit.ObjectId), ct))
             view = view with { Consequences = [], ApprovalWhy = null };
-        return TypedResults.Ok(new LifeFile<View>(view, one.Version, await desk.Steps(one, stop), await desk.Next(one, stop), []));
+        return TypedResults.Ok(new LifeFile<View>(view, one.Version, await desk.Steps(one, ct), await desk.Next(one, ct), []));
     }
 }

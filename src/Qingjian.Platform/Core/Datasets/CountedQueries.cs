@@ -9,28 +9,28 @@ public static class CountedQueries
     private static readonly MethodInfo Grouping = typeof(CountedQueries).GetMethod(nameof(Grouped), BindingFlags.NonPublic | BindingFlags.Static)!;
 
     /// <summary>Reads up to one row more than <see cref="IDataset.Most"/>, each as it is counted.</summary>
-    public static async Task<IReadOnlyList<CountedRow>> ToCounted<T>(this IQueryable<T> rows, Func<T, CountedRow> counted, CancellationToken stop) =>
-        await rows.AsAsyncEnumerable().Take(IDataset.Most + 1).Select(counted).ToListAsync(stop);
+    public static async Task<IReadOnlyList<CountedRow>> ToCounted<T>(this IQueryable<T> rows, Func<T, CountedRow> counted, CancellationToken ct) =>
+        await rows.AsAsyncEnumerable().Take(IDataset.Most + 1).Select(counted).ToListAsync(ct);
 
     /// <summary>Has the database count the rows that agree in the columns behind some fields, and answers one row for each such group. The other fields of
     /// that row are unset.</summary>
     /// <param name="rows">The columns of a row, each as a property of its own.</param>
     /// <param name="fields">What is asked.</param>
     /// <param name="counted">Makes a row with <c>new</c>. Where it takes only the day of an instant, the database groups by that day.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     public static Task<IReadOnlyList<CountedRow>> ToCounted<T, TRow>(
         this IQueryable<T> rows,
         RowFields fields,
         Expression<Func<T, TRow>> counted,
-        CancellationToken stop
+        CancellationToken ct
     )
         where TRow : CountedRow
     {
         if (fields.IsAll)
-            return rows.ToCounted<T>(counted.Compile(), stop);
+            return rows.ToCounted<T>(counted.Compile(), ct);
         var groups = new RowGroups(counted, fields);
         return (Task<IReadOnlyList<CountedRow>>)
-            Grouping.MakeGenericMethod(typeof(T), groups.Key.ReturnType).Invoke(null, [rows, groups.Key, groups.Row, stop])!;
+            Grouping.MakeGenericMethod(typeof(T), groups.Key.ReturnType).Invoke(null, [rows, groups.Key, groups.Row, ct])!;
     }
 
     /// <summary>The Beijing day of an instant that may be missing.</summary>
@@ -40,10 +40,10 @@ public static class CountedQueries
         IQueryable<T> rows,
         Expression<Func<T, TKey>> key,
         Expression<Func<TKey, int, CountedRow>> row,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var make = row.Compile();
-        return rows.GroupBy(key).Select(same => new { same.Key, Times = same.Count() }).ToCounted(group => make(group.Key, group.Times), stop);
+        return rows.GroupBy(key).Select(same => new { same.Key, Times = same.Count() }).ToCounted(group => make(group.Key, group.Times), ct);
     }
 }

@@ -7,14 +7,14 @@ namespace Qingjian.Platform.Datasets;
 public static class FirstDays
 {
     /// <summary>The Beijing day of the first thing that was done here; null before that.</summary>
-    public static async Task<DateOnly?> FirstDay(this ModuleDb db, CancellationToken stop) =>
-        await db.Set<Step>().IgnoreQueryFilters().OrderBy(step => step.Position).Select(step => (DateTimeOffset?)step.At).FirstOrDefaultAsync(stop) is { } at
+    public static async Task<DateOnly?> FirstDay(this ModuleDb db, CancellationToken ct) =>
+        await db.Set<Step>().IgnoreQueryFilters().OrderBy(step => step.Position).Select(step => (DateTimeOffset?)step.At).FirstOrDefaultAsync(ct) is { } at
             ? BeijingTime.DayOf(at)
             : null;
 
     /// <summary>The sentence for a table or paper whose days begin earlier; empty for any other.</summary>
-    public static async Task<string> EarlyNote(this ModuleDb db, DateOnly? from, CancellationToken stop) =>
-        (await db.FirstDay(stop) ?? db.Today) is var opened && from < opened ? $"（{InWords(opened)}，更早的记录不一定齐全）" : "";
+    public static async Task<string> EarlyNote(this ModuleDb db, DateOnly? from, CancellationToken ct) =>
+        (await db.FirstDay(ct) ?? db.Today) is var opened && from < opened ? $"（{InWords(opened)}，更早的记录不一定齐全）" : "";
 
     /// <summary>E.g. 本系统2027年1月5日启用.</summary>
     public static string InWords(DateOnly opened) => $"本系统{BeijingTime.InChinese(opened)}启用";

@@ -15,20 +15,20 @@ public interface IDataset
 
     /// <summary>Its rows that the caller may see, in any order.</summary>
     /// <param name="slice">Area and Beijing days.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct);
 }
 
 /// <summary>A dataset that grows with the bureau's work, and that the database therefore counts.</summary>
 public interface IStoredDataset : IDataset
 {
-    Task<IReadOnlyList<CountedRow>> IDataset.Read(ListQuery slice, CancellationToken stop) => Read(slice, RowFields.All, stop);
+    Task<IReadOnlyList<CountedRow>> IDataset.Read(ListQuery slice, CancellationToken ct) => Read(slice, RowFields.All, ct);
 
     /// <summary>The same rows, of which those that agree in some fields may come as one (<see cref="CountedRow.Times"/>).</summary>
     /// <param name="slice">Area and Beijing days.</param>
     /// <param name="fields">Only these need to be set.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct);
 }
 
 /// <summary>The description of a dataset. Keys stand in addresses and saved reports, so they never change.</summary>

@@ -67,6 +67,6 @@ public interface IKnownDays
     /// <param name="imported">The kind of the tables of the past that hold such rows; null where there are none.</param>
     /// <param name="asked">Area and days.</param>
     /// <param name="daysOf">Gives the days of the rows in an area and some days.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<KnownDays?> Of(string? imported, ListQuery asked, Func<ListQuery, Task<IEnumerable<DateOnly>>> daysOf, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<KnownDays?> Of(string? imported, ListQuery asked, Func<ListQuery, Task<IEnumerable<DateOnly>>> daysOf, CancellationToken ct);
 }

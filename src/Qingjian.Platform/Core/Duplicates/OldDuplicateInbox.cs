@@ -21,11 +21,11 @@ internal sealed class OldDuplicateInbox(PlatformDb db, HouseStore house) : IInbo
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks))
             return InboxSlice.Empty;
-        var lines = await house.Rows(Sql, ReadItem, stop, $"{db.Caller.Division}%", (db.Now - Shown).ToUnixTimeMilliseconds());
+        var lines = await house.Rows(Sql, ReadItem, ct, $"{db.Caller.Division}%", (db.Now - Shown).ToUnixTimeMilliseconds());
         return new([.. lines.Take(most)], lines.Count);
     }
 

@@ -32,32 +32,32 @@ public static class RepeatedRequests
 
     private static async Task RunOnce(HttpContext http, RequestDelegate next, string key)
     {
-        var (services, stop) = (http.RequestServices, http.RequestAborted);
-        var secret = await DigestRequest(http.Request, key, stop);
+        var (services, ct) = (http.RequestServices, http.RequestAborted);
+        var secret = await DigestRequest(http.Request, key, ct);
         var (id, house) = (Convert.ToHexStringLower(SHA256.HashData(secret)), services.GetRequiredService<HouseStore>());
-        await using var turn = await services.GetRequiredService<Leases>().Take($"request {id}", stop, forReading: true);
+        await using var turn = await services.GetRequiredService<Leases>().Take($"request {id}", ct, forReading: true);
         const string find = "SELECT answer FROM platform_sent_request WHERE id = @p0";
-        if (await house.Rows(find, row => row.IsDBNull(0) ? null : row.GetString(0), stop, id) is [var stored])
+        if (await house.Rows(find, row => row.IsDBNull(0) ? null : row.GetString(0), ct, id) is [var stored])
         {
-            await (stored is null ? AnswerLost().ExecuteAsync(http) : StoredAnswer.Decrypt(stored, secret).Send(http.Response, stop));
+            await (stored is null ? AnswerLost().ExecuteAsync(http) : StoredAnswer.Decrypt(stored, secret).Send(http.Response, ct));
             return;
         }
         using var pending = PendingRequest.Begin(id);
         var answer = await RunToItsEnd(http, next, pending);
         if (pending.HasWritten && answer.Body.Length <= LargestAnswer)
             await Remember(services, id, answer.Encrypt(secret));
-        await answer.Send(http.Response, stop);
+        await answer.Send(http.Response, ct);
     }
 
     // The digest is the key of the stored answer, which may hold first passwords. Only who has sent the request can make it again.
-    private static async Task<byte[]> DigestRequest(HttpRequest request, string key, CancellationToken stop)
+    private static async Task<byte[]> DigestRequest(HttpRequest request, string key, CancellationToken ct)
     {
         // A browser writes another boundary into each copy of an upload.
         var content = $"{request.ContentLength}";
         if (request.HasJsonContentType())
         {
             request.EnableBuffering(LargestAnswer);
-            content = Convert.ToHexString(await SHA256.HashDataAsync(request.Body, stop));
+            content = Convert.ToHexString(await SHA256.HashDataAsync(request.Body, ct));
             request.Body.Position = 0;
         }
         return SHA256.HashData(Encoding.UTF8.GetBytes($"{key}\n{request.Path}{request.QueryString}\n{content}"));

@@ -7,11 +7,11 @@ internal sealed record StoredAnswer(int Status, string? ContentType, string? Dis
         TagSize = 16,
         HeadSize = NonceSize + TagSize;
 
-    public async Task Send(HttpResponse response, CancellationToken stop)
+    public async Task Send(HttpResponse response, CancellationToken ct)
     {
         (response.StatusCode, response.ContentType, response.Headers.ContentDisposition) = (Status, ContentType, Disposition);
         if (Body.Length > 0)
-            await response.Body.WriteAsync(Body, stop);
+            await response.Body.WriteAsync(Body, ct);
     }
 
     public string Encrypt(byte[] key)

@@ -14,7 +14,7 @@ internal sealed class Breakage(ILogger<Breakage> log) : IExceptionHandler
         UniqueInSqlite = 2067;
     private const string SecondsUntilRetry = "10";
 
-    public async ValueTask<bool> TryHandleAsync(HttpContext httpContext, Exception exception, CancellationToken cancellationToken)
+    public async ValueTask<bool> TryHandleAsync(HttpContext httpContext, Exception exception, CancellationToken ct)
     {
         if (SqliteInterrupts.Ended(exception) && httpContext.RequestAborted.IsCancellationRequested)
             return true;

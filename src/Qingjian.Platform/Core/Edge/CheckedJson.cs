@@ -11,12 +11,12 @@ internal sealed class CheckedJson(Stream body) : ReadOnlyStream
 
     public override int Read(byte[] buffer, int offset, int count) => Checked(buffer.AsSpan(offset, body.Read(buffer, offset, count)));
 
-    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken) =>
-        ReadAsync(buffer.AsMemory(offset, count), cancellationToken).AsTask();
+    public override Task<int> ReadAsync(byte[] buffer, int offset, int count, CancellationToken ct) =>
+        ReadAsync(buffer.AsMemory(offset, count), ct).AsTask();
 
-    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken ct = default)
     {
-        var count = await body.ReadAsync(buffer, cancellationToken);
+        var count = await body.ReadAsync(buffer, ct);
         return Checked(buffer.Span[..count]);
     }
 

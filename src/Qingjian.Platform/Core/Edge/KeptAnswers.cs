@@ -35,10 +35,10 @@ internal sealed class KeptAnswers(TableWrites writes, IEnumerable<ViewOver> view
     /// <summary>The tables themselves, with those behind each view in its place.</summary>
     public IEnumerable<string> Tables(IEnumerable<string> read) => read.SelectMany(name => behind.GetValueOrDefault(name) ?? [name]);
 
-    public async Task<T> Of<T>(Question<T> asked, CancellationToken stop)
+    public async Task<T> Of<T>(Question<T> asked, CancellationToken ct)
     {
         var (outer, arrived, slot) = (TableReads.Current, writes.Moment, SlotOf($"{typeof(T)}\n{asked.Key}", asked.Longest));
-        await slot.Turn.WaitAsync(stop);
+        await slot.Turn.WaitAsync(ct);
         try
         {
             var (moment, now) = (writes.Moment, clock.GetUtcNow());

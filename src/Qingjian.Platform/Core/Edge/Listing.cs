@@ -37,8 +37,8 @@ public sealed record ListQuery(
     internal List<string>? Renamed { get; init; }
 
     /// <summary>Lets the free text find what an enterprise did under its former name.</summary>
-    public async Task<ListQuery> WithRenamed(IEnterpriseNames names, CancellationToken stop) =>
-        Text is { } text ? this with { Renamed = [.. await names.RenamedTo(text, stop)] } : this;
+    public async Task<ListQuery> WithRenamed(IEnterpriseNames names, CancellationToken ct) =>
+        Text is { } text ? this with { Renamed = [.. await names.RenamedTo(text, ct)] } : this;
 
     internal int Skip => Whole ? 0 : (Math.Clamp(Page, 1, 1_000_000) - 1) * Take;
     internal int Take => Whole ? ExportLimit : Math.Clamp(Size, 1, 200);
@@ -120,13 +120,13 @@ public static class Listing
         ListQuery query,
         Orders<T> orders,
         Expression<Func<T, TView>> view,
-        CancellationToken stop,
+        CancellationToken ct,
         IReadOnlyDictionary<string, int>? counts = null
-    ) => await rows.PageOf(await rows.SharedCount(stop), query, orders, view, counts, stop);
+    ) => await rows.PageOf(await rows.SharedCount(ct), query, orders, view, counts, ct);
 
     /// <summary>The rows themselves, for a list that makes what it shows outside the database.</summary>
-    public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken stop) =>
-        rows.ToPage(query, orders, row => row, stop);
+    public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken ct) =>
+        rows.ToPage(query, orders, row => row, ct);
 
     /// <summary>Counts what stands under each tab and takes the page of the tab that is asked.</summary>
     public static async Task<Page<TView>> ToPage<T, TView>(
@@ -135,23 +135,23 @@ public static class Listing
         Orders<T> orders,
         Tabs<T> tabs,
         Expression<Func<T, TView>> view,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (query.Text is not null)
-            rows = await rows.Searched(stop);
-        var (counts, under) = (await tabs.Counts(rows, stop), rows.Under(tabs, query.State));
-        var total = tabs.Total(counts, query.State) ?? await under.SharedCount(stop);
-        return await under.PageOf(total, query, orders, view, counts, stop);
+            rows = await rows.Searched(ct);
+        var (counts, under) = (await tabs.Counts(rows, ct), rows.Under(tabs, query.State));
+        var total = tabs.Total(counts, query.State) ?? await under.SharedCount(ct);
+        return await under.PageOf(total, query, orders, view, counts, ct);
     }
 
     // Where a search finds few rows, counts and page ask for these alone.
-    private static async Task<IQueryable<T>> Searched<T>(this IQueryable<T> rows, CancellationToken stop)
+    private static async Task<IQueryable<T>> Searched<T>(this IQueryable<T> rows, CancellationToken ct)
     {
         const int few = 1_000;
         if (Ties<T>.TextId is not { } id)
             return rows;
-        var found = await rows.Select(id).Take(few).ToListAsync(stop);
+        var found = await rows.Select(id).Take(few).ToListAsync(ct);
         return found.Count < few ? rows.WithoutSearchIndex().Where(id.Is(each => EF.Parameter(found).Contains(each))) : rows;
     }
 
@@ -167,20 +167,20 @@ public static class Listing
         Orders<T> orders,
         Expression<Func<T, TView>> view,
         IReadOnlyDictionary<string, int>? counts,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // A kept count may not know yet of what another process has just written.
         var items =
             total == 0 && SharedAnswers.Asker is null
                 ? []
-                : await rows.ForPage(total, query).Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(stop);
+                : await rows.ForPage(total, query).Sorted(query, orders).Skip(query.Skip).Take(query.Take).Select(view).ToListAsync(ct);
         return new(items, Math.Max(total, items.Count), Math.Max(1, query.Page), query.Take, counts);
     }
 
     /// <summary>The same with the rows themselves.</summary>
-    public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken stop) =>
-        rows.ToPage(query, orders, tabs, row => row, stop);
+    public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken ct) =>
+        rows.ToPage(query, orders, tabs, row => row, ct);
 
     /// <summary>A page of a list that is in memory already, found and sorted.</summary>
     public static Page<T> ToPage<T>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts = null) =>

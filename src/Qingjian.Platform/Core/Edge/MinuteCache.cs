@@ -12,14 +12,14 @@ public sealed class MinuteCache<T>(TimeProvider clock)
     private readonly ConcurrentDictionary<string, (DateTimeOffset At, T Answer)> kept = new();
 
     /// <summary>The only answer.</summary>
-    public Task<T> Of(Func<Task<T>> work, CancellationToken stop) => Of("", work, stop);
+    public Task<T> Of(Func<Task<T>> work, CancellationToken ct) => Of("", work, ct);
 
     /// <summary>The answer under a key. Where the work fails or its caller leaves, the next one begins it anew.</summary>
-    public async Task<T> Of(string key, Func<Task<T>> work, CancellationToken stop)
+    public async Task<T> Of(string key, Func<Task<T>> work, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(work);
         var turn = turns.GetOrAdd(key, _ => new(1));
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
             var now = clock.GetUtcNow();

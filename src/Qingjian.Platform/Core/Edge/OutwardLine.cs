@@ -24,24 +24,24 @@ public sealed class OutwardLine(string networks)
     /// <param name="host">Name or address.</param>
     /// <param name="port">1 to 65535.</param>
     /// <param name="listedOnly">Public addresses are refused too.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <exception cref="RefusedAddressException">None of its addresses may be called; none was.</exception>
     /// <exception cref="SocketException">The name is unknown, or nobody answers.</exception>
-    public async Task<Stream> Connect(string host, int port, bool listedOnly, CancellationToken stop)
+    public async Task<Stream> Connect(string host, int port, bool listedOnly, CancellationToken ct)
     {
-        var found = Literal(host) is { } literal ? [literal] : await Resolve(host, stop);
+        var found = Literal(host) is { } literal ? [literal] : await Resolve(host, ct);
         var allowed = found.Select(Plain).Where(address => Allows(address, listedOnly)).ToList();
         if (allowed.Count == 0)
             throw new RefusedAddressException();
         foreach (var address in allowed[..^1])
             try
             {
-                return await Dial(new(address, port), stop);
+                return await Dial(new(address, port), ct);
             }
             catch (SocketException)
             { /* the next may answer */
             }
-        return await Dial(new(allowed[^1], port), stop);
+        return await Dial(new(allowed[^1], port), ct);
     }
 
     /// <summary>Makes this line the only way of a handler: a redirect or a proxy would lead elsewhere. A refusal comes as the inner exception of an
@@ -52,8 +52,8 @@ public sealed class OutwardLine(string networks)
     {
         ArgumentNullException.ThrowIfNull(handler);
         (handler.AllowAutoRedirect, handler.UseProxy) = (false, false);
-        handler.ConnectCallback = async (call, stop) =>
-            await Connect(call.DnsEndPoint.Host, call.DnsEndPoint.Port, httpsOnly && call.InitialRequestMessage.RequestUri!.Scheme != Uri.UriSchemeHttps, stop);
+        handler.ConnectCallback = async (call, ct) =>
+            await Connect(call.DnsEndPoint.Host, call.DnsEndPoint.Port, httpsOnly && call.InitialRequestMessage.RequestUri!.Scheme != Uri.UriSchemeHttps, ct);
         return handler;
     }
 
@@ -63,12 +63,12 @@ public sealed class OutwardLine(string networks)
 
     private static IPAddress Plain(IPAddress address) => address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
 
-    private static async Task<Stream> Open(IPEndPoint where, CancellationToken stop)
+    private static async Task<Stream> Open(IPEndPoint where, CancellationToken ct)
     {
         var socket = new Socket(where.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {
-            await socket.ConnectAsync(where, stop);
+            await socket.ConnectAsync(where, ct);
             return new NetworkStream(socket, ownsSocket: true);
         }
         catch

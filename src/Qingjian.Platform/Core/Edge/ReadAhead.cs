@@ -9,14 +9,14 @@ internal static class ReadAhead
         MostBatches = 4;
 
     /// <summary>The same rows. A fault of the reading is thrown at their end, and the reading has ended when the enumerator is disposed of.</summary>
-    public static IEnumerable<T> Of<T>(IAsyncEnumerable<T> rows, CancellationToken stop)
+    public static IEnumerable<T> Of<T>(IAsyncEnumerable<T> rows, CancellationToken ct)
     {
-        using var left = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var left = CancellationTokenSource.CreateLinkedTokenSource(ct);
         using var ready = new BlockingCollection<T[]>(MostBatches);
         var reading = Task.Run(Read, CancellationToken.None);
         try
         {
-            foreach (var row in ready.GetConsumingEnumerable(stop).SelectMany(some => some))
+            foreach (var row in ready.GetConsumingEnumerable(ct).SelectMany(some => some))
                 yield return row;
             reading.GetAwaiter().GetResult();
         }

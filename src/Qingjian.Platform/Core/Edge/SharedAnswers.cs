@@ -19,22 +19,22 @@ public static class SharedAnswers
 
     /// <summary>The rows of a query, shared with all whose query has the same SQL and values. It selects figures or fields, not whole things, and does
     /// nothing to them outside the database.</summary>
-    public static Task<IReadOnlyList<T>> Shared<T>(this IQueryable<T> query, CancellationToken stop) =>
-        Query<IReadOnlyList<T>>(query, async () => await query.ToListAsync(stop), null, false, stop);
+    public static Task<IReadOnlyList<T>> Shared<T>(this IQueryable<T> query, CancellationToken ct) =>
+        Query<IReadOnlyList<T>>(query, async () => await query.ToListAsync(ct), null, false, ct);
 
     /// <summary>The same for the number of rows.</summary>
-    public static Task<int> SharedCount<T>(this IQueryable<T> rows, CancellationToken stop) =>
-        Query(rows.Select(row => 1), () => rows.CountAsync(stop), null, false, stop);
+    public static Task<int> SharedCount<T>(this IQueryable<T> rows, CancellationToken ct) =>
+        Query(rows.Select(row => 1), () => rows.CountAsync(ct), null, false, ct);
 
     /// <summary>The same for a query that takes only rows in one state and within the asker's own area, where it makes no difference whose guest he is.
     /// Writes to rows in other states leave the answer as it is.</summary>
-    public static Task<IReadOnlyList<T>> SharedInOwnArea<T>(this IQueryable<T> query, Enum state, CancellationToken stop) =>
+    public static Task<IReadOnlyList<T>> SharedInOwnArea<T>(this IQueryable<T> query, Enum state, CancellationToken ct) =>
         Query<IReadOnlyList<T>>(
             query,
-            async () => await query.ToListAsync(stop),
-            async (former, written) => written($"{state}") ? await query.ToListAsync(stop) : former,
+            async () => await query.ToListAsync(ct),
+            async (former, written) => written($"{state}") ? await query.ToListAsync(ct) : former,
             true,
-            stop
+            ct
         );
 
     /// <summary>What some work makes of several queries, shared with all who hold the same role in the same area. What depends on the clock, or on anything
@@ -42,19 +42,19 @@ public static class SharedAnswers
     /// <param name="db">The context that the work reads.</param>
     /// <param name="question">Its name and everything but role and area on which it depends.</param>
     /// <param name="work">Works it out.</param>
-    /// <param name="stop">Cancels.</param>
-    public static async Task<T> Shared<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public static async Task<T> Shared<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken ct)
     {
         if (AnswerSharing.Current is not { Caller: var caller } request || db.Caller != caller)
             return await work();
-        var reads = await Reads(request, false, stop);
+        var reads = await Reads(request, false, ct);
         var key = $"{RolesOf(caller)} {caller.Division} {(reads.WithoutSeals ? "" : caller.PersonId)} {BeijingTime.ClockOf(db.Now).Hour} {question}";
-        return await request.Kept.Of<T>(new(key, reads, WorkAge, work), stop);
+        return await request.Kept.Of<T>(new(key, reads, WorkAge, work), ct);
     }
 
     /// <summary>The same for an answer that is the asker's own, and that he asks again and again. One that is <paramref name="lasting"/> is kept as
     /// long as that of a query.</summary>
-    internal static Task<T> KeptForAsker<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken stop, bool lasting = false) =>
+    internal static Task<T> KeptForAsker<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken ct, bool lasting = false) =>
         AnswerSharing.Current is { Caller: var caller } request && db.Caller == caller
             ? request.Kept.Of<T>(
                 new(
@@ -64,7 +64,7 @@ public static class SharedAnswers
                     lasting ? QueryAge : WorkAge,
                     work
                 ),
-                stop
+                ct
             )
             : work();
 
@@ -72,17 +72,17 @@ public static class SharedAnswers
     internal static Task<IReadOnlyDictionary<TState, int>> CountsBy<T, TState>(
         this IQueryable<T> rows,
         Expression<Func<T, TState>> state,
-        CancellationToken stop
+        CancellationToken ct
     )
         where TState : struct, Enum
     {
         var stored = state.Body is MemberExpression { Member.Name: TableWrites.StateProperty, Expression: ParameterExpression };
-        return Query(Grouped(rows), () => Count(rows), stored && Root(rows.Expression)?.ElementType == typeof(T) ? Mend : null, false, stop);
+        return Query(Grouped(rows), () => Count(rows), stored && Root(rows.Expression)?.ElementType == typeof(T) ? Mend : null, false, ct);
 
         IQueryable<KeyValuePair<TState, int>> Grouped(IQueryable<T> some) =>
             some.GroupBy(state).Select(group => new KeyValuePair<TState, int>(group.Key, group.Count()));
 
-        async Task<IReadOnlyDictionary<TState, int>> Count(IQueryable<T> some) => (await Grouped(some).ToListAsync(stop)).ToDictionary();
+        async Task<IReadOnlyDictionary<TState, int>> Count(IQueryable<T> some) => (await Grouped(some).ToListAsync(ct)).ToDictionary();
 
         async Task<IReadOnlyDictionary<TState, int>> Mend(IReadOnlyDictionary<TState, int> former, Func<string, bool> written)
         {
@@ -97,12 +97,12 @@ public static class SharedAnswers
         Func<Task<T>> work,
         Func<T, Func<string, bool>, Task<T>>? mend,
         bool withoutGuests,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AnswerSharing.Current is not { } request)
             return await work();
-        var (outer, reads) = (TableReads.Current, await Reads(request, withoutGuests, stop));
+        var (outer, reads) = (TableReads.Current, await Reads(request, withoutGuests, ct));
         TableReads.Current = reads;
         await using var command = query.CreateDbCommand();
         TableReads.Current = outer;
@@ -113,20 +113,20 @@ public static class SharedAnswers
         // Where a query reads its table twice, a row in one state may decide on a row in another.
         var table = Root(query.Expression)?.EntityType.GetTableName();
         var once = request.Kept.Tables(TableReads.In(command.CommandText)).Count(each => each == table) == 1;
-        return await request.Kept.Of<T>(new(key, reads, QueryAge, work) { Table = once ? table : null, Mend = mend }, stop);
+        return await request.Kept.Of<T>(new(key, reads, QueryAge, work) { Table = once ? table : null, Mend = mend }, ct);
     }
 
     private static string RolesOf(Caller caller) => string.Join('+', caller.InEachPost().Select(post => post.Role));
 
     // Most people read no sealed case. Their queries are the same once the filter of seals names nobody.
-    private static async Task<TableReads> Reads(AnswerSharing.Request request, bool withoutGuests, CancellationToken stop)
+    private static async Task<TableReads> Reads(AnswerSharing.Request request, bool withoutGuests, CancellationToken ct)
     {
         var person = request.Caller.PersonId;
         var teams = await request.Kept.Of<List<string>>(
             new("readers of seals", new(person), QueryAge, () =>
-                request.Services.GetRequiredService<PlatformDb>().CaseSeals.Select(seal => seal.Readers).Distinct().ToListAsync(stop)
+                request.Services.GetRequiredService<PlatformDb>().CaseSeals.Select(seal => seal.Readers).Distinct().ToListAsync(ct)
             ),
-            stop
+            ct
         );
         return new(person) { WithoutSeals = !teams.Exists(team => team.Contains($"|{person}|", StringComparison.Ordinal)), WithoutGuests = withoutGuests };
     }

@@ -29,11 +29,11 @@ public class Tabs<T>() : Dictionary<string, Expression<Func<T, bool>>>(StringCom
         this.ToDictionary(tab => tab.Key, tab => rows.Count(tab.Value.CompileFor(rows.Count)));
 
     /// <summary>Rows under each tab.</summary>
-    public virtual async Task<Dictionary<string, int>> Counts(IQueryable<T> rows, CancellationToken stop)
+    public virtual async Task<Dictionary<string, int>> Counts(IQueryable<T> rows, CancellationToken ct)
     {
         var counts = new Dictionary<string, int>();
         foreach (var (name, condition) in this)
-            counts[name] = await rows.Where(condition).SharedCount(stop);
+            counts[name] = await rows.Where(condition).SharedCount(ct);
         return counts;
     }
 
@@ -71,10 +71,10 @@ public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
     }
 
     /// <summary>Rows in each state that occurs, counted in one query, and under each other tab.</summary>
-    public override async Task<Dictionary<string, int>> Counts(IQueryable<T> rows, CancellationToken stop)
+    public override async Task<Dictionary<string, int>> Counts(IQueryable<T> rows, CancellationToken ct)
     {
-        var counts = await base.Counts(rows, stop);
-        foreach (var (each, count) in await (InCrowd is null || SharedAnswers.Asker is null ? rows.CountsBy(state, stop) : InCrowd(rows, stop)))
+        var counts = await base.Counts(rows, ct);
+        foreach (var (each, count) in await (InCrowd is null || SharedAnswers.Asker is null ? rows.CountsBy(state, ct) : InCrowd(rows, ct)))
             counts[Key(each)] = count;
         return counts;
     }

@@ -6,13 +6,13 @@ namespace Qingjian.Platform.Edge;
 public sealed class TextAnswers(HttpMessageHandler inner, int largest) : DelegatingHandler(inner)
 {
     /// <inheritdoc/>
-    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
     {
-        var answer = await base.SendAsync(request, cancellationToken);
+        var answer = await base.SendAsync(request, ct);
         using var sent = answer.Content;
-        await sent.LoadIntoBufferAsync(largest, cancellationToken);
+        await sent.LoadIntoBufferAsync(largest, ct);
         var type = sent.Headers.ContentType;
-        var text = EncodedText.OfAnswer(await sent.ReadAsByteArrayAsync(cancellationToken), type?.CharSet);
+        var text = EncodedText.OfAnswer(await sent.ReadAsByteArrayAsync(ct), type?.CharSet);
         answer.Content = new StringContent(text, Encoding.UTF8, type?.MediaType ?? "text/plain");
         return answer;
     }

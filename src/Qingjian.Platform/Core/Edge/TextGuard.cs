@@ -38,7 +38,7 @@ internal static class TextGuard
 
         public IFormCollection ReadForm() => Checked(inner.ReadForm());
 
-        public async Task<IFormCollection> ReadFormAsync(CancellationToken cancellationToken) => Checked(await inner.ReadFormAsync(cancellationToken));
+        public async Task<IFormCollection> ReadFormAsync(CancellationToken ct) => Checked(await inner.ReadFormAsync(ct));
 
         private static IFormCollection Checked(IFormCollection form) =>
             form.SelectMany(field => field.Value).Any(text => text is not null && StoredText.Mended(text) != text) ? throw new UnfitTextException() : form;

@@ -13,8 +13,8 @@ public static class WholeLists
     private const int AtOnce = 500;
 
     /// <summary>Rows that are sorted already. While they are gone through, the context can be asked nothing else.</summary>
-    public static async Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> sorted, CancellationToken stop) =>
-        new Counted<T>(Allowed(await sorted.CountAsync(stop)), sorted.AsAsyncEnumerable(), stop);
+    public static async Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> sorted, CancellationToken ct) =>
+        new Counted<T>(Allowed(await sorted.CountAsync(ct)), sorted.AsAsyncEnumerable(), ct);
 
     /// <summary>The rows as the database shows them.</summary>
     public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
@@ -22,12 +22,12 @@ public static class WholeLists
         ListQuery query,
         Orders<T> orders,
         Expression<Func<T, TView>> view,
-        CancellationToken stop
-    ) => rows.Sorted(query, orders).Select(view).ToAll(stop);
+        CancellationToken ct
+    ) => rows.Sorted(query, orders).Select(view).ToAll(ct);
 
     /// <summary>Every row itself.</summary>
-    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken stop) =>
-        rows.ToAll(query, orders, row => row, stop);
+    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken ct) =>
+        rows.ToAll(query, orders, row => row, ct);
 
     /// <summary>Every row of the tab that is asked.</summary>
     public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
@@ -36,12 +36,12 @@ public static class WholeLists
         Orders<T> orders,
         Tabs<T> tabs,
         Expression<Func<T, TView>> view,
-        CancellationToken stop
-    ) => rows.Under(tabs, query.State).ToAll(query, orders, view, stop);
+        CancellationToken ct
+    ) => rows.Under(tabs, query.State).ToAll(query, orders, view, ct);
 
     /// <summary>Every row itself of the tab that is asked.</summary>
-    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken stop) =>
-        rows.Under(tabs, query.State).ToAll(query, orders, stop);
+    public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken ct) =>
+        rows.Under(tabs, query.State).ToAll(query, orders, ct);
 
     /// <summary>For rows with a text as id that need further questions to be shown: <paramref name="dress"/> is given some hundred at a time.</summary>
     public static Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
@@ -50,8 +50,8 @@ public static class WholeLists
         Orders<T> orders,
         Tabs<T> tabs,
         Func<IReadOnlyList<T>, Task<List<TView>>> dress,
-        CancellationToken stop
-    ) => rows.Under(tabs, query.State).ToAllDressed(query, orders, row => row, dress, stop);
+        CancellationToken ct
+    ) => rows.Under(tabs, query.State).ToAllDressed(query, orders, row => row, dress, ct);
 
     /// <summary>The same, where only a <paramref name="part"/> of each row is read.</summary>
     internal static async Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
@@ -60,22 +60,22 @@ public static class WholeLists
         Orders<T> orders,
         Expression<Func<T, T>> part,
         Func<IReadOnlyList<T>, Task<List<TView>>> dress,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var id = Listing.Ties<T>.TextId ?? throw new InvalidOperationException($"{typeof(T).Name} has no text as id.");
-        var ids = await rows.Sorted(query, orders).Select(id).Take(ListQuery.ExportLimit + 1).ToListAsync(stop);
+        var ids = await rows.Sorted(query, orders).Select(id).Take(ListQuery.ExportLimit + 1).ToListAsync(ct);
         if (ids.Count > ListQuery.ExportLimit)
-            throw TooMany(await rows.CountAsync(stop));
+            throw TooMany(await rows.CountAsync(ct));
         var table = WithoutConditions(rows.Expression) is { } bare ? rows.Provider.CreateQuery<T>(bare) : rows;
-        return new Counted<TView>(ids.Count, Dressed(), stop);
+        return new Counted<TView>(ids.Count, Dressed(), ct);
 
         async IAsyncEnumerable<TView> Dressed()
         {
             var idOf = id.Compile();
             foreach (var some in ids.Chunk(AtOnce))
             {
-                var found = (await table.Where(id.Is(each => EF.Parameter(some).Contains(each))).Select(part).ToListAsync(stop)).ToDictionary(idOf);
+                var found = (await table.Where(id.Is(each => EF.Parameter(some).Contains(each))).Select(part).ToListAsync(ct)).ToDictionary(idOf);
                 foreach (var row in await dress([.. some.Where(found.ContainsKey).Select(each => found[each])]))
                     yield return row;
             }
@@ -102,11 +102,11 @@ public static class WholeLists
     private static RefusedException TooMany(int count) =>
         new(Refusal.Of("too-many-rows", $"符合条件的有 {count} 条，一次最多导出 {ListQuery.ExportLimit} 条。请按日期或行政区分批导出。"));
 
-    private sealed class Counted<T>(int count, IAsyncEnumerable<T> rows, CancellationToken stop) : IReadOnlyCollection<T>
+    private sealed class Counted<T>(int count, IAsyncEnumerable<T> rows, CancellationToken ct) : IReadOnlyCollection<T>
     {
         public int Count => count;
 
-        public IEnumerator<T> GetEnumerator() => ReadAhead.Of(rows, stop).GetEnumerator();
+        public IEnumerator<T> GetEnumerator() => ReadAhead.Of(rows, ct).GetEnumerator();
 
         IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
     }

@@ -39,35 +39,35 @@ internal sealed class Dispatcher(
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         node.Plays(NodeRoles.Worker) ? leases.Hold("facts", KeepTelling, stoppingToken) : Task.CompletedTask;
 
-    private async Task KeepTelling(CancellationToken stop)
+    private async Task KeepTelling(CancellationToken ct)
     {
         hold.WatchThisWork();
-        while (!stop.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
         {
             try
             {
-                if (hold.IsHeld || await TellPending(stop) == 0)
-                    await house.Committed.Facts.Wait(LookAgain, stop);
+                if (hold.IsHeld || await TellPending(ct) == 0)
+                    await house.Committed.Facts.Wait(LookAgain, ct);
             }
-            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
                 return;
             }
             catch (Exception fault)
             {
                 log.LogError(fault, "Facts could not be told; trying again.");
-                await Task.Delay(1000, stop);
+                await Task.Delay(1000, ct);
             }
         }
     }
 
     /// <summary>Tells what is pending now; returns how many facts were tried.</summary>
-    public async Task<int> TellPending(CancellationToken stop)
+    public async Task<int> TellPending(CancellationToken ct)
     {
-        await oneTeller.WaitAsync(stop);
+        await oneTeller.WaitAsync(ct);
         try
         {
-            return await TellNow(stop);
+            return await TellNow(ct);
         }
         finally
         {
@@ -82,7 +82,7 @@ internal sealed class Dispatcher(
         base.Dispose();
     }
 
-    private async Task<int> TellNow(CancellationToken stop)
+    private async Task<int> TellNow(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
@@ -93,22 +93,22 @@ internal sealed class Dispatcher(
             .Where(row => row.Attempts == 0 && (row.NextAt == null || row.NextAt <= now))
             .OrderBy(row => row.Position)
             .Take(100)
-            .ToListAsync(stop);
-        pending.AddRange(await waiting.Where(row => row.Attempts > 0 && row.NextAt <= now).OrderBy(row => row.NextAt).Take(1).ToListAsync(stop));
+            .ToListAsync(ct);
+        pending.AddRange(await waiting.Where(row => row.Attempts > 0 && row.NextAt <= now).OrderBy(row => row.NextAt).Take(1).ToListAsync(ct));
         // A long list taken in tells as many facts as it has rows: those that nobody has to hear are over at once.
         var unheard = pending.Where(row => row.Attempts == 0 && !subscribed.Contains(row.Type) && declared.Value.Contains(row.Type)).ToList();
         if (unheard.Count > 0)
-            await MarkTold(db, unheard, stop);
+            await MarkTold(db, unheard, ct);
         var heard = pending.Except(unheard).ToList();
         for (var at = 0; at < heard.Count; )
         {
             var run = heard.Skip(at).TakeWhile(GoesWithOthers).DefaultIfEmpty(heard[at]).ToList();
             foreach (var alike in run.GroupBy(row => row.Type, (_, rows) => rows.ToList()))
-                if (alike.Count > 1 && await TellTogether(db, alike, stop))
-                    await MarkTold(db, alike, stop);
+                if (alike.Count > 1 && await TellTogether(db, alike, ct))
+                    await MarkTold(db, alike, ct);
                 else
                     foreach (var row in alike)
-                        await Tell(db, row, stop);
+                        await Tell(db, row, ct);
             at += run.Count;
         }
         return pending.Count;
@@ -116,42 +116,42 @@ internal sealed class Dispatcher(
 
     private bool GoesWithOthers(OutboxRow row) => row.Attempts == 0 && subscribed.Contains(row.Type) && subscribed[row.Type].All(listener => listener.Many);
 
-    private Task<int> MarkTold(PlatformDb db, List<OutboxRow> rows, CancellationToken stop)
+    private Task<int> MarkTold(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
         var (positions, now) = (rows.ConvertAll(row => row.Position), clock.GetUtcNow());
         return db
             .Outbox.Where(row => positions.Contains(row.Position))
-            .ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldAt, (DateTimeOffset?)now).SetProperty(row => row.Attempts, 1), stop);
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldAt, (DateTimeOffset?)now).SetProperty(row => row.Attempts, 1), ct);
     }
 
     // False after a fault: told singly, only the fact that caused it stays behind.
-    private async Task<bool> TellTogether(PlatformDb db, List<OutboxRow> rows, CancellationToken stop)
+    private async Task<bool> TellTogether(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
         try
         {
-            foreach (var (listener, open) in await NotHeard(db, rows, stop))
-                await Tell(open, listener, stop);
+            foreach (var (listener, open) in await NotHeard(db, rows, ct))
+                await Tell(open, listener, ct);
             return true;
         }
-        catch (Exception fault) when (!stop.IsCancellationRequested)
+        catch (Exception fault) when (!ct.IsCancellationRequested)
         {
             log.LogWarning(fault, "{Count} facts ({Type}) could not be heard together; they are told singly.", rows.Count, rows[0].Type);
             return false;
         }
     }
 
-    private async Task Tell(PlatformDb db, OutboxRow row, CancellationToken stop)
+    private async Task Tell(PlatformDb db, OutboxRow row, CancellationToken ct)
     {
         var known = subscribed.Contains(row.Type) || declared.Value.Contains(row.Type);
         List<string> failed = [],
             faults = known ? [] : ["本程序不认识这种事项，可能由其他版本写入。它会一直保留，等认识它的版本来处理。"];
-        foreach (var (listener, open) in await NotHeard(db, [row], stop))
+        foreach (var (listener, open) in await NotHeard(db, [row], ct))
         {
             try
             {
-                await Tell(open, listener, stop);
+                await Tell(open, listener, ct);
             }
-            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
                 throw;
             }
@@ -175,32 +175,32 @@ internal sealed class Dispatcher(
                         .SetProperty(r => r.NextAt, next)
                         .SetProperty(r => r.Listener, listeners)
                         .SetProperty(r => r.Fault, fault),
-                stop
+                ct
             );
         if (row.Attempts > 0 || fault is not null)
             live.Raise("facts");
     }
 
     // Of facts of one type, those for which each listener has no receipt.
-    private async Task<List<(Subscription Listener, List<OutboxRow> Open)>> NotHeard(PlatformDb db, List<OutboxRow> rows, CancellationToken stop)
+    private async Task<List<(Subscription Listener, List<OutboxRow> Open)>> NotHeard(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
         var listeners = subscribed[rows[0].Type].ToList();
         var (names, positions) = (listeners.ConvertAll(each => StoredNameAttribute.Of(each.Listener)), rows.ConvertAll(row => row.Position));
-        var receipts = await db.Inbox.AsNoTracking().Where(r => names.Contains(r.Listener) && positions.Contains(r.FactId)).ToListAsync(stop);
+        var receipts = await db.Inbox.AsNoTracking().Where(r => names.Contains(r.Listener) && positions.Contains(r.FactId)).ToListAsync(ct);
         var done = receipts.Select(r => (r.Listener, r.FactId)).ToHashSet();
         var all = listeners.Zip(names, (listener, name) => (listener, Open: rows.FindAll(row => !done.Contains((name, row.Position)))));
         return [.. all.Where(each => each.Open.Count > 0)];
     }
 
-    private async Task Tell(List<OutboxRow> open, Subscription listener, CancellationToken stop)
+    private async Task Tell(List<OutboxRow> open, Subscription listener, CancellationToken ct)
     {
         await using var scope = scopes.CreateAsyncScope();
         var caller = scope.ServiceProvider.GetRequiredService<CallerContext>();
         caller.Current = Caller.System;
         foreach (var preparation in preparations.Where(each => each.Fact == listener.Fact))
-            await preparation.Run(scope.ServiceProvider, stop);
+            await preparation.Run(scope.ServiceProvider, ct);
         caller.Receipt = new Receipt(StoredNameAttribute.Of(listener.Listener), open.ConvertAll(row => row.Position));
-        await listener.Tell(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.Fact, HouseJson.Options)!), stop);
+        await listener.Tell(scope.ServiceProvider, open.ConvertAll(row => JsonSerializer.Deserialize(row.Content, listener.Fact, HouseJson.Options)!), ct);
         caller.Receipt = null;
     }
 }

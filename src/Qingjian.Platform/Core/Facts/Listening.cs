@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Facts;
 public interface IHear<in TFact>
 {
     /// <summary>Does what follows from the fact. An exception means: tell again later.</summary>
-    Task Hear(TFact fact, CancellationToken stop);
+    Task Hear(TFact fact, CancellationToken ct);
 }
 
 /// <summary>A handler that takes many facts of its kind at once, for kinds that come by the thousand. It writes all that follows from them in one
@@ -17,9 +17,9 @@ public interface IHear<in TFact>
 public interface IHearMany<in TFact> : IHear<TFact>
 {
     /// <summary>Does what hearing them one after the other would do. After an exception they are told singly.</summary>
-    Task Hear(IReadOnlyList<TFact> facts, CancellationToken stop);
+    Task Hear(IReadOnlyList<TFact> facts, CancellationToken ct);
 
-    Task IHear<TFact>.Hear(TFact fact, CancellationToken stop) => Hear([fact], stop);
+    Task IHear<TFact>.Hear(TFact fact, CancellationToken ct) => Hear([fact], ct);
 }
 
 /// <param name="Fact">What is heard.</param>
@@ -44,10 +44,10 @@ public static class Listening
         services.AddScoped<TListener>();
         return services.AddSingleton(new Subscription(typeof(TFact), typeof(TListener), typeof(TListener).IsAssignableTo(typeof(IHearMany<TFact>)), Tell));
 
-        static Task Tell(IServiceProvider scope, IEnumerable<object> facts, CancellationToken stop)
+        static Task Tell(IServiceProvider scope, IEnumerable<object> facts, CancellationToken ct)
         {
             var listener = scope.GetRequiredService<TListener>();
-            return listener is IHearMany<TFact> many ? many.Hear([.. facts.Cast<TFact>()], stop) : listener.Hear((TFact)facts.Single(), stop);
+            return listener is IHearMany<TFact> many ? many.Hear([.. facts.Cast<TFact>()], ct) : listener.Hear((TFact)facts.Single(), ct);
         }
     }
 }

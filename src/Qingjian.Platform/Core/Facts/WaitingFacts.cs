@@ -52,15 +52,15 @@ internal static class WaitingFacts
         PlatformDb db,
         IEnumerable<Subscription> subscriptions,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Outbox.SingleOrDefaultAsync(row => row.Position == id, stop) is not { } fact)
+        if (await db.Outbox.SingleOrDefaultAsync(row => row.Position == id, ct) is not { } fact)
             return Problems.NotFound();
         if (fact.ToldAt is not null)
             return Refusal.Of("fact-done", "这项处理已经完成，不需要再试。").ToProblem();
         fact.NextAt = db.Now;
-        await db.Commit(new Act("fact.retry", "fact", $"{id}", $"立即重试：{Show(fact, Titles(subscriptions)).Undone}"), stop);
+        await db.Commit(new Act("fact.retry", "fact", $"{id}", $"立即重试：{Show(fact, Titles(subscriptions)).Undone}"), ct);
         live.Raise("facts");
         return TypedResults.NoContent();
     }

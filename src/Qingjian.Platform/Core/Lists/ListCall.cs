@@ -6,15 +6,15 @@ namespace Qingjian.Platform.Lists;
 
 /// <summary>One request for a list. It calls the methods of the declaration as the framework calls a handler: each parameter is given by its type, which
 /// is the query, the filter, the cancellation token, or a service.</summary>
-internal sealed class ListCall(ListQuery query, object filter, IServiceProvider services, CancellationToken stop)
+internal sealed class ListCall(ListQuery query, object filter, IServiceProvider services, CancellationToken ct)
 {
     public ListQuery Query { get; private set; } = query;
-    public CancellationToken Stop => stop;
+    public CancellationToken Stop => ct;
 
     public async Task FindRenamed()
     {
         if (Query.Text is not null && services.GetService<IEnterpriseNames>() is { } names)
-            Query = await Query.WithRenamed(names, stop);
+            Query = await Query.WithRenamed(names, ct);
     }
 
     /// <summary>Calls a method and waits for its result.</summary>
@@ -49,7 +49,7 @@ internal sealed class ListCall(ListQuery query, object filter, IServiceProvider 
 
     private object Argument(Type type) =>
         type == typeof(ListQuery) ? Query
-        : type == typeof(CancellationToken) ? stop
+        : type == typeof(CancellationToken) ? ct
         : type == filter.GetType() ? filter
         : services.GetRequiredService(type);
 }

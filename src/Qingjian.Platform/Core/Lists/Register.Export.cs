@@ -10,7 +10,7 @@ public sealed partial class Register<T, TRow>
     private async Task<Outcome<Whole>> ReadAll(Delegate from, Tabs<T> declared, string[]? ticked, ListCall call)
     {
         var (found, tabs, query) = await Find(from, declared, call);
-        var stop = call.Stop;
+        var ct = call.Stop;
         if (ticked is not null && found is IQueryable<T> all && RowsOf is null && Listing.Ties<T>.TextId is { } id)
             found = all.Where(id.Is(each => EF.Parameter(ticked).Contains(each)));
         switch (found)
@@ -20,12 +20,12 @@ public sealed partial class Register<T, TRow>
             case Page<T> cut:
                 return new Whole(await Shown(cut.ToAll(), call));
             case IQueryable<T> rows when Show is null:
-                return new Whole(await Narrowed(rows, query).ToAll(query, OrdersOf(query), tabs, View, stop));
+                return new Whole(await Narrowed(rows, query).ToAll(query, OrdersOf(query), tabs, View, ct));
             case IQueryable<T> rows when ShowsMany && Listing.Ties<T>.TextId is not null:
                 var under = Narrowed(rows, query).Under(tabs, query.State);
-                return new Whole(await under.ToAllDressed(query, OrdersOf(query), ExportedPart(), async some => (await Shown(some, call)).ToList(), stop));
+                return new Whole(await under.ToAllDressed(query, OrdersOf(query), ExportedPart(), async some => (await Shown(some, call)).ToList(), ct));
             case IQueryable<T> rows:
-                var things = await Narrowed(rows, query).ToAll(query, OrdersOf(query), tabs, ExportedPart(), stop);
+                var things = await Narrowed(rows, query).ToAll(query, OrdersOf(query), tabs, ExportedPart(), ct);
                 return ShowsMany ? new Whole(await Shown([.. things], call)) : new Whole(things.Select(Each(call)), things.Count);
             default:
                 return new Whole(await Shown(Under(Narrowed((IEnumerable<T>)found!, query), tabs, query), call));

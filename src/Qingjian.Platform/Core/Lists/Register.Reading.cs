@@ -15,7 +15,7 @@ public sealed partial class Register<T, TRow>
     private async Task<Outcome<Page<TRow>>> ReadPage(Delegate from, Tabs<T> declared, ListCall call)
     {
         var (found, tabs, query) = await Find(from, declared, call);
-        var stop = call.Stop;
+        var ct = call.Stop;
         switch (found)
         {
             case Refusal why:
@@ -25,12 +25,12 @@ public sealed partial class Register<T, TRow>
             case IQueryable<T> rows when Show is null:
                 return await (
                     tabs.IsEmpty
-                        ? Narrowed(rows, query).ToPage(query, OrdersOf(query), View, stop)
-                        : Narrowed(rows, query).ToPage(query, OrdersOf(query), tabs, View, stop)
+                        ? Narrowed(rows, query).ToPage(query, OrdersOf(query), View, ct)
+                        : Narrowed(rows, query).ToPage(query, OrdersOf(query), tabs, View, ct)
                 );
             case IQueryable<T> rows:
                 var things = await (
-                    tabs.IsEmpty ? Narrowed(rows, query).ToPage(query, OrdersOf(query), stop) : Narrowed(rows, query).ToPage(query, OrdersOf(query), tabs, stop)
+                    tabs.IsEmpty ? Narrowed(rows, query).ToPage(query, OrdersOf(query), ct) : Narrowed(rows, query).ToPage(query, OrdersOf(query), tabs, ct)
                 );
                 return things.As(await Shown(things.Items, call));
             default:

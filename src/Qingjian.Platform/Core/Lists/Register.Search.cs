@@ -24,14 +24,14 @@ public sealed partial class Register<T, TRow>
             typeof(T),
             HasOtherNumbers,
             // A list without searched fields would let every row through.
-            async (ids, word, services, stop) =>
-                (word is null || FiltersItself || (searched ??= Searched).Length > 0) && await Rows(new(new(word), filter, services, stop)) is { } rows
-                    ? await rows.WithoutSearchIndex().Where(IdField.Is(id => ids.Contains(id))).Select(IdField).ToListAsync(stop)
+            async (ids, word, services, ct) =>
+                (word is null || FiltersItself || (searched ??= Searched).Length > 0) && await Rows(new(new(word), filter, services, ct)) is { } rows
+                    ? await rows.WithoutSearchIndex().Where(IdField.Is(id => ids.Contains(id))).Select(IdField).ToListAsync(ct)
                     : [],
             Searched,
-            async (ids, services, stop) =>
+            async (ids, services, ct) =>
             {
-                var call = new ListCall(new(), filter, services, stop);
+                var call = new ListCall(new(), filter, services, ct);
                 return await Rows(call) is { } rows ? await ColumnCipher.ForList(() => Describe(rows, ids, call, services)) : [];
             }
         );

@@ -70,8 +70,8 @@ public sealed class Work
     private readonly ILiving thing;
     private readonly List<object> born = [];
 
-    internal Work(ModuleDb db, IServiceProvider services, ILiving thing, Act act, CancellationToken stop) =>
-        (Db, this.services, this.thing, Act, Stop) = (db, services, thing, act, stop);
+    internal Work(ModuleDb db, IServiceProvider services, ILiving thing, Act act, CancellationToken ct) =>
+        (Db, this.services, this.thing, Act, Cancellation) = (db, services, thing, act, ct);
 
     internal ModuleDb Db { get; }
 
@@ -85,7 +85,7 @@ public sealed class Work
     public DateOnly Today => BeijingTime.DayOf(Db.Now);
 
     /// <summary>Cancels.</summary>
-    public CancellationToken Stop { get; }
+    public CancellationToken Cancellation { get; }
 
     /// <summary>The part of the thing that is acted on, e.g. a paper of a case; null for the thing itself.</summary>
     public object? Part { get; internal init; }
@@ -241,7 +241,7 @@ public sealed class Work
 
     private async Task<Paper> Issue(PaperDraft draft)
     {
-        var paper = await services.GetRequiredService<PaperDesk>().Issue(Db, draft, Act, Stop);
+        var paper = await services.GetRequiredService<PaperDesk>().Issue(Db, draft, Act, Cancellation);
         Fixed(paper.DocxSha256).Makes(paper).Papers.Add(paper);
         return paper;
     }
@@ -262,7 +262,7 @@ public sealed class Work
 
     /// <summary>What the caller may do next with a thing, for the answer of a route.</summary>
     public Task<IReadOnlyList<NextAct>> Next<TOther>(TOther thing)
-        where TOther : class, ILiving => services.GetRequiredService<Desk<TOther>>().Next(thing, Stop);
+        where TOther : class, ILiving => services.GetRequiredService<Desk<TOther>>().Next(thing, Cancellation);
 
     /// <summary>Another thing moves with this one: its own table decides, its own line, entry and record are written, all in the same commit.</summary>
     /// <returns>Why it may not move; null when it did.</returns>

@@ -26,8 +26,8 @@ public static class CountedDues
         where TBy : notnull =>
         services.AddSingleton(
             new Kind(
-                (scope, stop) =>
-                    scope.GetRequiredService<Desk<T>>().RecountDue(name, runs, due, thing => count(thing, scope.GetRequiredService<TBy>()), caveat, stop)
+                (scope, ct) =>
+                    scope.GetRequiredService<Desk<T>>().RecountDue(name, runs, due, thing => count(thing, scope.GetRequiredService<TBy>()), caveat, ct)
             )
         );
 
@@ -40,14 +40,14 @@ public static class CountedDues
         Func<T, DateTimeOffset?> due,
         Action<T> count,
         Func<T, string>? caveat,
-        CancellationToken stop
+        CancellationToken ct
     )
         where T : class, ILiving
     {
         ArgumentNullException.ThrowIfNull(desk);
         // It is tried on copies first, because hardly any deadline moves.
-        var moving = (await desk.All.Where(runs).ToListAsync(stop)).Where(copy => Move(copy) is not null).Select(copy => copy.Id).ToList();
-        return await desk.Amend(moving, runs, "recount", Move, stop) == moving.Count;
+        var moving = (await desk.All.Where(runs).ToListAsync(ct)).Where(copy => Move(copy) is not null).Select(copy => copy.Id).ToList();
+        return await desk.Amend(moving, runs, "recount", Move, ct) == moving.Count;
 
         string? Move(T thing)
         {
@@ -60,10 +60,10 @@ public static class CountedDues
     }
 
     /// <summary>Works out again what was declared here, in a scope of the house. Each thing that moves has a commit of its own.</summary>
-    public static async Task Recount(IServiceProvider scope, CancellationToken stop)
+    public static async Task Recount(IServiceProvider scope, CancellationToken ct)
     {
         foreach (var kind in scope.GetServices<Kind>())
-            await kind.Recount(scope, stop);
+            await kind.Recount(scope, ct);
     }
 
     private sealed record Kind(Func<IServiceProvider, CancellationToken, Task> Recount);

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Lives;
 public sealed partial class Desk<T>
 {
     /// <summary>Whether there is anything to do an open act to, and what stands in the caller's way.</summary>
-    internal async Task<(bool Useful, Refusal? Why)> Barred(ActRow<T> row, T thing, CancellationToken stop)
+    internal async Task<(bool Useful, Refusal? Why)> Barred(ActRow<T> row, T thing, CancellationToken ct)
     {
         var looking = db.Caller;
         db.StandFor(thing);
@@ -14,7 +14,7 @@ public sealed partial class Desk<T>
         {
             if (OnlyWatches(row, thing))
                 return (true, Watches(row));
-            var (_, useful, why) = await BestPost(row, thing, null, stop);
+            var (_, useful, why) = await BestPost(row, thing, null, ct);
             return (useful, why);
         }
         finally
@@ -24,7 +24,7 @@ public sealed partial class Desk<T>
     }
 
     // Asks the guard in each of the caller's posts that has the duty, until one lets him act. What bars the person bars him in all of them.
-    private async Task<Prospect> BestPost(ActRow<T> row, T thing, object? part, CancellationToken stop)
+    private async Task<Prospect> BestPost(ActRow<T> row, T thing, object? part, CancellationToken ct)
     {
         var (looking, best) = (db.Caller, (Prospect?)null);
         try
@@ -32,7 +32,7 @@ public sealed partial class Desk<T>
             foreach (var post in looking.InEachPost().Where(row.Suits).DefaultIfEmpty(looking))
             {
                 db.Caller = post;
-                var work = WorkOn(thing, row.Name, row.Word, stop, part);
+                var work = WorkOn(thing, row.Name, row.Word, ct, part);
                 Prospect tried = await row.Useful(services, thing, work) ? new(post, true, await row.Not(services, thing, work)) : new(post, false, null);
                 if (best is null || tried.Distance < best.Distance)
                     best = tried;
@@ -56,9 +56,9 @@ public sealed partial class Desk<T>
             : 1;
     }
 
-    private async Task TakePost(ActRow<T> row, T thing, object? part, CancellationToken stop)
+    private async Task TakePost(ActRow<T> row, T thing, object? part, CancellationToken ct)
     {
         if (db.Caller.Posts.Count > 0 && row.Opens(thing))
-            db.Caller = (await BestPost(row, thing, part, stop)).Post;
+            db.Caller = (await BestPost(row, thing, part, ct)).Post;
     }
 }

@@ -57,47 +57,47 @@ public sealed partial class Desk<T>
     /// <summary>Runs and commits an act that the program itself asks for, such as a listener or another module, on a row that is already loaded.</summary>
     /// <returns>Why it may not be done; null when it was. A refusal forgets every pending change of the module's context.</returns>
     /// <exception cref="DbUpdateConcurrencyException">Somebody else changed the thing meanwhile; nothing was written.</exception>
-    public async Task<Refusal?> Take<TAct, TAsk>(T thing, TAsk ask, CancellationToken stop)
+    public async Task<Refusal?> Take<TAct, TAsk>(T thing, TAsk ask, CancellationToken ct)
         where TAct : ActOn<T, TAsk>
-        where TAsk : notnull => (await Carry(life.Row(typeof(TAct), thing), thing, null, ask, stop)).Refused;
+        where TAsk : notnull => (await Carry(life.Row(typeof(TAct), thing), thing, null, ask, ct)).Refused;
 
     /// <summary>Checks the state only: says why it does not allow the act, or null when it does. Call it before storing something that the act needs.</summary>
-    public async Task<Refusal?> StateRefusal<TAct>(T thing, CancellationToken stop) =>
-        life.Row(typeof(TAct), thing) is var row && row.Opens(thing) ? null : await Closed(row, thing, stop);
+    public async Task<Refusal?> StateRefusal<TAct>(T thing, CancellationToken ct) =>
+        life.Row(typeof(TAct), thing) is var row && row.Opens(thing) ? null : await Closed(row, thing, ct);
 
     /// <summary>One act on many things, each in a commit of its own. What another process took meanwhile, or what is refused, is left out.</summary>
     /// <param name="ids">Ids of the things.</param>
     /// <param name="ask">What is asked of each; null leaves it alone.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>How many were done.</returns>
-    public Task<int> Each<TAct, TAsk>(IEnumerable<string> ids, Func<T, TAsk?> ask, CancellationToken stop)
+    public Task<int> Each<TAct, TAsk>(IEnumerable<string> ids, Func<T, TAsk?> ask, CancellationToken ct)
         where TAct : ActOn<T, TAsk>
-        where TAsk : class => Each<TAct, TAsk>(db.Set<T>(), ids, ask, stop);
+        where TAsk : class => Each<TAct, TAsk>(db.Set<T>(), ids, ask, ct);
 
     /// <summary>The same on things that are found among other rows than those the caller may know of.</summary>
-    public Task<int> Each<TAct, TAsk>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TAsk?> ask, CancellationToken stop)
+    public Task<int> Each<TAct, TAsk>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TAsk?> ask, CancellationToken ct)
         where TAct : ActOn<T, TAsk>
         where TAsk : class
     {
         ArgumentNullException.ThrowIfNull(ids);
         ArgumentNullException.ThrowIfNull(ask);
         return OneByOne(ids, async id =>
-            await among.FirstOrDefaultAsync(each => each.Id == id, stop) is { } thing
+            await among.FirstOrDefaultAsync(each => each.Id == id, ct) is { } thing
             && ask(thing) is { } asked
-            && await Take<TAct, TAsk>(thing, asked, stop) is null
+            && await Take<TAct, TAsk>(thing, asked, ct) is null
         );
     }
 
     /// <summary>The same for a change that moves them nowhere, on those that are <paramref name="still"/> meant. It gives its line, or null for none.</summary>
-    internal Task<int> Amend(IEnumerable<string> ids, Expression<Func<T, bool>> still, string name, Func<T, string?> change, CancellationToken stop) =>
+    internal Task<int> Amend(IEnumerable<string> ids, Expression<Func<T, bool>> still, string name, Func<T, string?> change, CancellationToken ct) =>
         OneByOne(ids, async id =>
         {
-            if (await db.Set<T>().Where(still).FirstOrDefaultAsync(thing => thing.Id == id, stop) is not { } thing || change(thing) is not { } line)
+            if (await db.Set<T>().Where(still).FirstOrDefaultAsync(thing => thing.Id == id, ct) is not { } thing || change(thing) is not { } line)
             {
                 await db.Forget();
                 return false;
             }
-            await Commit(thing, BeginChange(thing, name, line, stop));
+            await Commit(thing, BeginChange(thing, name, line, ct));
             return true;
         });
 
@@ -126,17 +126,17 @@ public sealed partial class Desk<T>
     /// <param name="thing">The thing; added to the context when it is not yet.</param>
     /// <param name="name">Name of the act, e.g. <c>issue</c>.</param>
     /// <param name="title">Chinese line.</param>
-    /// <param name="stop">Cancels.</param>
-    public Work Begin(T thing, string name, string title, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public Work Begin(T thing, string name, string title, CancellationToken ct)
     {
         if (db.Entry(thing).State == EntityState.Detached)
             db.Add(thing);
         db.StandFor(thing);
-        return WorkOn(thing, name, title, stop);
+        return WorkOn(thing, name, title, ct);
     }
 
     /// <summary>Starts a change that leaves the state as it is and has its own line in the time line. <see cref="Commit"/> commits it.</summary>
-    public Work BeginChange(T thing, string name, string title, CancellationToken stop) => WorkOn(thing, name, title, stop);
+    public Work BeginChange(T thing, string name, string title, CancellationToken ct) => WorkOn(thing, name, title, ct);
 
     /// <summary>Commits what <see cref="Begin"/> or <see cref="BeginChange"/> started.</summary>
     public async Task Commit(T thing, Work work)
@@ -148,13 +148,13 @@ public sealed partial class Desk<T>
     }
 
     /// <summary>What the caller may do with the thing now. What he may not do, or the state does not allow, is not offered.</summary>
-    public Task<IReadOnlyList<NextAct>> Next(T thing, CancellationToken stop) => Next(thing, null, stop);
+    public Task<IReadOnlyList<NextAct>> Next(T thing, CancellationToken ct) => Next(thing, null, ct);
 
     /// <summary>What the caller may do next with a part of the thing.</summary>
-    public async Task<IReadOnlyList<NextAct>> Next(T thing, object? part, CancellationToken stop)
+    public async Task<IReadOnlyList<NextAct>> Next(T thing, object? part, CancellationToken ct)
     {
         var next = new List<NextAct>();
-        if (thing is IWithdrawable && db.OpenedId == thing.Id && await db.Withdrawals.AnyAsync(mark => mark.Id == thing.Id, stop))
+        if (thing is IWithdrawable && db.OpenedId == thing.Id && await db.Withdrawals.AnyAsync(mark => mark.Id == thing.Id, ct))
             return next;
         var looking = db.Caller;
         db.StandFor(thing);
@@ -165,7 +165,7 @@ public sealed partial class Desk<T>
                 var row in life.Acts.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.Opens(thing) && !OnlyWatches(row, thing))
             )
             {
-                var (_, useful, blocked) = await BestPost(row, thing, part, stop);
+                var (_, useful, blocked) = await BestPost(row, thing, part, ct);
                 if (useful && blocked?.OfPerson != true)
                     next.Add(
                         new(Camel(row.Name), row.Word, blocked?.Message, row.Asks)
@@ -187,30 +187,30 @@ public sealed partial class Desk<T>
     /// <summary>Loads the row, then runs and commits an act that a user requested through a hand-written endpoint.</summary>
     /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
     /// <param name="ask">What is asked; the version counts where it is an <see cref="IAsk"/>.</param>
-    /// <param name="stop">Cancels.</param>
-    public Task<Answer> Ask<TAct, TAsk>(string id, TAsk ask, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public Task<Answer> Ask<TAct, TAsk>(string id, TAsk ask, CancellationToken ct)
         where TAct : ActOn<T, TAsk>
-        where TAsk : notnull => Ask<TAct, TAsk>(id, null, ask, stop);
+        where TAsk : notnull => Ask<TAct, TAsk>(id, null, ask, ct);
 
     /// <summary>The same on a part of the thing; null where there is no such part, which the act then says.</summary>
-    public async Task<Answer> Ask<TAct, TAsk>(string id, object? part, TAsk ask, CancellationToken stop)
+    public async Task<Answer> Ask<TAct, TAsk>(string id, object? part, TAsk ask, CancellationToken ct)
         where TAct : ActOn<T, TAsk>
-        where TAsk : notnull => await Find(id, stop) is { } thing ? await Ask(life.Row(typeof(TAct), thing), thing, part, ask, stop) : new(Problems.NotFound());
+        where TAsk : notnull => await Find(id, ct) is { } thing ? await Ask(life.Row(typeof(TAct), thing), thing, part, ask, ct) : new(Problems.NotFound());
 
-    internal async Task<Answer> Ask(ActRow<T> row, string id, IAsk ask, CancellationToken stop) =>
-        await Find(id, stop) is { } thing ? await Ask(row, thing, null, ask, stop) : new(Problems.NotFound());
+    internal async Task<Answer> Ask(ActRow<T> row, string id, IAsk ask, CancellationToken ct) =>
+        await Find(id, ct) is { } thing ? await Ask(row, thing, null, ask, ct) : new(Problems.NotFound());
 
-    private async Task<Answer> Ask(ActRow<T> row, T thing, object? part, object ask, CancellationToken stop)
+    private async Task<Answer> Ask(ActRow<T> row, T thing, object? part, object ask, CancellationToken ct)
     {
         db.StandFor(thing);
         var shown = db.IsSigning ? thing.Version : (ask as IAsk)?.Version ?? thing.Version;
         if (!row.Opens(thing))
-            return new((await Closed(row, thing, stop)).ToProblem());
+            return new((await Closed(row, thing, ct)).ToProblem());
         if (thing.Version != shown)
             return new(Problems.ChangedByOther());
         db.Expect(thing, shown);
-        await TakePost(row, thing, part, stop);
-        var (work, refused) = await Carry(row, thing, part, ask, stop);
+        await TakePost(row, thing, part, ct);
+        var (work, refused) = await Carry(row, thing, part, ask, ct);
         return refused is null ? new(thing, work) : new(refused.ToProblem());
     }
 
@@ -219,20 +219,20 @@ public sealed partial class Desk<T>
     /// <param name="act">Name of the act as <see cref="NextAct"/> has it.</param>
     /// <param name="body">What would be sent with the act.</param>
     /// <param name="json">How bodies are read.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     internal async Task<Results<Ok<IReadOnlyList<ReadPaper.PaperSheet>>, ProblemHttpResult>> Preview(
         string id,
         string act,
         JsonElement body,
         JsonSerializerOptions json,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var rows = life.Acts.Where(row => row.Previews && Camel(row.Name) == act && row.Suits(db.Caller.InAllPosts())).ToList();
-        if (await Find(id, stop) is not { } thing || (rows.Find(row => row.Opens(thing)) ?? rows.FirstOrDefault()) is not { } row)
+        if (await Find(id, ct) is not { } thing || (rows.Find(row => row.Opens(thing)) ?? rows.FirstOrDefault()) is not { } row)
             return Problems.NotFound();
-        await TakePost(row, thing, null, stop);
-        var work = WorkOn(thing, row.Name, row.Word, stop);
+        await TakePost(row, thing, null, ct);
+        var work = WorkOn(thing, row.Name, row.Word, ct);
         try
         {
             return await Try(row, thing, row.Read(body, json), work) is { } why
@@ -259,7 +259,7 @@ public sealed partial class Desk<T>
         where TAct : ActOn<T, TAsk>
     {
         var row = life.Row(typeof(TAct), thing);
-        var work = WorkOn(thing, row.Name, row.Word, with.Stop, part);
+        var work = WorkOn(thing, row.Name, row.Word, with.Cancellation, part);
         if (await Try(row, thing, ask!, work) is { } why)
             return why;
         with.Topics.UnionWith(work.Topics);
@@ -300,14 +300,14 @@ public sealed partial class Desk<T>
         return work.Topics;
     }
 
-    private async Task<(Work Work, Refusal? Refused)> Carry(ActRow<T> row, T thing, object? part, object ask, CancellationToken stop)
+    private async Task<(Work Work, Refusal? Refused)> Carry(ActRow<T> row, T thing, object? part, object ask, CancellationToken ct)
     {
-        var work = WorkOn(thing, row.Name, row.Word, stop, part);
+        var work = WorkOn(thing, row.Name, row.Word, ct, part);
         if (await Try(row, thing, ask, work) is { } why)
         {
             await db.Forget();
             if (why.OfPerson)
-                await trail.Refused(work.Act, why.Message, stop);
+                await trail.Refused(work.Act, why.Message, ct);
             return (work, why);
         }
         await Save(work);
@@ -317,7 +317,7 @@ public sealed partial class Desk<T>
     private async Task<Refusal?> Try(ActRow<T> row, T thing, object ask, Work work)
     {
         if (!row.Opens(thing))
-            return await Closed(row, thing, work.Stop);
+            return await Closed(row, thing, work.Cancellation);
         if (OnlyWatches(row, thing))
             return Watches(row);
         if (ask is IReasoned { Reason: var reason })
@@ -348,9 +348,9 @@ public sealed partial class Desk<T>
     private bool OnlyWatches(ActRow<T> row, T thing) =>
         thing is IShared && !row.ForGuests && !thing.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 
-    private async Task<Refusal> Closed(ActRow<T> row, T thing, CancellationToken stop) =>
+    private async Task<Refusal> Closed(ActRow<T> row, T thing, CancellationToken ct) =>
         row.Closed(services, thing)
-        ?? life.Closed(row, thing, [.. (await Next(thing, stop)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
+        ?? life.Closed(row, thing, [.. (await Next(thing, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
 
     private void Note(T thing, Work work, object? from, object to)
     {
@@ -364,35 +364,35 @@ public sealed partial class Desk<T>
 
     private async Task Save(Work work)
     {
-        await db.Commit(work.Act, work.Stop);
+        await db.Commit(work.Act, work.Cancellation);
         live.RaiseFor(db, work.Topics);
     }
 
-    private Work WorkOn(T thing, string name, string title, CancellationToken stop, object? part = null) =>
-        new(db, services, thing, new Act($"{life.Trail}.{name}", life.Type, thing.Id, title), stop) { Topics = { life.Topic }, Part = part };
+    private Work WorkOn(T thing, string name, string title, CancellationToken ct, object? part = null) =>
+        new(db, services, thing, new Act($"{life.Trail}.{name}", life.Type, thing.Id, title), ct) { Topics = { life.Topic }, Part = part };
 
     /// <summary>The things of the caller's area, to be read.</summary>
     internal IQueryable<T> All => db.Set<T>().AsNoTracking();
 
-    internal async Task<IReadOnlyList<PaperLink>> Papers(T thing, CancellationToken stop) =>
-        db.Caller.May(ReadPaper.Reads) ? await db.Papers(thing.Id, stop) : [];
+    internal async Task<IReadOnlyList<PaperLink>> Papers(T thing, CancellationToken ct) =>
+        db.Caller.May(ReadPaper.Reads) ? await db.Papers(thing.Id, ct) : [];
 
-    internal async Task<List<StepView>> Steps(T thing, CancellationToken stop)
+    internal async Task<List<StepView>> Steps(T thing, CancellationToken ct)
     {
-        var steps = await db.KnownSteps().Of([thing.Id, .. (thing as IAccompanied)?.Companions() ?? []]).ToListAsync(stop);
+        var steps = await db.KnownSteps().Of([thing.Id, .. (thing as IAccompanied)?.Companions() ?? []]).ToListAsync(ct);
         // An act that moves both at once is told once.
         var own = steps.Where(step => step.ObjectId == thing.Id).Select(step => step.Title).ToHashSet();
         return steps.FindAll(step => step.ObjectId == thing.Id || !own.Contains(step.Title));
     }
 
     // One of his posts may know of a planned visit of which another does not.
-    private async Task<T?> Find(string id, CancellationToken stop)
+    private async Task<T?> Find(string id, CancellationToken ct)
     {
         var post = db.Caller;
         db.Caller = post.InAllPosts();
         try
         {
-            return await db.Set<T>().FirstOrDefaultAsync(thing => thing.Id == id, stop);
+            return await db.Set<T>().FirstOrDefaultAsync(thing => thing.Id == id, ct);
         }
         finally
         {

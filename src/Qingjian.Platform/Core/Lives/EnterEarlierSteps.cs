@@ -12,19 +12,19 @@ internal sealed class EnterEarlierSteps(PlatformDb db) : IDataMigration
     // Older builds entered a case's step without its id; line and entry were written within one commit.
     private static readonly TimeSpan SameCommit = TimeSpan.FromSeconds(2);
 
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
-        while (await EnterSomeSteps(stop)) { }
+        while (await EnterSomeSteps(ct)) { }
         return true;
     }
 
-    private async Task<bool> EnterSomeSteps(CancellationToken stop)
+    private async Task<bool> EnterSomeSteps(CancellationToken ct)
     {
-        var steps = await db.Set<Step>().Where(step => step.EntryId == null).OrderBy(step => step.Position).Take(AtOnce).ToListAsync(stop);
+        var steps = await db.Set<Step>().Where(step => step.EntryId == null).OrderBy(step => step.Position).Take(AtOnce).ToListAsync(ct);
         if (steps.Count == 0)
             return false;
         var ids = steps.Select(step => step.ObjectId).Distinct().ToList();
-        var entries = (await db.Evidence.AsNoTracking().Where(row => ids.Contains(row.ObjectId)).OrderBy(row => row.Position).ToListAsync(stop)).ToLookup(row =>
+        var entries = (await db.Evidence.AsNoTracking().Where(row => ids.Contains(row.ObjectId)).OrderBy(row => row.Position).ToListAsync(ct)).ToLookup(row =>
             row.ObjectId
         );
         var late = 0;
@@ -47,7 +47,7 @@ internal sealed class EnterEarlierSteps(PlatformDb db) : IDataMigration
         }
         await db.Commit(
             new Act("evidence.catch-up", "log", "steps", late == 0 ? $"核对{steps.Count}条办理步骤的存证" : $"核对{steps.Count}条办理步骤的存证，补录{late}条"),
-            stop
+            ct
         );
         db.ChangeTracker.Clear();
         return true;

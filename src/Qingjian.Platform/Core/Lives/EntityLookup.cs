@@ -20,11 +20,11 @@ public sealed record FoundEntity(ILiving Entity, string State, IReadOnlyList<Ste
 public sealed record EntityLookup(string Type, Func<IServiceProvider, string, CancellationToken, Task<FoundEntity?>> Find)
 {
     internal static EntityLookup CreateFor<T>(Life<T> life)
-        where T : class, ILiving => new(life.Type, async (services, id, stop) =>
+        where T : class, ILiving => new(life.Type, async (services, id, ct) =>
         {
             var desk = services.GetRequiredService<Desk<T>>();
-            return await desk.All.FirstOrDefaultAsync(entity => entity.Id == id, stop) is { } found
-                ? new(found, $"{life.StateOf(found)}", await desk.Steps(found, stop))
+            return await desk.All.FirstOrDefaultAsync(entity => entity.Id == id, ct) is { } found
+                ? new(found, $"{life.StateOf(found)}", await desk.Steps(found, ct))
                 : null;
         });
 }

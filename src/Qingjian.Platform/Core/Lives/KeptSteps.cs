@@ -11,12 +11,12 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
     // Lines from before time lines had records of their own point at the entry of their act, which says other things.
     public const string OfLine = "\"enteredLate\":";
 
-    public async Task Check(RowCheck check, CancellationToken stop)
+    public async Task Check(RowCheck check, CancellationToken ct)
     {
         var lines = db.Set<Step>()
             .LeftJoin(db.Evidence, step => step.EntryId, entry => entry.Id, (step, entry) => new { Step = step, Entry = entry })
             .OrderBy(line => line.Step.Position);
-        await check.Each("platform_step", lines, line => line.Step.Position, (line, place) => Look(check, line.Step, line.Entry, place), stop);
+        await check.Each("platform_step", lines, line => line.Step.Position, (line, place) => Look(check, line.Step, line.Entry, place), ct);
 
         var lost = db.Evidence.Where(row =>
             row.Type == EntryTypes.CaseStep
@@ -32,7 +32,7 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
                 check.Add(new HouseFault(place, $"{row.ObjectType}/{row.ObjectId}", "这一条记下的办理步骤已不在办理记录里"));
                 return Task.CompletedTask;
             },
-            stop
+            ct
         );
     }
 

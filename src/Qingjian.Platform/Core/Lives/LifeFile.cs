@@ -20,15 +20,15 @@ public sealed record LifeFile<TRow>(TRow Thing, long Version, IReadOnlyList<Step
         group
             .MapGet(
                 "/{id}",
-                async Task<Results<Ok<LifeFile<TRow>>, ProblemHttpResult>> (string id, Desk<T> desk, CallerContext caller, CancellationToken stop) =>
-                    await desk.All.FirstOrDefaultAsync(thing => thing.Id == id, stop) is { } thing
+                async Task<Results<Ok<LifeFile<TRow>>, ProblemHttpResult>> (string id, Desk<T> desk, CallerContext caller, CancellationToken ct) =>
+                    await desk.All.FirstOrDefaultAsync(thing => thing.Id == id, ct) is { } thing
                         ? TypedResults.Ok(
                             new LifeFile<TRow>(
                                 caller.Shown(view(thing)),
                                 thing.Version,
-                                await desk.Steps(thing, stop),
-                                await desk.Next(thing, stop),
-                                await desk.Papers(thing, stop)
+                                await desk.Steps(thing, ct),
+                                await desk.Next(thing, ct),
+                                await desk.Papers(thing, ct)
                             )
                             {
                                 Running = runs?.Invoke(thing) ?? thing.Standing().Turns.Any(turn => turn.Due is not null),

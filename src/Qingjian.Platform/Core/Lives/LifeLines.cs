@@ -55,12 +55,12 @@ internal static class LifeLines
         );
 
     /// <summary>The rows that say whose turn it is, added, changed or marked for deletion; to be saved with the commit.</summary>
-    public static async Task<IReadOnlyList<TurnRow>> Turns(ModuleDb db, IReadOnlyList<ILiving> things, DateTimeOffset now, CancellationToken stop)
+    public static async Task<IReadOnlyList<TurnRow>> Turns(ModuleDb db, IReadOnlyList<ILiving> things, DateTimeOffset now, CancellationToken ct)
     {
         if (things.Count == 0)
             return [];
         var ids = things.Select(thing => thing.Id).ToList();
-        var known = (await db.Set<TurnRow>().IgnoreQueryFilters().Where(row => ids.Contains(row.ObjectId)).ToListAsync(stop)).ToDictionary(row =>
+        var known = (await db.Set<TurnRow>().IgnoreQueryFilters().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct)).ToDictionary(row =>
             (row.ObjectType, row.ObjectId, row.Ordinal)
         );
         var all = new List<TurnRow>(known.Values);

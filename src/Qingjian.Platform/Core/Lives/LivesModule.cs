@@ -32,7 +32,7 @@ public static class LivesModule
             .AddSingleton(EntityLookup.CreateFor(life))
             .AddSingleton<IManyActs>(new ManyActs<T>(life))
             .AddSingleton(new ActsOnRows(typeof(T), new ManyActs<T>(life).Duties))
-            .AddSingleton(new TurnsOf((scope, stop) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), stop)));
+            .AddSingleton(new TurnsOf((scope, ct) => WriteMissingTurns.Turns<T>(scope.GetRequiredService<TDb>(), ct)));
         return services.AddScoped(scope => new Desk<T>(
             scope.GetRequiredService<TDb>(),
             life,
@@ -61,8 +61,8 @@ public static class LivesModule
     public static void MapPreview<T>(this RouteGroupBuilder group, Life<T> life, Duty reads)
         where T : class, ILiving =>
         group
-            .MapPost("/{id}/preview/{act}", (string id, string act, JsonElement body, Desk<T> desk, IOptions<JsonOptions> json, CancellationToken stop) =>
-                desk.Preview(id, act, body, json.Value.SerializerOptions, stop)
+            .MapPost("/{id}/preview/{act}", (string id, string act, JsonElement body, Desk<T> desk, IOptions<JsonOptions> json, CancellationToken ct) =>
+                desk.Preview(id, act, body, json.Value.SerializerOptions, ct)
             )
             .Requires(reads)
             .WithSummary($"{life.Word}：预览一个步骤将出具的文书");

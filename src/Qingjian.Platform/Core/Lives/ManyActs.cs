@@ -86,7 +86,7 @@ internal interface IManyActs
     Task<(Dictionary<string, long> Versions, List<ActOnMany> Acts)> Check(
         IServiceProvider scope,
         List<string> ids,
-        CancellationToken stop,
+        CancellationToken ct,
         string? only = null
     );
 
@@ -97,8 +97,8 @@ internal interface IManyActs
     /// <param name="id">Of the thing.</param>
     /// <param name="act">Name of the act or chain.</param>
     /// <param name="left">Only so many last acts of a chain are still to be taken.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<NextOfMany> Next(IServiceProvider scope, string id, string act, int left, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<NextOfMany> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct);
 }
 
 internal sealed class ManyActs<T>(Life<T> life) : IManyActs
@@ -117,14 +117,14 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     public async Task<(Dictionary<string, long> Versions, List<ActOnMany> Acts)> Check(
         IServiceProvider scope,
         List<string> ids,
-        CancellationToken stop,
+        CancellationToken ct,
         string? only = null
     )
     {
         var (desk, caller) = (scope.GetRequiredService<Desk<T>>(), scope.GetRequiredService<CallerContext>().Current);
         var his = All().FindAll(each => each.Chain ? each.Rows.TrueForAll(row => row.Suits(caller)) : each.Rows.Exists(row => row.Suits(caller)));
         his.RemoveAll(each => only is not null && each.Name != only);
-        var things = his.Count == 0 ? [] : await Found(desk, ids, stop);
+        var things = his.Count == 0 ? [] : await Found(desk, ids, ct);
         var acts = new List<ActOnMany>();
         foreach (var (name, word, rows, chain) in his)
         {
@@ -132,7 +132,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
             foreach (var thing in things)
             {
                 var row = rows.Find(each => each.Opens(thing) && each.Suits(caller));
-                var (useful, why) = row is null ? (false, null) : await desk.Barred(row, thing, stop);
+                var (useful, why) = row is null ? (false, null) : await desk.Barred(row, thing, ct);
                 barred[thing.Id] = useful ? why ?? Singly(chain ? rows.SkipWhile(each => each != row) : [row!], thing) : Closed(thing, word);
                 open |= useful;
             }
@@ -143,11 +143,11 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
         return (things.ToDictionary(thing => thing.Id, thing => thing.Version), acts);
     }
 
-    public async Task<NextOfMany> Next(IServiceProvider scope, string id, string act, int left, CancellationToken stop)
+    public async Task<NextOfMany> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct)
     {
         var (_, word, rows, chain) = All().Find(each => each.Name == act);
         var caller = scope.GetRequiredService<CallerContext>().Current;
-        if (await Found(scope.GetRequiredService<Desk<T>>(), [id], stop) is not [var thing])
+        if (await Found(scope.GetRequiredService<Desk<T>>(), [id], ct) is not [var thing])
             return new(null, word, 0, 0, Missing);
         var rest = rows.TakeLast(left).SkipWhile(row => !row.Opens(thing) || !(chain || row.Suits(caller))).Take(chain ? left : 1).ToList();
         var why = rest.Count == 0 ? Closed(thing, word) : Singly(rest, thing);
@@ -155,15 +155,15 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     }
 
     // An enterprise may not have been told of its case yet. It finds only what it has acted on, or can act on now.
-    private async Task<List<T>> Found(Desk<T> desk, List<string> ids, CancellationToken stop)
+    private async Task<List<T>> Found(Desk<T> desk, List<string> ids, CancellationToken ct)
     {
-        var (caller, things) = (desk.Db.Caller, await desk.All.Where(thing => ids.Contains(thing.Id)).ToListAsync(stop));
+        var (caller, things) = (desk.Db.Caller, await desk.All.Where(thing => ids.Contains(thing.Id)).ToListAsync(ct));
         if (caller.EnterpriseId is null)
             return things;
-        var known = await desk.Db.OwnThings().Select(thing => thing.Id).Where(id => ids.Contains(id)).ToHashSetAsync(stop);
+        var known = await desk.Db.OwnThings().Select(thing => thing.Id).Where(id => ids.Contains(id)).ToHashSetAsync(ct);
         foreach (var thing in things)
         foreach (var row in life.Acts.Where(row => !row.OfPart && row.Suits(caller) && row.Opens(thing)))
-            if (!known.Contains(thing.Id) && await desk.Barred(row, thing, stop) is (true, null))
+            if (!known.Contains(thing.Id) && await desk.Barred(row, thing, ct) is (true, null))
                 known.Add(thing.Id);
         return things.FindAll(thing => known.Contains(thing.Id));
     }

@@ -37,17 +37,17 @@ public static class OpenMatters
     /// <param name="enterpriseId">The enterprise; the caller must be allowed to see it.</param>
     /// <param name="types">Kinds of thing that he may read, as in their steps.</param>
     /// <param name="moment">A past moment; null for now.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     public static async Task<IReadOnlyList<OpenMatter>> OpenOf(
         this ModuleDb db,
         string enterpriseId,
         IReadOnlyCollection<string> types,
         DateTimeOffset? moment,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         ArgumentNullException.ThrowIfNull(db);
-        var rows = await db.Set<TurnRow>().AsNoTracking().Where(row => row.EnterpriseId == enterpriseId && types.Contains(row.ObjectType)).ToListAsync(stop);
+        var rows = await db.Set<TurnRow>().AsNoTracking().Where(row => row.EnterpriseId == enterpriseId && types.Contains(row.ObjectType)).ToListAsync(ct);
         var waiting = rows.Where(row => row.Box == InboxBox.Todo && row.Ordinal > 0).GroupBy(row => row.ObjectId).ToDictionary(group => group.Key);
         if (moment is null)
             return
@@ -74,7 +74,7 @@ public static class OpenMatters
         // Of things with a line before and a line after the moment, that moment lies in between.
         var things = rows.Where(row => row.Ordinal == 0).ToDictionary(row => row.ObjectId);
         var ids = things.Keys.ToList();
-        var steps = (await db.Set<Step>().Where(step => ids.Contains(step.ObjectId)).ToListAsync(stop)).ToLookup(step => step.ObjectId);
+        var steps = (await db.Set<Step>().Where(step => ids.Contains(step.ObjectId)).ToListAsync(ct)).ToLookup(step => step.ObjectId);
         return
         [
             .. things

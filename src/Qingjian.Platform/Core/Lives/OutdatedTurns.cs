@@ -9,35 +9,35 @@ public static class OutdatedTurns
     private const int AtOnce = 200;
 
     /// <summary>Rewrites the items of the entities that <paramref name="runs"/> selects, where their steps or days differ.</summary>
-    public static async Task Rewrite<T>(ModuleDb db, Expression<Func<T, bool>> runs, CancellationToken stop)
+    public static async Task Rewrite<T>(ModuleDb db, Expression<Func<T, bool>> runs, CancellationToken ct)
         where T : class, ILiving
     {
         ArgumentNullException.ThrowIfNull(db);
-        foreach (var ids in (await db.Set<T>().Where(runs).Select(thing => thing.Id).ToListAsync(stop)).Chunk(AtOnce))
+        foreach (var ids in (await db.Set<T>().Where(runs).Select(thing => thing.Id).ToListAsync(ct)).Chunk(AtOnce))
         {
-            var things = await db.Set<T>().AsNoTracking().Where(thing => ids.Contains(thing.Id)).ToListAsync(stop);
-            var rows = await db.Set<TurnRow>().IgnoreQueryFilters().AsNoTracking().Where(row => ids.Contains(row.ObjectId)).ToListAsync(stop);
+            var things = await db.Set<T>().AsNoTracking().Where(thing => ids.Contains(thing.Id)).ToListAsync(ct);
+            var rows = await db.Set<TurnRow>().IgnoreQueryFilters().AsNoTracking().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct);
             var stored = rows.ToLookup(row => row.ObjectId);
             foreach (var thing in things.Where(each => !Told(stored[each.Id]).SetEquals(Told(TurnRow.Of(each, db.Now)))))
-                await Write(db, thing, stored[thing.Id].FirstOrDefault(row => row.Ordinal == 0)?.Since ?? db.Now, stop);
+                await Write(db, thing, stored[thing.Id].FirstOrDefault(row => row.Ordinal == 0)?.Since ?? db.Now, ct);
         }
     }
 
     private static HashSet<(InboxBox, string, long?)> Told(IEnumerable<TurnRow> rows) =>
         [.. rows.Select(row => (row.Box, row.Step, row.DueAt?.ToUnixTimeMilliseconds()))];
 
-    private static async Task Write<T>(ModuleDb db, T thing, DateTimeOffset lastMoved, CancellationToken stop)
+    private static async Task Write<T>(ModuleDb db, T thing, DateTimeOffset lastMoved, CancellationToken ct)
         where T : class, ILiving
     {
         await db.Forget();
         // The version is written back unchanged, which fails if somebody has acted since it was read.
         db.Attach(thing).Property(each => each.Version).IsModified = true;
-        foreach (var row in await LifeLines.Turns(db, [thing], lastMoved, stop))
+        foreach (var row in await LifeLines.Turns(db, [thing], lastMoved, ct))
             if (db.Entry(row).State == EntityState.Detached)
                 db.Add(row);
         try
         {
-            await db.WriteTurns([], stop);
+            await db.WriteTurns([], ct);
         }
         catch (DbUpdateConcurrencyException)
         {

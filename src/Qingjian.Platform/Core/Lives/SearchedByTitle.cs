@@ -8,18 +8,18 @@ internal static class SearchedByTitle
     public static Searchable Of<T>()
         where T : class, ILiving =>
         new(() =>
-            new(typeof(T), OtherNumbers: false, Among<T>, [], async (ids, services, stop) =>
+            new(typeof(T), OtherNumbers: false, Among<T>, [], async (ids, services, ct) =>
                 await All<T>(services)
                     .Where(thing => ids.Contains(thing.Id))
                     .Select(thing => new DescribedRow(thing.Id, Array.Empty<string>(), Array.Empty<ListedFact>()))
-                    .ToListAsync(stop)
+                    .ToListAsync(ct)
             )
         );
 
     private static IQueryable<T> All<T>(IServiceProvider services)
         where T : class, ILiving => services.GetRequiredService<Desk<T>>().All;
 
-    private static async Task<List<string>> Among<T>(IReadOnlyList<string> ids, string? word, IServiceProvider services, CancellationToken stop)
+    private static async Task<List<string>> Among<T>(IReadOnlyList<string> ids, string? word, IServiceProvider services, CancellationToken ct)
         where T : class, ILiving =>
-        word is null ? await All<T>(services).Where(thing => ids.Contains(thing.Id)).Select(thing => thing.Id).ToListAsync(stop) : [];
+        word is null ? await All<T>(services).Where(thing => ids.Contains(thing.Id)).Select(thing => thing.Id).ToListAsync(ct) : [];
 }

@@ -65,7 +65,7 @@ public interface IBriefs
     string Type { get; }
 
     /// <summary>Of those of some things that the caller sees and that wait for a signature.</summary>
-    Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken stop);
+    Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct);
 }
 
 internal static class Briefs
@@ -79,18 +79,18 @@ internal static class Briefs
         this IServiceProvider scope,
         string type,
         IReadOnlyList<string> ids,
-        CancellationToken stop
-    ) => scope.GetServices<IBriefs>().FirstOrDefault(each => each.Type == type) is { } briefs ? await briefs.Of(ids, stop) : [];
+        CancellationToken ct
+    ) => scope.GetServices<IBriefs>().FirstOrDefault(each => each.Type == type) is { } briefs ? await briefs.Of(ids, ct) : [];
 
     /// <summary>By id and act, why a thing with a warning is left out of many.</summary>
     public static async Task<Dictionary<(string Id, string Act), Refusal>> Warned(
         this IServiceProvider scope,
         string type,
         IReadOnlyList<string> ids,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         (
-            from brief in await scope.BriefsOf(type, ids, stop)
+            from brief in await scope.BriefsOf(type, ids, ct)
             where brief.Routine is not null
             let why = scope.GetRequiredService<PlatformDb>().CheckNow(Rules, brief)
             where why is not null

@@ -28,14 +28,14 @@ public sealed class StepFeed
     internal StepFeed(PlatformDb db) => this.db = db;
 
     /// <summary>How many entries the log holds.</summary>
-    public async Task<long> Length(CancellationToken stop) => await db.Evidence.IgnoreQueryFilters().MaxAsync(entry => entry.LogIndex, stop) + 1 ?? 0;
+    public async Task<long> Length(CancellationToken ct) => await db.Evidence.IgnoreQueryFilters().MaxAsync(entry => entry.LogIndex, ct) + 1 ?? 0;
 
     /// <summary>The steps among some entries that lie in the area of an official, and under no seal that binds him.</summary>
     /// <param name="from">First index in the log.</param>
     /// <param name="until">Exclusive.</param>
     /// <param name="types">Kinds of thing that he may read.</param>
-    /// <param name="stop">Cancels.</param>
-    public Task<List<ThingMoved>> Between(long from, long until, IReadOnlyCollection<string> types, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public Task<List<ThingMoved>> Between(long from, long until, IReadOnlyCollection<string> types, CancellationToken ct)
     {
         var (area, first) = (db.Caller.Division, from);
         return (
@@ -51,6 +51,6 @@ public sealed class StepFeed
                 StepId = step.Id,
                 Path = thing.Path,
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
     }
 }

@@ -52,19 +52,19 @@ public sealed class StepProofs
     /// <summary>The lines of some objects, which the caller may see.</summary>
     /// <param name="objects">The objects.</param>
     /// <param name="sign">Has a checkpoint signed first where the last one does not cover them: for a proof that is printed.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<ProvedLine> Of(IReadOnlyCollection<EvidenceObject> objects, bool sign, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<ProvedLine> Of(IReadOnlyCollection<EvidenceObject> objects, bool sign, CancellationToken ct)
     {
         if (sign)
-            await sequencer.CatchUp(stop);
+            await sequencer.CatchUp(ct);
         var (types, ids) = (objects.Select(each => each.Type).Distinct().ToList(), objects.Select(each => each.Id).ToList());
         // Entries first: a step that is taken meanwhile must not look lost.
         var entries = db.Evidence.AsNoTracking().Where(row => types.Contains(row.ObjectType) && ids.Contains(row.ObjectId));
-        var known = await entries.Where(row => row.Content!.Contains(KeptSteps.OfLine)).Select(row => row.Id).ToListAsync(stop);
-        var steps = await db.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId)).OrderBy(step => step.Position).ToListAsync(stop);
-        var rows = await entries.ToDictionaryAsync(row => row.Id, stop);
+        var known = await entries.Where(row => row.Content!.Contains(KeptSteps.OfLine)).Select(row => row.Id).ToListAsync(ct);
+        var steps = await db.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId)).OrderBy(step => step.Position).ToListAsync(ct);
+        var rows = await entries.ToDictionaryAsync(row => row.Id, ct);
         if (sign && rows.Values.Max(row => row.LogIndex) is { } last)
-            await sequencer.SignUpTo(last, stop);
+            await sequencer.SignUpTo(last, ct);
         var log = house.Current;
         var head = log?.Head()?.Checkpoint;
         return new(

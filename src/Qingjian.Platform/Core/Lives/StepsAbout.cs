@@ -18,14 +18,14 @@ public static class StepsAbout
     /// <param name="types">Kinds of thing that he may read, as in their steps.</param>
     /// <param name="until">Nothing after this moment; null for all.</param>
     /// <param name="most">Steps wanted.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     public static Task<List<StepAbout>> StepsOf(
         this ModuleDb db,
         string enterpriseId,
         IReadOnlyCollection<string> types,
         DateTimeOffset? until,
         int most,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         ArgumentNullException.ThrowIfNull(db);
@@ -40,6 +40,6 @@ public static class StepsAbout
         )
             .AsNoTracking()
             .Take(most)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
     }
 }

@@ -65,14 +65,14 @@ public static class Things
     }
 
     /// <summary>The steps of the caller's area that wait for one of some people by name, those due first.</summary>
-    public static async Task<IReadOnlyList<NamedTurn>> WaitingFor(this ModuleDb db, IReadOnlyList<string> people, CancellationToken stop)
+    public static async Task<IReadOnlyList<NamedTurn>> WaitingFor(this ModuleDb db, IReadOnlyList<string> people, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
         var (area, marks) = (db.Caller.Division, people.Select(person => NameList.Of([person])).ToList());
         var rows = await db.Set<TurnRow>()
             .AsNoTracking()
             .Where(row => row.Box == InboxBox.Todo && row.People != "" && row.Division.StartsWith(area) && marks.Any(mark => row.People.Contains(mark)))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return
         [
             .. rows.OrderBy(row => row.DueAt ?? DateTimeOffset.MaxValue)
@@ -83,13 +83,13 @@ public static class Things
     }
 
     /// <summary>Whether anything on which a person has acted, in any area, waits for a step from which he is barred.</summary>
-    public static Task<bool> AwaitsAnotherThan(this ModuleDb db, string personId, CancellationToken stop)
+    public static Task<bool> AwaitsAnotherThan(this ModuleDb db, string personId, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
         var (mark, steps) = (NameList.Of([personId]), db.Set<Step>().Where(step => step.PersonId == personId));
         return db.Set<TurnRow>()
             .IgnoreQueryFilters()
-            .AnyAsync(row => row.Box == InboxBox.Todo && row.NotPeople.Contains(mark) && steps.Any(step => step.ObjectId == row.ObjectId), stop);
+            .AnyAsync(row => row.Box == InboxBox.Todo && row.NotPeople.Contains(mark) && steps.Any(step => step.ObjectId == row.ObjectId), ct);
     }
 
     /// <summary>The things that the caller has acted on, or that wait for him by name.</summary>

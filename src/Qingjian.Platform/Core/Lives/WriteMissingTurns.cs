@@ -11,35 +11,35 @@ internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProv
     private const int AtOnce = 500,
         HeadlineDays = 90;
 
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
         foreach (var kind in kinds)
-            await kind.Write(scope, stop);
+            await kind.Write(scope, ct);
         return true;
     }
 
     /// <summary>Writes the turns of things that have none, and the headline into turns that were stored without.</summary>
-    public static async Task Turns<T>(ModuleDb db, CancellationToken stop)
+    public static async Task Turns<T>(ModuleDb db, CancellationToken ct)
         where T : class, ILiving
     {
-        await Headlines<T>(db, stop);
-        while (await SomeThing<T>(db, "NOT EXISTS (SELECT 1 FROM platform_turn turn WHERE turn.object_id = thing.id)", stop))
+        await Headlines<T>(db, ct);
+        while (await SomeThing<T>(db, "NOT EXISTS (SELECT 1 FROM platform_turn turn WHERE turn.object_id = thing.id)", ct))
         {
             var some = await db.Set<T>()
                 .AsNoTracking()
                 .Where(thing => !db.Set<TurnRow>().Any(row => row.ObjectId == thing.Id))
                 .OrderBy(thing => thing.Id)
                 .Take(AtOnce)
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             // A row that the context does not show would be lacked for ever.
             if (some.Count == 0)
                 return;
-            await db.WriteTurns(some, stop);
+            await db.WriteTurns(some, ct);
         }
     }
 
     // Of what is open or was moved lately; older rows go on leading with their title. Nothing else of a row changes.
-    private static async Task Headlines<T>(ModuleDb db, CancellationToken stop)
+    private static async Task Headlines<T>(ModuleDb db, CancellationToken ct)
         where T : class, ILiving
     {
         var since = db.Now.AddDays(-HeadlineDays);
@@ -47,7 +47,7 @@ internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProv
             CultureInfo.InvariantCulture,
             $"thing.id IN (SELECT object_id FROM platform_turn WHERE matter IS NULL AND (box <> 'Done' OR since > {since.ToUnixTimeMilliseconds()}))"
         );
-        while (await SomeThing<T>(db, lacks, stop))
+        while (await SomeThing<T>(db, lacks, ct))
         {
             var lacking = db.Set<TurnRow>().Where(row => row.Matter == null && (row.Box != InboxBox.Done || row.Since > since)).Select(row => row.ObjectId);
             var some = await db.Set<T>()
@@ -55,27 +55,27 @@ internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProv
                 .Where(thing => lacking.Contains(thing.Id))
                 .OrderBy(thing => thing.Id)
                 .Take(AtOnce)
-                .ToDictionaryAsync(thing => thing.Id, thing => thing.Standing(), stop);
+                .ToDictionaryAsync(thing => thing.Id, thing => thing.Standing(), ct);
             if (some.Count == 0)
                 return;
             var ids = some.Keys.ToList();
-            foreach (var row in await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).ToListAsync(stop))
+            foreach (var row in await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct))
                 (row.Matter, row.Tag, row.Alike) = (some[row.ObjectId].Matter ?? "", some[row.ObjectId].Tag, some[row.ObjectId].Alike);
-            await db.WriteTurns([], stop);
+            await db.WriteTurns([], ct);
             db.ChangeTracker.Clear();
         }
     }
 
     // Asked in plain words: to translate the question for each kind of thing would take seconds.
-    private static async Task<bool> SomeThing<T>(ModuleDb db, string condition, CancellationToken stop)
+    private static async Task<bool> SomeThing<T>(ModuleDb db, string condition, CancellationToken ct)
     {
         var table = db.Model.FindEntityType(typeof(T))!.GetTableName();
-        await db.Database.OpenConnectionAsync(stop);
+        await db.Database.OpenConnectionAsync(ct);
         try
         {
             await using var ask = db.Database.GetDbConnection().CreateCommand();
             ask.CommandText = $"SELECT EXISTS (SELECT 1 FROM {table} thing WHERE {condition})";
-            return Convert.ToBoolean(await ask.ExecuteScalarAsync(stop), CultureInfo.InvariantCulture);
+            return Convert.ToBoolean(await ask.ExecuteScalarAsync(ct), CultureInfo.InvariantCulture);
         }
         finally
         {

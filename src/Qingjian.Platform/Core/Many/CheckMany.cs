@@ -41,21 +41,21 @@ internal static class CheckMany
 
     internal sealed record TextField(string Key, bool Required);
 
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, PlatformDb db, CancellationToken stop)
+    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, PlatformDb db, CancellationToken ct)
     {
         if (request.Ids.Count > Most)
             return TooMany(Most, request.Ids.Count).ToProblem();
         db.Caller = db.Caller.InAllPosts();
         var (services, ids) = (http.RequestServices, request.Ids.Distinct().ToList());
-        var types = await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).Select(row => row.ObjectType).Distinct().ToListAsync(stop);
+        var types = await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).Select(row => row.ObjectType).Distinct().ToListAsync(ct);
         var (routes, read) = (services.GetRequiredService<ActRoutes>(), services.GetRequiredService<IOptions<ManyOptions>>().Value.ReadFirst);
         var (versions, offers) = (new Dictionary<string, long>(), new List<Offer>());
         foreach (var kind in services.GetServices<IManyActs>().Where(each => types.Contains(each.Life.Type)))
         {
-            var found = await kind.Check(services, ids, stop);
+            var found = await kind.Check(services, ids, ct);
             foreach (var (id, version) in found.Versions)
                 versions[id] = version;
-            var warned = found.Acts.Count == 0 ? [] : await services.Warned(kind.Life.Type, [.. found.Versions.Keys], stop);
+            var warned = found.Acts.Count == 0 ? [] : await services.Warned(kind.Life.Type, [.. found.Versions.Keys], ct);
             foreach (var act in found.Acts)
             {
                 foreach (var ((id, _), why) in warned.Where(each => each.Key.Act == act.Name))

@@ -24,7 +24,7 @@ internal static class TakeMany
     /// <param name="Untried">Ids of those that were not reached because the sign-in ran out or has to be confirmed; they can be sent again.</param>
     internal sealed record Answer(List<string> Done, List<string> Kept, List<NotDone> Refused, List<string> Untried);
 
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, CallerContext caller, CancellationToken stop)
+    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, CallerContext caller, CancellationToken ct)
     {
         if (request.Things.Count > Most)
             return CheckMany.TooMany(Most, request.Things.Count).ToProblem();
@@ -36,7 +36,7 @@ internal static class TakeMany
         if (!suits)
             return await Requiring.Deny(http, caller.Current, $"无权批量办理 {request.Type}.{request.Act}");
         var answer = new Answer([], [], [], []);
-        var warned = await http.RequestServices.Warned(request.Type, [.. request.Things.Select(each => each.Id)], stop);
+        var warned = await http.RequestServices.Warned(request.Type, [.. request.Things.Select(each => each.Id)], ct);
         foreach (var thing in request.Things.DistinctBy(each => each.Id))
         {
             if (answer.Untried.Count > 0)
@@ -46,7 +46,7 @@ internal static class TakeMany
             }
             var (status, why) = warned.TryGetValue((thing.Id, request.Act), out var warning)
                 ? (StatusCodes.Status422UnprocessableEntity, warning)
-                : await One(kind, request, thing, http, stop);
+                : await One(kind, request, thing, http, ct);
             if (why is null)
                 (status == StatusCodes.Status202Accepted ? answer.Kept : answer.Done).Add(thing.Id);
             else if (status is not (StatusCodes.Status400BadRequest or StatusCodes.Status401Unauthorized or StatusCodes.Status428PreconditionRequired))
@@ -60,14 +60,14 @@ internal static class TakeMany
         return TypedResults.Ok(answer);
     }
 
-    private static async Task<(int Status, Refusal? Why)> One(IManyActs kind, Request request, Thing thing, HttpContext http, CancellationToken stop)
+    private static async Task<(int Status, Refusal? Why)> One(IManyActs kind, Request request, Thing thing, HttpContext http, CancellationToken ct)
     {
         var services = http.RequestServices;
         var (routes, caller) = (services.GetRequiredService<ActRoutes>(), services.GetRequiredService<CallerContext>().Current);
         var (done, left) = ("", int.MaxValue);
         while (true)
         {
-            var next = await kind.Next(services, thing.Id, request.Act, left, stop);
+            var next = await kind.Next(services, thing.Id, request.Act, left, ct);
             if (next.Row is null || routes.Of(next.Row, caller) is not { } route)
                 return Partly(next.Why ?? Refusal.Of("taken-singly", $"“{next.Word}”须打开后逐件办理。"));
             var body = (request.Body ?? new Dictionary<string, JsonElement>())
@@ -82,7 +82,7 @@ internal static class TakeMany
             if (next.Left == 0 || status == StatusCodes.Status202Accepted)
                 return (status, null);
             // A chain that has begun is not broken off because the caller went away.
-            (done, left, stop) = ($"{done}已{next.Word}，", next.Left, CancellationToken.None);
+            (done, left, ct) = ($"{done}已{next.Word}，", next.Left, CancellationToken.None);
         }
 
         (int, Refusal?) Partly(Refusal why, int status = StatusCodes.Status422UnprocessableEntity) =>

@@ -78,28 +78,28 @@ internal static class MenuModule
         IInstallationArea area,
         IOffice office,
         IOptions<AssistantOptions> assistant,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (person, administers) = (db.Caller.PersonId, db.Caller.May(Duty.ReadSettings));
-        var kept = await db.Set<Favourites>().AsNoTracking().FirstOrDefaultAsync(row => row.Id == person, stop);
-        var noLoggers = await office.HasNoLoggers(stop);
+        var kept = await db.Set<Favourites>().AsNoTracking().FirstOrDefaultAsync(row => row.Id == person, ct);
+        var noLoggers = await office.HasNoLoggers(ct);
         return TypedResults.Ok(
             new MenuChoices(
                 kept?.Paths ?? [],
                 [.. Off(now).Union(noLoggers ? OfLoggers : [])],
                 [.. Enum.GetValues<Role>().Select(role => new DutiesOfRole(role, [.. Duties.Of(role).Order()]))],
-                administers && await area.NotCovered("", "", stop) is null,
+                administers && await area.NotCovered("", "", ct) is null,
                 assistant.Value.IsOn(),
-                assistant.Value.IsOn() || (db.Caller.May(Duty.ReadAudit) && await db.Set<ModelCall>().AnyAsync(stop)),
+                assistant.Value.IsOn() || (db.Caller.May(Duty.ReadAudit) && await db.Set<ModelCall>().AnyAsync(ct)),
                 noLoggers,
-                administers && await office.IsSmall(stop),
-                await db.FirstDay(stop) ?? db.Today
+                administers && await office.IsSmall(ct),
+                await db.FirstDay(ct) ?? db.Today
             )
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(NewFavourites request, PlatformDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(NewFavourites request, PlatformDb db, CancellationToken ct)
     {
         List<string> paths = [.. request.Paths.Distinct()];
         if (paths.Count > MostFavourites)
@@ -107,20 +107,20 @@ internal static class MenuModule
         if (paths.Exists(path => path is not ['/', ..] || path.Length > LongestPath))
             return Refusal.OfField("favourites-path", "paths", "常用功能须是本系统的页面，请在“全部功能”中选择。").ToProblem();
         var person = db.Caller.PersonId;
-        if (await db.Set<Favourites>().FirstOrDefaultAsync(row => row.Id == person, stop) is not { } kept)
+        if (await db.Set<Favourites>().FirstOrDefaultAsync(row => row.Id == person, ct) is not { } kept)
             db.Add(kept = new() { Id = person });
         kept.Paths = paths;
-        await db.Commit(new Act("menu.favourites", "account", person, $"设置常用功能{paths.Count}项"), stop);
+        await db.Commit(new Act("menu.favourites", "account", person, $"设置常用功能{paths.Count}项"), ct);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Ok<PartsView>> ShowParts(SettingsDesk desk, IConfiguration now, CancellationToken stop) =>
-        TypedResults.Ok(new PartsView(await desk.StateOf(Parts, stop), Off(now)));
+    private static async Task<Ok<PartsView>> ShowParts(SettingsDesk desk, IConfiguration now, CancellationToken ct) =>
+        TypedResults.Ok(new PartsView(await desk.StateOf(Parts, ct), Off(now)));
 
-    private static Task<Results<NoContent, ProblemHttpResult>> SetParts(NewParts request, SettingsDesk desk, CancellationToken stop)
+    private static Task<Results<NoContent, ProblemHttpResult>> SetParts(NewParts request, SettingsDesk desk, CancellationToken ct)
     {
         var off = Enum.GetValues<Part>().Intersect(request.Off).ToList();
         var said = off.Count == 0 ? "全部启用" : string.Join("、", off.Select(part => part.InChinese()));
-        return desk.Save(Parts, new(request.Version, said) { Values = { [OffKey] = string.Join(',', off) } }, stop);
+        return desk.Save(Parts, new(request.Version, said) { Values = { [OffKey] = string.Join(',', off) } }, ct);
     }
 }

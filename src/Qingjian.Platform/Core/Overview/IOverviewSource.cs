@@ -37,6 +37,6 @@ public interface IOverviewSource
 
     /// <summary>The cards, already within the caller's area.</summary>
     /// <param name="area">Division prefix to narrow to; empty for the whole area.</param>
-    /// <param name="stop">Stops waiting.</param>
-    Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken stop);
+    /// <param name="ct">Stops waiting.</param>
+    Task<IReadOnlyList<OverviewCard>> Read(string area, CancellationToken ct);
 }

@@ -17,8 +17,8 @@ public interface IStageSource
     /// <summary>Its steps, within the caller's area.</summary>
     /// <param name="division">Division code to narrow to; null for the whole area.</param>
     /// <param name="span">The days looked at.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken ct);
 }
 
 /// <summary>The days over which steps are counted, and as many before them.</summary>

@@ -12,14 +12,14 @@ internal static class OverviewEndpoint
         IEnumerable<IOverviewSource> sources,
         CallerContext caller,
         TimeProvider clock,
-        CancellationToken stop,
+        CancellationToken ct,
         string? division = null
     )
     {
         var area = string.IsNullOrEmpty(division) ? "" : DivisionScope.Prefix(division);
         var cards = new List<OverviewCard>();
         foreach (var source in sources.OrderBy(s => s.Order))
-            cards.AddRange(await source.Read(area, stop));
+            cards.AddRange(await source.Read(area, ct));
         var shown = cards.Where(card => caller.Current.May(card.Needs));
         if (area.Length > 0)
             shown = shown.Select(card =>

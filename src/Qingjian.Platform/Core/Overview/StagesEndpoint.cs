@@ -15,7 +15,7 @@ internal static class StagesEndpoint
     private static async Task<Ok<IReadOnlyList<Stage>>> Handle(
         IEnumerable<IStageSource> sources,
         PlatformDb db,
-        CancellationToken stop,
+        CancellationToken ct,
         string? division = null
     )
     {
@@ -23,7 +23,7 @@ internal static class StagesEndpoint
         var span = new StageSpan(today.AddDays(1 - Days), today);
         var stages = new List<Stage>();
         foreach (var source in sources)
-            stages.AddRange(await db.Shared($"{source.GetType()} {division}", () => source.Read(division, span, stop), stop));
+            stages.AddRange(await db.Shared($"{source.GetType()} {division}", () => source.Read(division, span, ct), ct));
         return TypedResults.Ok<IReadOnlyList<Stage>>([.. stages.Where(stage => db.Caller.May(stage.Needs)).OrderBy(stage => stage.Order)]);
     }
 }

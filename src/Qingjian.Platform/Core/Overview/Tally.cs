@@ -12,9 +12,9 @@ public sealed record Tally(string Title, string Unit, string Definition, string 
     : Figure(Title, Parts.Values.Sum(), Unit, Definition, Path)
 {
     /// <summary>Counts rows by their division in one query.</summary>
-    public static async Task<IReadOnlyDictionary<string, int>> Count<T>(IQueryable<T> rows, CancellationToken stop)
+    public static async Task<IReadOnlyDictionary<string, int>> Count<T>(IQueryable<T> rows, CancellationToken ct)
         where T : class, IScoped =>
         await rows.GroupBy(row => row.Division)
             .Select(group => new { group.Key, Count = group.Count() })
-            .ToDictionaryAsync(group => group.Key, group => group.Count, stop);
+            .ToDictionaryAsync(group => group.Key, group => group.Count, ct);
 }

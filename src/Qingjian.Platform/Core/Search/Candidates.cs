@@ -17,17 +17,17 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
     // The digits of a province, a city and a county.
     private static readonly int[] Levels = [2, 4, 6];
 
-    public async Task<List<string>> Of<T>(string text, CancellationToken stop)
+    public async Task<List<string>> Of<T>(string text, CancellationToken ct)
     {
         var words = text.ToLowerInvariant().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(SearchedText.Readings);
-        return (await Having([typeof(T).Name], words, MostOfAKind, stop)).ConvertAll(each => each.Id);
+        return (await Having([typeof(T).Name], words, MostOfAKind, ct)).ConvertAll(each => each.Id);
     }
 
     /// <param name="things">Names of the classes that he may read.</param>
     /// <param name="words">Each must stand somewhere, in one of its readings.</param>
     /// <param name="most">How many are wanted.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<Candidate>> Having(IReadOnlyList<string> things, IEnumerable<IReadOnlyList<string>> words, int most, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<Candidate>> Having(IReadOnlyList<string> things, IEnumerable<IReadOnlyList<string>> words, int most, CancellationToken ct)
     {
         var (values, asked) = (new List<object>(), words.ToList());
         static string Pattern(string text) => $"%{string.Join('%', text.Split(' ').Select(Listing.Pattern))}%";
@@ -36,7 +36,7 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
         // Whichever reading a row fits, it has the pairs that all of them share.
         var pairs = asked.SelectMany(readings => readings.Select(ListFilters.PairsOf).Aggregate(Enumerable.Intersect)).Distinct().ToList();
         if (pairs.Count == 0)
-            return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, stop);
+            return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, ct);
         if (house.Kind == StorageKind.Embedded)
         {
             var match = Value(values, string.Join(' ', pairs.Select(pair => Convert.ToHexString(Encoding.UTF8.GetBytes(pair)))));
@@ -44,7 +44,7 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
                 $"platform_search_pairs({match}) p CROSS JOIN platform_search s WHERE s.position = p.rowid AND {where} ORDER BY p.rowid DESC",
                 most,
                 values,
-                stop
+                ct
             );
         }
         var (border, found) = await AmongNewest(Newest);
@@ -57,23 +57,23 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
         var indexed = $"SELECT * FROM platform_search s WHERE {holds} AND {InArea(values)} OFFSET 0";
         // Where the first hits are at hand, the others are only counted, and their order does not matter.
         var order = found.Count < most / 3 ? "ORDER BY s.position DESC" : "";
-        return [.. found, .. await Read($"({indexed}) s WHERE s.position <= {border} AND {where} {order}", most - found.Count, values, stop)];
+        return [.. found, .. await Read($"({indexed}) s WHERE s.position <= {border} AND {where} {order}", most - found.Count, values, ct)];
 
         async Task<(string, List<Candidate>)> AmongNewest(int rows)
         {
             var after = $"(SELECT max(position) - {rows} FROM platform_search)";
-            return (after, await Read($"platform_search s WHERE s.position > {after} AND {where} ORDER BY s.position DESC", most, values, stop));
+            return (after, await Read($"platform_search s WHERE s.position > {after} AND {where} ORDER BY s.position DESC", most, values, ct));
         }
     }
 
     /// <summary>The things of the enterprises that a word finds by a new name, which their older matters do not bear.</summary>
-    public async Task<List<Candidate>> OfRenamed(IReadOnlyList<string> things, string word, int most, CancellationToken stop)
+    public async Task<List<Candidate>> OfRenamed(IReadOnlyList<string> things, string word, int most, CancellationToken ct)
     {
-        if (await names.RenamedTo(word, stop) is not { Count: > 0 } firms)
+        if (await names.RenamedTo(word, ct) is not { Count: > 0 } firms)
             return [];
         var values = new List<object>();
         var where = string.Join(" AND ", [OfFirms(firms.Take(most), values), .. Reach(things, values)]);
-        return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, stop);
+        return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, ct);
     }
 
     // Else the things of other counties and other firms would take the places of his own.
@@ -104,11 +104,11 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
         return $"@p{values.Count - 1}";
     }
 
-    private Task<List<Candidate>> Read(string from, int most, List<object> values, CancellationToken stop) =>
+    private Task<List<Candidate>> Read(string from, int most, List<object> values, CancellationToken ct) =>
         house.Rows(
             $"SELECT s.thing, s.thing_id, s.words FROM {from} LIMIT {most}",
             row => new Candidate(row.GetString(0), row.GetString(1), row.GetString(2)),
-            stop,
+            ct,
             [.. values]
         );
 }

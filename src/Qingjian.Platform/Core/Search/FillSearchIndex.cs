@@ -13,7 +13,7 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
 
     private sealed record Table(IEntityType Type, string From, string At, bool HasTitle);
 
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
         List<Table> tables =
         [
@@ -27,7 +27,7 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
                     $"SELECT thing.id, {table.At} FROM {table.From} "
                         + "WHERE NOT EXISTS (SELECT 1 FROM platform_search s WHERE s.thing_id = thing.id AND s.thing = @p0)",
                     row => (table, row.GetString(0), row.GetInt64(1)),
-                    stop,
+                    ct,
                     table.Type.ClrType.Name
                 )
             );
@@ -35,14 +35,14 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
         {
             var read = new Dictionary<(Table, string), SearchRow>();
             foreach (var same in some.GroupBy(each => each.Table, each => (object)each.Id))
-            foreach (var row in await Read(same.Key, [.. same], stop))
+            foreach (var row in await Read(same.Key, [.. same], ct))
                 read[(same.Key, row.ThingId)] = row;
             var rows = some.Select(each => read.GetValueOrDefault((each.Table, each.Id))).OfType<SearchRow>().ToList();
             if (rows.Count > 0)
                 await house.Execute(
                     "INSERT INTO platform_search (thing, thing_id, area, words) VALUES "
                         + string.Join(", ", rows.Select((_, at) => $"(@p{4 * at}, @p{4 * at + 1}, @p{4 * at + 2}, @p{4 * at + 3})")),
-                    stop,
+                    ct,
                     [.. rows.SelectMany(row => new[] { row.Thing, row.ThingId, row.Area, StoredText.Mended(row.Words) })]
                 );
         }
@@ -55,7 +55,7 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
         }
     }
 
-    private Task<List<SearchRow>> Read(Table table, object[] ids, CancellationToken stop)
+    private Task<List<SearchRow>> Read(Table table, object[] ids, CancellationToken ct)
     {
         var thing = table.Type.ClrType;
         string[] columns =
@@ -75,7 +75,7 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
                     row.TextOrNull(2) ?? "",
                     Enumerable.Range(3, columns.Length - 3).Select(row.TextOrNull)
                 ),
-            stop,
+            ct,
             ids
         );
 

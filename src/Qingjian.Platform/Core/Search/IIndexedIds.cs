@@ -4,5 +4,5 @@ namespace Qingjian.Platform.Search;
 public interface IIndexedIds
 {
     /// <summary>The newest things of the caller's area that have all words of a text somewhere. The caller's own query says which he may see.</summary>
-    Task<List<string>> Of<T>(string text, CancellationToken stop);
+    Task<List<string>> Of<T>(string text, CancellationToken ct);
 }

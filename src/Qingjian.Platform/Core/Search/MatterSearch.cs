@@ -26,28 +26,28 @@ internal sealed class MatterSearch(
     // The titles of the inbox, and what the bureau does next, are for its own people.
     private bool Official => db.Caller is { EnterpriseId: null, OnlyReports: false, IsOutside: false };
 
-    public async Task<FoundMatters> Find(string? typed, int most, CancellationToken stop)
+    public async Task<FoundMatters> Find(string? typed, int most, CancellationToken ct)
     {
         var text = Typed.Text(typed);
         text = text[..Math.Min(text.Length, LongestText)];
-        var found = await Find(text, most, MostCounted, stop);
+        var found = await Find(text, most, MostCounted, ct);
         // Texts are stored as they were written, and some keyboards write letters and digits in full width.
-        return found.Total == 0 && SearchedText.InFullWidth(text) is var wide && wide != text ? await Find(wide, most, MostCounted, stop) : found;
+        return found.Total == 0 && SearchedText.InFullWidth(text) is var wide && wide != text ? await Find(wide, most, MostCounted, ct) : found;
     }
 
-    private async Task<FoundMatters> Find(string text, int most, int looked, CancellationToken stop)
+    private async Task<FoundMatters> Find(string text, int most, int looked, CancellationToken ct)
     {
         string[] words = [.. text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Distinct().Take(MostWords)];
         if (words.Sum(word => word.Length) < 2)
             return new([], 0, [], [], []);
         var ending = words is [var one] && one.Any(char.IsDigit) ? SearchedText.Ending(one) : null;
         var readable = kinds.For(db.Caller).ToDictionary(kind => kind.List.Thing.Name);
-        var (candidates, cut) = await CandidatesFor(words, ending, [.. readable.Keys, nameof(Paper)], looked, stop);
+        var (candidates, cut) = await CandidatesFor(words, ending, [.. readable.Keys, nameof(Paper)], looked, ct);
         var byKind = candidates.ToLookup(each => each.Thing, each => each.Id);
-        var turns = await Turns([.. candidates.Where(each => each.Thing != nameof(Paper)).Select(each => each.Id).Distinct()], stop);
+        var turns = await Turns([.. candidates.Where(each => each.Thing != nameof(Paper)).Select(each => each.Id).Distinct()], ct);
         var found = new HashSet<string>();
         foreach (var some in byKind.Where(some => readable.ContainsKey(some.Key)))
-            found.UnionWith(await Confirmed(readable[some.Key], [.. some], words, turns, stop));
+            found.UnionWith(await Confirmed(readable[some.Key], [.. some], words, turns, ct));
 
         var fit = candidates.GroupBy(each => each.Id).ToDictionary(same => same.Key, same => Fit(same.SelectMany(each => each.Words.Split('\n')), ending));
         var things = turns.Where(rows => found.Contains(rows.Key) && readable.Values.Any(kind => kind.Life?.Type == rows.First().ObjectType)).ToList();
@@ -57,14 +57,14 @@ internal sealed class MatterSearch(
             .ThenByDescending(rows => rows.FirstOrDefault(row => row.Ordinal == 0)?.Since)
             .ThenBy(rows => rows.Key, StringComparer.Ordinal)
             .Take(most);
-        var papers = await Papers([.. byKind[nameof(Paper)]], stop);
+        var papers = await Papers([.. byKind[nameof(Paper)]], ct);
         // A word such as 举报 stands in many rows where no list searches it, and those must not crowd out the older hits.
         if (cut && looked == MostCounted && things.Count + papers.Count < MostCounted / 10)
-            return await Find(text, most, 10 * MostCounted, stop);
+            return await Find(text, most, 10 * MostCounted, ct);
         var numbered = byKind.Where(some => readable.GetValueOrDefault(some.Key)?.List.OtherNumbers == true).SelectMany(some => some).ToHashSet();
         List<MatterHit> hits =
         [
-            .. (await Hits(first, stop))
+            .. (await Hits(first, ct))
                 .Concat(papers)
                 .Select(hit => (Hit: hit, Fit: numbered.Contains(hit.Id) ? fit[hit.Id] : Fit(hit.Numbers, ending)))
                 .OrderByDescending(each => each.Fit)
@@ -72,13 +72,13 @@ internal sealed class MatterSearch(
                 .Select(each => each.Hit with { ByNumber = each.Fit > 0 }),
         ];
         var counted = things.CountBy(rows => readable.Values.First(kind => kind.Life?.Type == rows.First().ObjectType).Life!.Word);
-        var (total, related) = (things.Count + papers.Count, await Related(hits, ending, stop));
+        var (total, related) = (things.Count + papers.Count, await Related(hits, ending, ct));
         return new(
             hits,
             hits.Count < most ? hits.Count : total,
             related,
             [.. counted.OrderByDescending(each => each.Value).Select(each => new KindFound(each.Key, each.Value))],
-            await Sources(hits.UnionBy(related, hit => hit.Id), stop)
+            await Sources(hits.UnionBy(related, hit => hit.Id), ct)
         )
         {
             // That there are more is said only where he sees most of them.
@@ -86,9 +86,9 @@ internal sealed class MatterSearch(
         };
     }
 
-    private async Task<(List<Candidate> All, bool Cut)> CandidatesFor(string[] words, string? ending, List<string> things, int looked, CancellationToken stop)
+    private async Task<(List<Candidate> All, bool Cut)> CandidatesFor(string[] words, string? ending, List<string> things, int looked, CancellationToken ct)
     {
-        var all = await index.Having(things, words.Select(word => SearchedText.Readings(word.ToLowerInvariant())), looked, stop);
+        var all = await index.Having(things, words.Select(word => SearchedText.Readings(word.ToLowerInvariant())), looked, ct);
         var cut = all.Count == looked;
         // The thing whose number ends so may be older than all of these.
         if (cut && ending is not null)
@@ -99,17 +99,17 @@ internal sealed class MatterSearch(
                         [$"{ending}\n", $"{ending}号\n"],
                     ],
                     MostCounted,
-                    stop
+                    ct
                 )
             );
         foreach (var word in words)
-            all.AddRange(await index.OfRenamed(things.FindAll(thing => thing != nameof(Paper)), word, MostCounted, stop));
+            all.AddRange(await index.OfRenamed(things.FindAll(thing => thing != nameof(Paper)), word, MostCounted, ct));
         return ([.. all.Distinct()], cut);
     }
 
     // Each word stands in a field that the list searches, or in the title. 12345 扬尘 asks for where a matter came from too; one word alone would so find
     // every matter of a kind.
-    private async Task<List<string>> Confirmed(SearchedKind kind, List<string> ids, string[] words, ILookup<string, TurnRow> turns, CancellationToken stop)
+    private async Task<List<string>> Confirmed(SearchedKind kind, List<string> ids, string[] words, ILookup<string, TurnRow> turns, CancellationToken ct)
     {
         var asked = false;
         foreach (var word in words)
@@ -120,20 +120,20 @@ internal sealed class MatterSearch(
                 && turns[id].Any(row => row.Ordinal == 0 && new ListQuery(word).Says(words.Length > 1 ? row.Texts() : row.Texts()[..2]))
             );
             asked |= titled.Count == 0;
-            ids = titled.Count == ids.Count ? ids : [.. titled, .. await kind.List.Among([.. ids.Except(titled)], word, services, stop)];
+            ids = titled.Count == ids.Count ? ids : [.. titled, .. await kind.List.Among([.. ids.Except(titled)], word, services, ct)];
         }
-        return asked ? ids : await kind.List.Among(ids, null, services, stop);
+        return asked ? ids : await kind.List.Among(ids, null, services, ct);
     }
 
-    private async Task<List<MatterHit>> Papers(List<string> ids, CancellationToken stop) =>
-        ids.Count == 0 ? [] : await PaperHits(NumberedPapers().Where(paper => ids.Contains(paper.Id)), ids.Count, stop);
+    private async Task<List<MatterHit>> Papers(List<string> ids, CancellationToken ct) =>
+        ids.Count == 0 ? [] : await PaperHits(NumberedPapers().Where(paper => ids.Contains(paper.Id)), ids.Count, ct);
 
-    private async Task<List<ConcernedSource>> Sources(IEnumerable<MatterHit> hits, CancellationToken stop)
+    private async Task<List<ConcernedSource>> Sources(IEnumerable<MatterHit> hits, CancellationToken ct)
     {
         var sources = new List<ConcernedSource>();
         var counted = hits.Select(hit => hit.EnterpriseId).OfType<string>().CountBy(id => id);
         foreach (var (id, count) in counted.OrderByDescending(each => each.Value).Take(MostSources))
-            if (await names.Of(id, stop) is { } name)
+            if (await names.Of(id, ct) is { } name)
                 sources.Add(new(id, name, count));
         return sources;
     }
@@ -153,7 +153,7 @@ internal sealed class MatterSearch(
     private static string Plain(string number) => string.Concat(number.Select(sign => Listing.Brackets.Contains(sign, StringComparison.Ordinal) ? '|' : sign));
 
     // Only where the number leaves no doubt which matter is meant.
-    private async Task<List<MatterHit>> Related(List<MatterHit> hits, string? end, CancellationToken stop)
+    private async Task<List<MatterHit>> Related(List<MatterHit> hits, string? end, CancellationToken ct)
     {
         var meant = hits.FindAll(hit => hit.ByNumber && Fit(hit.Numbers, end) == Fit(hits[0].Numbers, end));
         if (!Official || meant.Count == 0)
@@ -161,26 +161,26 @@ internal sealed class MatterSearch(
         var start = meant[0].OwnerId ?? meant[0].Id;
         var ids = new HashSet<string> { start };
         foreach (var relation in relations)
-            ids.UnionWith(await relation.Of(start, stop));
+            ids.UnionWith(await relation.Of(start, ct));
         if (!meant.TrueForAll(hit => ids.Contains(hit.OwnerId ?? hit.Id)))
             return [];
-        var things = await Hits((await Turns([.. ids], stop)).OrderBy(rows => rows.Key, StringComparer.Ordinal).Take(MostRelated), stop);
+        var things = await Hits((await Turns([.. ids], ct)).OrderBy(rows => rows.Key, StringComparer.Ordinal).Take(MostRelated), ct);
         var owners = things.ConvertAll(thing => thing.Id);
-        var papers = await PaperHits(NumberedPapers().Where(paper => paper.ForParty && owners.Contains(paper.OwnerId)), MostRelated, stop);
+        var papers = await PaperHits(NumberedPapers().Where(paper => paper.ForParty && owners.Contains(paper.OwnerId)), MostRelated, ct);
         return [.. things.Concat(papers).Where(each => !meant.Exists(hit => hit.Id == each.Id))];
     }
 
-    private async Task<ILookup<string, TurnRow>> Turns(List<string> ids, CancellationToken stop) =>
-        (ids.Count == 0 ? [] : await db.Set<TurnRow>().AsNoTracking().Where(row => ids.Contains(row.ObjectId)).ToListAsync(stop)).ToLookup(row => row.ObjectId);
+    private async Task<ILookup<string, TurnRow>> Turns(List<string> ids, CancellationToken ct) =>
+        (ids.Count == 0 ? [] : await db.Set<TurnRow>().AsNoTracking().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct)).ToLookup(row => row.ObjectId);
 
     // In their order, without those that no list shows the caller.
-    private async Task<List<MatterHit>> Hits(IEnumerable<IGrouping<string, TurnRow>> things, CancellationToken stop)
+    private async Task<List<MatterHit>> Hits(IEnumerable<IGrouping<string, TurnRow>> things, CancellationToken ct)
     {
         var (all, hits) = (things.Where(rows => rows.Any(row => row.Ordinal == 0)).ToList(), new Dictionary<string, MatterHit>());
         foreach (var kind in kinds.For(db.Caller))
         {
             var some = all.Where(rows => rows.First().ObjectType == kind.Life?.Type).ToDictionary(rows => rows.Key);
-            foreach (var row in some.Count == 0 ? [] : await kind.List.Describe([.. some.Keys], services, stop))
+            foreach (var row in some.Count == 0 ? [] : await kind.List.Describe([.. some.Keys], services, ct))
                 hits[row.Id] = Hit(kind, row, some[row.Id]);
         }
         return [.. all.Select(rows => hits.GetValueOrDefault(rows.Key)).OfType<MatterHit>()];
@@ -203,7 +203,7 @@ internal sealed class MatterSearch(
 
     private IQueryable<Paper> NumberedPapers() => db.Set<Paper>().AsNoTracking().Where(paper => paper.Number != null);
 
-    private async Task<List<MatterHit>> PaperHits(IQueryable<Paper> papers, int most, CancellationToken stop) =>
+    private async Task<List<MatterHit>> PaperHits(IQueryable<Paper> papers, int most, CancellationToken ct) =>
         !db.Caller.May(ReadPaper.Reads)
             ? []
             : (
@@ -221,7 +221,7 @@ internal sealed class MatterSearch(
                         paper.IssuedByName,
                         Cancelled = paper.CancelledReason != null,
                     })
-                    .ToListAsync(stop)
+                    .ToListAsync(ct)
             ).ConvertAll(paper => new MatterHit(
                 paper.Id,
                 "文书",

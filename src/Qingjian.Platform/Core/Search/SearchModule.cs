@@ -11,7 +11,7 @@ namespace Qingjian.Platform.Search;
 public interface IRelatedMatters
 {
     /// <summary>Ids of the matters that belong with one. The search shows only those that the caller's lists show.</summary>
-    Task<IReadOnlyList<string>> Of(string id, CancellationToken stop);
+    Task<IReadOnlyList<string>> Of(string id, CancellationToken ct);
 }
 
 /// <param name="Hits">Those whose number ends as was typed, then the open ones, the latest first.</param>
@@ -89,8 +89,8 @@ public static class SearchModule
             .AddScoped<MatterSearch>();
 
     internal static void MapMatterSearch(this IEndpointRouteBuilder app) =>
-        app.MapGet("/api/search/matters", (string? q, int? most, MatterSearch search, CancellationToken stop) =>
-                search.Find(q, Math.Clamp(most ?? Usual, 1, Most), stop)
+        app.MapGet("/api/search/matters", (string? q, int? most, MatterSearch search, CancellationToken ct) =>
+                search.Find(q, Math.Clamp(most ?? Usual, 1, Most), ct)
             )
             .Requires(Duty.SignedIn)
             .WithTags("search")

@@ -32,9 +32,9 @@ public sealed class SettingsDesk
         (this.db, this.house, this.stored, this.box, this.news, this.live) = (db, house, stored, box, news, live);
 
     /// <summary>Asks the database, so that a form never starts from what another program has just replaced. Read the options after it.</summary>
-    public async Task<SettingState> StateOf(SettingGroup group, CancellationToken stop)
+    public async Task<SettingState> StateOf(SettingGroup group, CancellationToken ct)
     {
-        await Recall(house, stored, box, stop);
+        await Recall(house, stored, box, ct);
         return stored.StateOf(group);
     }
 
@@ -42,8 +42,8 @@ public sealed class SettingsDesk
     public string? FixedBy(string key) => stored.FixedBy([key]);
 
     /// <summary>Why a change would not be stored whatever its values; for a form that does costly work first.</summary>
-    public async Task<ProblemHttpResult?> Barred(SettingGroup group, long version, CancellationToken stop) =>
-        await StateOf(group, stop) switch
+    public async Task<ProblemHttpResult?> Barred(SettingGroup group, long version, CancellationToken ct) =>
+        await StateOf(group, ct) switch
         {
             { FixedBy: { } source } => Refusal
                 .Of("setting-fixed", $"{group.Title}已由{source} 指定，不能在页面上修改。请在那里修改，或者删去它并重启。")
@@ -53,18 +53,18 @@ public sealed class SettingsDesk
         };
 
     /// <summary>One audited act.</summary>
-    public async Task<Results<NoContent, ProblemHttpResult>> Save(SettingGroup group, SettingChange change, CancellationToken stop)
+    public async Task<Results<NoContent, ProblemHttpResult>> Save(SettingGroup group, SettingChange change, CancellationToken ct)
     {
-        if (await Barred(group, change.Version, stop) is { } barred)
+        if (await Barred(group, change.Version, ct) is { } barred)
             return barred;
-        if (await db.Set<SettingRow>().SingleOrDefaultAsync(each => each.Id == group.Id, stop) is { } row)
+        if (await db.Set<SettingRow>().SingleOrDefaultAsync(each => each.Id == group.Id, ct) is { } row)
             db.Expect(row, change.Version);
         else
             db.Add(row = new() { Id = group.Id });
         row.Plain = JsonSerializer.Serialize(change.Values);
         row.SealedSecrets = change.Secrets.Count == 0 ? null : box.Seal(JsonSerializer.Serialize(change.Secrets));
         (row.ChangedBy, row.ChangedAt) = (db.Caller.Name, db.Now);
-        await db.Commit(new Act("setting.change", "setting", group.Id, $"修改系统设置“{group.Title}”：{change.Said}"), stop);
+        await db.Commit(new Act("setting.change", "setting", group.Id, $"修改系统设置“{group.Title}”：{change.Said}"), ct);
         stored.Take([Open(row, box)]);
         news.Tell(StoredSettings.Topic);
         live.Raise(StoredSettings.Topic);
@@ -72,7 +72,7 @@ public sealed class SettingsDesk
     }
 
     /// <summary>Puts what is stored in force in this program.</summary>
-    internal static async Task Recall(HouseStore house, StoredSettings stored, SecretBox box, CancellationToken stop)
+    internal static async Task Recall(HouseStore house, StoredSettings stored, SecretBox box, CancellationToken ct)
     {
         var rows = await house.Rows(
             "SELECT id, plain, sealed_secrets, changed_by, changed_at, version FROM platform_setting",
@@ -85,7 +85,7 @@ public sealed class SettingsDesk
                 ChangedAt = row.Instant(4),
                 Version = row.GetInt64(5),
             },
-            stop
+            ct
         );
         stored.Take(rows.ConvertAll(row => Open(row, box)));
     }

@@ -21,11 +21,11 @@ public static class SettingsModule
         services.AddSingleton<IOptions<TOptions>, CurrentOptions<TOptions>>().AddSingleton<IAsyncStartupValidator, StartupValidator<TOptions>>();
 
     /// <summary>Puts what is stored in force, at the start and in commands. Data without the table have none.</summary>
-    public static async Task RecallSettings(this IServiceProvider services, CancellationToken stop)
+    public static async Task RecallSettings(this IServiceProvider services, CancellationToken ct)
     {
         var house = services.GetRequiredService<HouseStore>();
-        if (await house.HasTable("platform_setting", stop))
-            await SettingsDesk.Recall(house, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Secrets.SecretBox>(), stop);
+        if (await house.HasTable("platform_setting", ct))
+            await SettingsDesk.Recall(house, services.GetRequiredService<StoredSettings>(), services.GetRequiredService<Secrets.SecretBox>(), ct);
     }
 
     internal static IServiceCollection AddSettings(this IServiceCollection services)
@@ -57,7 +57,7 @@ public static class SettingsModule
         where TOptions : class
     {
         // Reading the value binds and validates it.
-        public Task ValidateAsync(CancellationToken cancellationToken) => Task.FromResult(options.Value);
+        public Task ValidateAsync(CancellationToken ct) => Task.FromResult(options.Value);
     }
 
     // Bound anew after a stored change only: a file that somebody is editing must not reach a running program.

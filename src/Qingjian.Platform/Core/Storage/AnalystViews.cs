@@ -17,20 +17,20 @@ internal sealed class AnalystViews(DbConnection connection, IEnumerable<Migratio
         END $$;
         """;
 
-    public Task Drop(CancellationToken stop) => Ask(DropAll, stop);
+    public Task Drop(CancellationToken ct) => Ask(DropAll, ct);
 
     /// <summary>Makes them where they are missing or were made from other texts; an ordinary start touches none, and so waits for no reader.</summary>
-    public async Task Renew(CancellationToken stop)
+    public async Task Renew(CancellationToken ct)
     {
         var views = string.Join('\n', sources.Select(TextOf));
         var comment = $"清鉴的只读视图，版本 {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(views)))[..12]}";
-        if (comment.Equals(await Ask("SELECT obj_description(to_regnamespace('analytics'), 'pg_namespace')", stop)))
+        if (comment.Equals(await Ask("SELECT obj_description(to_regnamespace('analytics'), 'pg_namespace')", ct)))
             return;
-        await using var transaction = await connection.BeginTransactionAsync(stop);
-        await Ask("CREATE SCHEMA IF NOT EXISTS analytics", stop);
-        await Drop(stop);
-        await Ask($"{views}\nCOMMENT ON SCHEMA analytics IS '{comment}';", stop);
-        await transaction.CommitAsync(stop);
+        await using var transaction = await connection.BeginTransactionAsync(ct);
+        await Ask("CREATE SCHEMA IF NOT EXISTS analytics", ct);
+        await Drop(ct);
+        await Ask($"{views}\nCOMMENT ON SCHEMA analytics IS '{comment}';", ct);
+        await transaction.CommitAsync(ct);
     }
 
     private static string TextOf(MigrationSource source)
@@ -39,10 +39,10 @@ internal sealed class AnalystViews(DbConnection connection, IEnumerable<Migratio
         return reader.ReadToEnd();
     }
 
-    private async Task<object?> Ask(string sql, CancellationToken stop)
+    private async Task<object?> Ask(string sql, CancellationToken ct)
     {
         await using var command = connection.CreateCommand();
         (command.CommandText, command.CommandTimeout) = (sql, 0);
-        return await command.ExecuteScalarAsync(stop);
+        return await command.ExecuteScalarAsync(ct);
     }
 }

@@ -31,7 +31,7 @@ public sealed class CaseSeal
             : type.ClrType.GetProperties().FirstOrDefault(each => each.IsDefined(typeof(UnderSealAttribute)))?.Name ?? (IsOfCase(type) ? NamesCase : null);
 
     /// <summary>Seals for what the pending change brings to something sealed, and for what it brings to that in turn.</summary>
-    internal static async Task<IReadOnlyList<CaseSeal>> Spread(ModuleDb db, IReadOnlyList<Act> acts, CancellationToken stop)
+    internal static async Task<IReadOnlyList<CaseSeal>> Spread(ModuleDb db, IReadOnlyList<Act> acts, CancellationToken ct)
     {
         var brought = (
             from entry in db.ChangeTracker.Entries()
@@ -47,7 +47,7 @@ public sealed class CaseSeal
         if (brought.Count == 0)
             return [];
         var named = brought.SelectMany(ids => ids.Append(ids.Key)).Distinct().ToList();
-        var seals = await db.Set<CaseSeal>().AsNoTracking().Where(seal => named.Contains(seal.ObjectId)).ToListAsync(stop);
+        var seals = await db.Set<CaseSeal>().AsNoTracking().Where(seal => named.Contains(seal.ObjectId)).ToListAsync(ct);
         var (stored, known) = (seals.Count, seals.Select(seal => (seal.CaseId, seal.ObjectId)).ToHashSet());
         for (var at = 0; at < seals.Count; at++)
             foreach (var id in brought[seals[at].ObjectId])

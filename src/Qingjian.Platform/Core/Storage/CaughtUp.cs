@@ -6,31 +6,31 @@ public sealed class CaughtUp(HouseStore house, IEnumerable<MigrationSource> modu
     /// <summary>Does the work unless it has come to its end for this build and this law.</summary>
     /// <param name="law">Changes whenever the law in force does.</param>
     /// <param name="work">May be cut off, and may be done twice.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task Once(string law, Func<Task> work, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task Once(string law, Func<Task> work, CancellationToken ct)
     {
         var builds = modules.Select(module => module.Assembly.ManifestModule.ModuleVersionId.ToString());
         var mark = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{string.Join(' ', builds)} {law}")));
-        if (await house.Any("SELECT 1 FROM platform_caught_up WHERE mark = @p0", stop, mark))
+        if (await house.Any("SELECT 1 FROM platform_caught_up WHERE mark = @p0", ct, mark))
             return;
-        await Forget(stop);
+        await Forget(ct);
         await work();
         await house.Execute(
             "INSERT INTO platform_caught_up (id, mark, ended_at) VALUES ('only', @p0, @p1) ON CONFLICT (id) DO NOTHING",
-            stop,
+            ct,
             mark,
             clock.GetUtcNow().ToUnixTimeMilliseconds()
         );
     }
 
     /// <summary>Has the next start do the work again: before migrations, and after a restore.</summary>
-    public async Task Forget(CancellationToken stop)
+    public async Task Forget(CancellationToken ct)
     {
-        if (await house.HasTable("platform_caught_up", stop))
-            await house.Execute("DELETE FROM platform_caught_up", stop);
+        if (await house.HasTable("platform_caught_up", ct))
+            await house.Execute("DELETE FROM platform_caught_up", ct);
     }
 
     /// <summary>When the work last came to its end; null when it is still to be done.</summary>
-    internal async Task<DateTimeOffset?> EndedAt(CancellationToken stop) =>
-        await house.Rows("SELECT ended_at FROM platform_caught_up", row => row.Instant(0), stop) is [var at] ? at : null;
+    internal async Task<DateTimeOffset?> EndedAt(CancellationToken ct) =>
+        await house.Rows("SELECT ended_at FROM platform_caught_up", row => row.Instant(0), ct) is [var at] ? at : null;
 }

@@ -12,7 +12,7 @@ internal sealed record ChangedThing(string Id, string Type, string Division, str
         db.CaseSeals.Select(seal => seal.ObjectId).Concat(db.ComingVisits.Select(visit => visit.ObjectId)).Where(id => ids.Contains(id));
 
     /// <summary>Those of some ids that are such things. Ask as the system.</summary>
-    public static async Task<List<ChangedThing>> Among(ModuleDb db, List<string> ids, CancellationToken stop)
+    public static async Task<List<ChangedThing>> Among(ModuleDb db, List<string> ids, CancellationToken ct)
     {
         var things = await db.Set<TurnRow>()
             .Where(row => ids.Contains(row.ObjectId) && row.Ordinal == 0)
@@ -23,11 +23,11 @@ internal sealed record ChangedThing(string Id, string Type, string Division, str
                 row.Division,
                 row.EnterpriseId,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var found = things.ConvertAll(thing => thing.ObjectId);
-        var secret = await Secret(db, found).ToHashSetAsync(stop);
+        var secret = await Secret(db, found).ToHashSetAsync(ct);
         var steps = db.Set<Step>().Where(step => found.Contains(step.ObjectId)).Select(step => new { step.ObjectId, step.PersonId }).Distinct();
-        var handlers = (await steps.ToListAsync(stop)).ToLookup(step => step.ObjectId, step => step.PersonId);
+        var handlers = (await steps.ToListAsync(ct)).ToLookup(step => step.ObjectId, step => step.PersonId);
         return things.ConvertAll(row => new ChangedThing(
             row.ObjectId,
             row.ObjectType,

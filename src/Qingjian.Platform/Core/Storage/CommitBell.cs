@@ -21,7 +21,7 @@ internal sealed class CommitBell : DbTransactionInterceptor
 
     public override void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) => RingOwn();
 
-    public override Task TransactionCommittedAsync(DbTransaction transaction, TransactionEndEventData eventData, CancellationToken cancellationToken = default)
+    public override Task TransactionCommittedAsync(DbTransaction transaction, TransactionEndEventData eventData, CancellationToken ct = default)
     {
         RingOwn();
         return Task.CompletedTask;
@@ -49,12 +49,12 @@ internal sealed class Bell
     public void Ring() => Volatile.Read(ref next).TrySetResult();
 
     /// <summary>Waits for a ring, at most as long as given. What was committed before the end of the wait is to be looked for after it.</summary>
-    public async Task Wait(TimeSpan longest, CancellationToken stop)
+    public async Task Wait(TimeSpan longest, CancellationToken ct)
     {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(ct);
         await Task.WhenAny(Volatile.Read(ref next).Task, Task.Delay(longest, over.Token));
         await over.CancelAsync();
-        stop.ThrowIfCancellationRequested();
+        ct.ThrowIfCancellationRequested();
         Volatile.Write(ref next, New());
     }
 

@@ -76,5 +76,5 @@ public interface IDataMigration
 {
     /// <summary>Does all of the work or a part of it, as the system user.</summary>
     /// <returns>True when nothing is left to do. Otherwise it runs again, at the next start or in the next run of the job.</returns>
-    Task<bool> Run(CancellationToken stop);
+    Task<bool> Run(CancellationToken ct);
 }

@@ -6,22 +6,22 @@ namespace Qingjian.Platform.Storage;
 public sealed class DataMigrations(HouseStore house, IServiceScopeFactory scopes, TimeProvider clock, ILogger<DataMigrations> log)
 {
     /// <summary>Runs those that belong to the start, or else those that belong to the job.</summary>
-    public async Task RunUnfinished(bool atStart, CancellationToken stop)
+    public async Task RunUnfinished(bool atStart, CancellationToken ct)
     {
-        var finished = await house.Rows("SELECT number FROM platform_data_migration", row => (DataMigration)row.GetInt32(0), stop);
+        var finished = await house.Rows("SELECT number FROM platform_data_migration", row => (DataMigration)row.GetInt32(0), ct);
         foreach (var migration in Enum.GetValues<DataMigration>().Except(finished).Where(each => RunsAtStart(each) == atStart))
-            await Run(migration, stop);
+            await Run(migration, ct);
     }
 
     /// <summary>Runs one migration, also if it has finished before.</summary>
-    public async Task Run(DataMigration migration, CancellationToken stop)
+    public async Task Run(DataMigration migration, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        if (!await scope.ServiceProvider.GetRequiredKeyedService<IDataMigration>(migration).Run(stop))
+        if (!await scope.ServiceProvider.GetRequiredKeyedService<IDataMigration>(migration).Run(ct))
             return;
         await house.Execute(
             "INSERT INTO platform_data_migration (number, finished_at) VALUES (@p0, @p1) ON CONFLICT (number) DO NOTHING",
-            stop,
+            ct,
             (int)migration,
             clock.GetUtcNow().ToUnixTimeMilliseconds()
         );

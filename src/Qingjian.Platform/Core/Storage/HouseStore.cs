@@ -140,11 +140,11 @@ public sealed class HouseStore : IDisposable
     /// <exception cref="SqliteException">It cannot be written.</exception>
     /// <exception cref="NpgsqlException">The server cannot be reached or refuses.</exception>
     /// <exception cref="UnfitStoreException">The SQLite library may damage it; PostgreSQL is too old or has a needed setting off.</exception>
-    public async Task Prove(CancellationToken stop)
+    public async Task Prove(CancellationToken ct)
     {
         if (Kind == StorageKind.Postgres)
         {
-            await using var server = await Postgres.OpenConnectionAsync(stop);
+            await using var server = await Postgres.OpenConnectionAsync(ct);
             PostgresFitness.Demand(server);
             PostgresFitness.DemandPrivateSchema(server);
             MoveMarks.DemandWhole(server);
@@ -154,18 +154,18 @@ public sealed class HouseStore : IDisposable
         await using var connection = new SqliteConnection(
             new SqliteConnectionStringBuilder(SqliteConnectionString) { DefaultTimeout = 3, Pooling = false }.ToString()
         );
-        await connection.OpenAsync(stop);
+        await connection.OpenAsync(ct);
         SqliteLibrary.Demand(connection.ServerVersion);
         await using var command = connection.CreateCommand();
         command.CommandText = "BEGIN IMMEDIATE; ROLLBACK;";
-        await command.ExecuteNonQueryAsync(stop);
+        await command.ExecuteNonQueryAsync(ct);
     }
 
     /// <summary>An open connection for plain SQL (migrations, bulk reads).</summary>
-    public async Task<DbConnection> Open(CancellationToken stop)
+    public async Task<DbConnection> Open(CancellationToken ct)
     {
         DbConnection connection = Kind == StorageKind.Embedded ? new SqliteConnection(SqliteConnectionString) : Postgres.CreateConnection();
-        await connection.OpenAsync(stop);
+        await connection.OpenAsync(ct);
         if (connection is SqliteConnection sqlite)
             SqliteDurability.Apply(sqlite);
         return connection;
@@ -174,8 +174,8 @@ public sealed class HouseStore : IDisposable
     /// <summary>An open session of PostgreSQL outside the pool, which ends when it is disposed of. It waits 5 s for the server.</summary>
     /// <param name="name">Shown in <c>pg_stat_activity</c>.</param>
     /// <param name="settings">Of the session, as <c>-c name=value</c>.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<NpgsqlConnection> OwnSession(string name, string settings, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<NpgsqlConnection> OwnSession(string name, string settings, CancellationToken ct)
     {
         var address = new NpgsqlConnectionStringBuilder(Postgres.ConnectionString)
         {
@@ -188,22 +188,22 @@ public sealed class HouseStore : IDisposable
         };
         address.Options = $"{address.Options} {settings}".Trim();
         var session = new NpgsqlConnection(address.ToString());
-        await session.OpenAsync(stop);
+        await session.OpenAsync(ct);
         return session;
     }
 
     /// <summary>Whether a table is there; false also when there is no database yet, and none is made.</summary>
-    public async Task<bool> HasTable(string name, CancellationToken stop)
+    public async Task<bool> HasTable(string name, CancellationToken ct)
     {
         if (Kind == StorageKind.Embedded && !File.Exists(Path.Combine(Folder, "house.db")))
             return false;
-        await using var connection = await Open(stop);
+        await using var connection = await Open(ct);
         await using var ask = connection.CreateCommand();
         ask.CommandText = Kind == StorageKind.Embedded ? "SELECT count(*) FROM sqlite_master WHERE name = @name" : "SELECT count(to_regclass(@name))";
         var parameter = ask.CreateParameter();
         (parameter.ParameterName, parameter.Value) = ("@name", name);
         ask.Parameters.Add(parameter);
-        return await ask.ExecuteScalarAsync(stop) is 1L;
+        return await ask.ExecuteScalarAsync(ct) is 1L;
     }
 
     /// <summary>Holds the data folder for this program until its end.</summary>

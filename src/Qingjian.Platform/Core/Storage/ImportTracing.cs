@@ -30,7 +30,7 @@ public sealed class ImportTracing : IDisposable
         db.ChangeTracker.Tracked -= Tracked;
     }
 
-    internal async Task<ChangeTrace?> Of(IEnumerable<EntityEntry> changed, IEnumerable<string> kinds, DateTimeOffset now, CancellationToken stop)
+    internal async Task<ChangeTrace?> Of(IEnumerable<EntityEntry> changed, IEnumerable<string> kinds, DateTimeOffset now, CancellationToken ct)
     {
         List<(EntityEntry, TracedChange, FileRowName?)> changes = [];
         // Time lines, receipts and papers are evidence, and the inbox follows the things.
@@ -40,7 +40,7 @@ public sealed class ImportTracing : IDisposable
             {
                 EntityState.Added => TracedChange.Of(entry, TraceWay.Added, null),
                 EntityState.Deleted => TracedChange.Of(entry, TraceWay.Removed, entry.OriginalValues),
-                _ => TracedChange.Of(entry, TraceWay.Changed, await Before(entry, stop)),
+                _ => TracedChange.Of(entry, TraceWay.Changed, await Before(entry, ct)),
             };
             if (change is not null)
                 changes.Add((entry, change, rowOf.GetValueOrDefault(entry.Entity)));
@@ -52,8 +52,8 @@ public sealed class ImportTracing : IDisposable
             {
                 ImportId = importId,
                 At = now,
-                LastStep = await db.Set<Lives.Step>().IgnoreQueryFilters().MaxAsync(step => (long?)step.Position, stop) ?? 0,
-                LastAudit = await db.Set<Audit.AuditRow>().IgnoreQueryFilters().MaxAsync(line => (long?)line.Position, stop) ?? 0,
+                LastStep = await db.Set<Lives.Step>().IgnoreQueryFilters().MaxAsync(step => (long?)step.Position, ct) ?? 0,
+                LastAudit = await db.Set<Audit.AuditRow>().IgnoreQueryFilters().MaxAsync(line => (long?)line.Position, ct) ?? 0,
                 Kinds = string.Join(' ', kinds.Distinct()),
                 Count = rows.Count,
                 Rows = rows,
@@ -62,8 +62,8 @@ public sealed class ImportTracing : IDisposable
     }
 
     // A record that was attached as changed throughout does not know what it replaces.
-    private static async Task<PropertyValues> Before(EntityEntry entry, CancellationToken stop) =>
-        (entry.Properties.All(each => each.IsModified || each.Metadata.IsKey()) ? await entry.GetDatabaseValuesAsync(stop) : null) ?? entry.OriginalValues;
+    private static async Task<PropertyValues> Before(EntityEntry entry, CancellationToken ct) =>
+        (entry.Properties.All(each => each.IsModified || each.Metadata.IsKey()) ? await entry.GetDatabaseValuesAsync(ct) : null) ?? entry.OriginalValues;
 
     private void Tracked(object? sender, EntityTrackedEventArgs tracked)
     {

@@ -24,21 +24,21 @@ public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSo
         """;
 
     /// <summary>Brings the house up to date. Throws when a file that ran was changed afterwards, or when the data are newer than the program.</summary>
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        await using var connection = await house.Open(stop);
+        await using var connection = await house.Open(ct);
         if (connection is not NpgsqlConnection postgres)
         {
-            await Run(connection, stop);
+            await Run(connection, ct);
             return;
         }
         // The session of a start that was killed goes on with its statement, and may still commit it.
         while (!PostgresLock.TryTake(postgres, Turn))
-            await Task.Delay(TimeSpan.FromMilliseconds(200), stop);
+            await Task.Delay(TimeSpan.FromMilliseconds(200), ct);
         try
         {
-            await Run(connection, stop);
-            if (await PostgresPlanner.Tune(postgres, stop))
+            await Run(connection, ct);
+            if (await PostgresPlanner.Tune(postgres, ct))
                 house.Postgres.Clear();
         }
         finally
@@ -49,7 +49,7 @@ public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSo
         }
     }
 
-    private async Task Run(DbConnection connection, CancellationToken stop)
+    private async Task Run(DbConnection connection, CancellationToken ct)
     {
         await Execute(
             "CREATE TABLE IF NOT EXISTS platform_migration (module TEXT NOT NULL, number INTEGER NOT NULL, name TEXT NOT NULL, digest TEXT NOT NULL, "
@@ -59,7 +59,7 @@ public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSo
         var modules = sources.DistinctBy(s => s.Module).Select(source => (Source: source, Files: Read(source))).ToList();
         var known = modules.SelectMany(module => module.Files.Select(file => (module.Source.Module, file.Number))).ToHashSet();
         // Before anything is changed, and also where only a module is newer that this program has never heard of.
-        if ((await Ran(stop)).Where(ran => !known.Contains(ran.Key)).Select(ran => ran.Key.Module).FirstOrDefault() is { } newer)
+        if ((await Ran(ct)).Where(ran => !known.Contains(ran.Key)).Select(ran => ran.Key.Module).FirstOrDefault() is { } newer)
             throw new UnfitStoreException($"数据由更新版本的程序写成（{newer}），请使用新版本启动。");
         foreach (var (source, files) in modules)
         {
@@ -72,9 +72,9 @@ public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSo
                         throw new InvalidOperationException($"Migration {source.Module}/{file.Name} was changed after it ran.");
                     continue;
                 }
-                await using var transaction = await connection.BeginTransactionAsync(stop);
+                await using var transaction = await connection.BeginTransactionAsync(ct);
                 if (views is not null)
-                    await views.Drop(stop);
+                    await views.Drop(ct);
                 await Execute(ForServer(file.Sql, connection));
                 await using (var command = connection.CreateCommand())
                 {
@@ -94,29 +94,29 @@ public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSo
                         (parameter.ParameterName, parameter.Value) = (name, value);
                         command.Parameters.Add(parameter);
                     }
-                    await command.ExecuteNonQueryAsync(stop);
+                    await command.ExecuteNonQueryAsync(ct);
                 }
-                await transaction.CommitAsync(stop);
+                await transaction.CommitAsync(ct);
                 log.LogInformation("Migrated {Module} {Name}.", source.Module, file.Name);
             }
         }
-        await (views is null ? Execute(FewValues) : views.Renew(stop));
+        await (views is null ? Execute(FewValues) : views.Renew(ct));
 
         async Task Execute(string sql)
         {
             await using var command = connection.CreateCommand();
             // An index over ten years of rows takes minutes.
             (command.CommandText, command.CommandTimeout) = (sql, 0);
-            await command.ExecuteNonQueryAsync(stop);
+            await command.ExecuteNonQueryAsync(ct);
         }
 
         async Task<Dictionary<int, string>> Applied(string module)
         {
             await using var command = connection.CreateCommand();
             command.CommandText = $"SELECT number, digest FROM platform_migration WHERE module = '{module}'";
-            await using var reader = await command.ExecuteReaderAsync(stop);
+            await using var reader = await command.ExecuteReaderAsync(ct);
             var rows = new Dictionary<int, string>();
-            while (await reader.ReadAsync(stop))
+            while (await reader.ReadAsync(ct))
                 rows[reader.GetInt32(0)] = reader.GetString(1);
             return rows;
         }
@@ -129,9 +129,9 @@ public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSo
             : sql;
 
     /// <summary>How the data and this program stand to each other; changes nothing.</summary>
-    public async Task<MigrationState> Look(CancellationToken stop)
+    public async Task<MigrationState> Look(CancellationToken ct)
     {
-        var applied = await house.HasTable("platform_migration", stop) ? await Ran(stop) : [];
+        var applied = await house.HasTable("platform_migration", ct) ? await Ran(ct) : [];
         var known = sources
             .DistinctBy(source => source.Module)
             .SelectMany(source => Read(source).Select(file => (source.Module, file.Number, file.Name)))
@@ -143,14 +143,14 @@ public sealed partial class Migrations(HouseStore house, IEnumerable<MigrationSo
         );
     }
 
-    private async Task<List<((string Module, int Number) Key, string Name, DateTimeOffset At)>> Ran(CancellationToken stop)
+    private async Task<List<((string Module, int Number) Key, string Name, DateTimeOffset At)>> Ran(CancellationToken ct)
     {
-        await using var connection = await house.Open(stop);
+        await using var connection = await house.Open(ct);
         await using var command = connection.CreateCommand();
         command.CommandText = "SELECT module, number, name, applied_at FROM platform_migration";
-        await using var reader = await command.ExecuteReaderAsync(stop);
+        await using var reader = await command.ExecuteReaderAsync(ct);
         var rows = new List<((string, int), string, DateTimeOffset)>();
-        while (await reader.ReadAsync(stop))
+        while (await reader.ReadAsync(ct))
             rows.Add(((reader.GetString(0), reader.GetInt32(1)), reader.GetString(2), DateTimeOffset.FromUnixTimeMilliseconds(reader.GetInt64(3))));
         return rows;
     }

@@ -13,11 +13,11 @@ public abstract partial class ModuleDb
     /// <summary>Backs a check for duplicates that no unique index can express. Call it before the check reads: whoever stores the same meanwhile is then
     /// either seen by the check, or makes the next commit fail with 409.</summary>
     /// <param name="value">The kind of thing and all that has to be unique together, e.g. <c>["recusal", personId, enterpriseId]</c>.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task ClaimUnique(string[] value, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task ClaimUnique(string[] value, CancellationToken ct)
     {
         var id = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(value)));
-        if (await Set<Claim>().FindAsync([id], stop) is not { } claim)
+        if (await Set<Claim>().FindAsync([id], ct) is not { } claim)
             Add(new Claim { Id = id });
         else if (Entry(claim).State == EntityState.Unchanged)
             Entry(claim).State = EntityState.Modified;

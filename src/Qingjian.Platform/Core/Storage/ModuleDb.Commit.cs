@@ -19,23 +19,23 @@ public abstract partial class ModuleDb
     /// <summary>Writes all pending changes with the record of the act, its steps and whose turn it is then.</summary>
     /// <exception cref="DbUpdateConcurrencyException">Somebody else changed a row meanwhile; nothing is written.</exception>
     /// <exception cref="InvalidOperationException">The state of a thing with a life was changed beside its table of acts.</exception>
-    public Task Commit(Act act, CancellationToken stop) => CommitAll([act], stop);
+    public Task Commit(Act act, CancellationToken ct) => CommitAll([act], ct);
 
     /// <summary>The same for several acts of one kind that are written together, as those of an imported list; each has its own line in the trail.</summary>
     /// <exception cref="InvalidOperationException">A thing with a life was moved: that takes an act of its own.</exception>
-    public async Task CommitAll(IReadOnlyList<Act> acts, CancellationToken stop)
+    public async Task CommitAll(IReadOnlyList<Act> acts, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(acts);
         UnfitBody.BarCommit();
         if (caller.OnlyReads)
             throw new InvalidOperationException($"{acts[0].Kind} would be written by a caller who only reads.");
-        await Signed(acts[0], stop);
+        await Signed(acts[0], ct);
         ChangeTracker.DetectChanges();
         // From here on nothing changes but through its entry: each further look at all of them would cost as much as the commit.
         ChangeTracker.AutoDetectChangesEnabled = false;
         try
         {
-            await Write(acts, stop);
+            await Write(acts, ct);
         }
         finally
         {
@@ -44,7 +44,7 @@ public abstract partial class ModuleDb
     }
 
     // What an enterprise states is written once somebody signs for it. Everything was checked by now, so what is kept for signing is fit to be signed.
-    private async Task Signed(Act act, CancellationToken stop)
+    private async Task Signed(Act act, CancellationToken ct)
     {
         if (caller.Statement is not { } statement)
             return;
@@ -55,10 +55,10 @@ public abstract partial class ModuleDb
             await Forget();
             throw new UnsignedException(act, division, enterprise ?? caller.Current.EnterpriseId);
         }
-        await statement.Give(this, act, division, enterprise ?? caller.Current.EnterpriseId, stop);
+        await statement.Give(this, act, division, enterprise ?? caller.Current.EnterpriseId, ct);
     }
 
-    private async Task Write(IReadOnlyList<Act> acts, CancellationToken stop)
+    private async Task Write(IReadOnlyList<Act> acts, CancellationToken ct)
     {
         // Before any digest is taken.
         foreach (var entry in ChangeTracker.Entries().ToList())
@@ -74,7 +74,7 @@ public abstract partial class ModuleDb
             .Entries()
             .Where(e => e.State is EntityState.Added or EntityState.Modified or EntityState.Deleted && e.Entity is not (Step or Claim))
             .ToList();
-        await Sequence(changed, stop);
+        await Sequence(changed, ct);
         // Of several acts each digests its own thing and what hangs on it.
         var own =
             acts.Count == 1 ? null : changed.SelectMany(e => RowDigests.Ids(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
@@ -83,7 +83,7 @@ public abstract partial class ModuleDb
         List<object> lines = [.. FormerRow.Of(ChangeTracker, now)];
         foreach (var entry in ChangeTracker.Entries<IVersioned>().Where(e => e.State is EntityState.Added or EntityState.Modified))
             entry.Property(row => row.Version).CurrentValue++;
-        if (Tracing is not null && await Tracing.Of(changed, acts.Select(act => act.Kind).Concat(steps.Select(step => step.Kind)), now, stop) is { } trace)
+        if (Tracing is not null && await Tracing.Of(changed, acts.Select(act => act.Kind).Concat(steps.Select(step => step.Kind)), now, ct) is { } trace)
             lines.Add(trace);
 
         foreach (var (act, (before, after)) in acts.Zip(digests))
@@ -127,21 +127,21 @@ public abstract partial class ModuleDb
             caller.Receipt = null;
         }
         lines.AddRange(steps);
-        lines.AddRange(await CaseSeal.Spread(this, acts, stop));
-        var turns = await LifeLines.Turns(this, living, now, stop);
+        lines.AddRange(await CaseSeal.Spread(this, acts, ct));
+        var turns = await LifeLines.Turns(this, living, now, ct);
         lines.AddRange(turns);
-        lines.AddRange(await SearchRow.Of(this, changed, turns, stop));
+        lines.AddRange(await SearchRow.Of(this, changed, turns, ct));
         (change ??= new()).Add(this, changed, acts.Select(act => act.ObjectId).Concat(steps.Select(step => step.ObjectId)), turns);
-        await AppendWithRequest(lines, now, stop);
+        await AppendWithRequest(lines, now, ct);
     }
 
     // The request is known as done from the moment at which its first change is, also if the program ends before it answers.
-    private async Task AppendWithRequest(List<object> lines, DateTimeOffset now, CancellationToken stop)
+    private async Task AppendWithRequest(List<object> lines, DateTimeOffset now, CancellationToken ct)
     {
         var request = PendingRequest.TakeRow(now);
         try
         {
-            await Append(request is null ? lines : [.. lines, request], stop);
+            await Append(request is null ? lines : [.. lines, request], ct);
         }
         catch when (request is not null)
         {
@@ -151,13 +151,13 @@ public abstract partial class ModuleDb
     }
 
     // The rows of one commit share a position, and so may those of commits that run at once. None of them came after the other.
-    private async Task Sequence(List<EntityEntry> changed, CancellationToken stop)
+    private async Task Sequence(List<EntityEntry> changed, CancellationToken ct)
     {
         var added = changed.Where(entry => entry is { State: EntityState.Added, Entity: ISequenced { Position: ISequenced.Pending } });
         foreach (var table in added.GroupBy(entry => entry.Metadata.GetTableName()))
         {
             var sql = $"SELECT COALESCE(max(position), 0) AS \"Value\" FROM {table.Key}";
-            var last = (await Database.SqlQueryRaw<long>(sql).ToListAsync(stop))[0];
+            var last = (await Database.SqlQueryRaw<long>(sql).ToListAsync(ct))[0];
             foreach (var entry in table)
                 entry.Property(nameof(ISequenced.Position)).CurrentValue = last + 1;
         }
@@ -167,8 +167,8 @@ public abstract partial class ModuleDb
     internal Change? TakeChange() => Interlocked.Exchange(ref change, null) is { IsKnown: true } known ? known : null;
 
     /// <summary>Writes whose turn it is for things stored before turns were kept; no act, so no record.</summary>
-    internal async Task WriteTurns(IReadOnlyList<ILiving> things, CancellationToken stop) =>
-        await Append([.. await LifeLines.Turns(this, things, Now, stop)], stop);
+    internal async Task WriteTurns(IReadOnlyList<ILiving> things, CancellationToken ct) =>
+        await Append([.. await LifeLines.Turns(this, things, Now, ct)], ct);
 
     private EvidenceRow EntryOf(EvidenceItem item, string objectType, string objectId, DateTimeOffset now, (string, string?)? area = null)
     {
@@ -192,11 +192,11 @@ public abstract partial class ModuleDb
         };
     }
 
-    internal Task Refuse(Act act, string why, CancellationToken stop) =>
-        Append([AuditRow.Of(act with { Reason = why }, caller.Current, Now, "refused", null, null)], stop);
+    internal Task Refuse(Act act, string why, CancellationToken ct) =>
+        Append([AuditRow.Of(act with { Reason = why }, caller.Current, Now, "refused", null, null)], ct);
 
     // Lines are written once and never looked at again: kept, they would be searched at each later commit of the same context.
-    private async Task Append(List<object> lines, CancellationToken stop)
+    private async Task Append(List<object> lines, CancellationToken ct)
     {
         AddRange(lines.Where(line => Entry(line).State == EntityState.Detached));
         lines.ForEach(line => StoredText.Mend(Entry(line)));
@@ -205,9 +205,9 @@ public abstract partial class ModuleDb
         numbering = null;
         try
         {
-            await Encrypting(() => base.SaveChangesAsync(true, stop));
+            await Encrypting(() => base.SaveChangesAsync(true, ct));
             if (transaction is not null)
-                await transaction.CommitAsync(stop);
+                await transaction.CommitAsync(ct);
         }
         catch (Exception fault)
         {
@@ -225,9 +225,9 @@ public abstract partial class ModuleDb
     }
 
     /// <summary>Refused: the one way to write is <see cref="Commit"/>, which keeps the audit trail whole.</summary>
-    public override Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken cancellationToken = default) =>
+    public override Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken ct = default) =>
         committing
-            ? base.SaveChangesAsync(acceptAllChangesOnSuccess, cancellationToken)
+            ? base.SaveChangesAsync(acceptAllChangesOnSuccess, ct)
             : throw new InvalidOperationException("Write through Commit(act): no audit, no action.");
 
     /// <inheritdoc cref="SaveChangesAsync" />

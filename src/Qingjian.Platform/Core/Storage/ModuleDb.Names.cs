@@ -8,32 +8,32 @@ public abstract partial class ModuleDb
     /// <param name="from">Enterprise that gives everything away.</param>
     /// <param name="to">Enterprise that gets it.</param>
     /// <param name="except">Tables that the caller moves by itself.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task HandOver(string from, string to, IReadOnlyCollection<string> except, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task HandOver(string from, string to, IReadOnlyCollection<string> except, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(except);
-        await BeginAct(stop);
-        foreach (var table in (await TablesWith("enterprise_id", stop)).Except(except))
+        await BeginAct(ct);
+        foreach (var table in (await TablesWith("enterprise_id", ct)).Except(except))
 #pragma warning disable EF1002 // Names out of the database's own catalogue.
-            await Database.ExecuteSqlRawAsync($"UPDATE {table} SET enterprise_id = {{0}} WHERE enterprise_id = {{1}}", [to, from], stop);
+            await Database.ExecuteSqlRawAsync($"UPDATE {table} SET enterprise_id = {{0}} WHERE enterprise_id = {{1}}", [to, from], ct);
 #pragma warning restore EF1002
     }
 
     /// <summary>How often a column names each of some things; what it does not name is missing.</summary>
-    internal async Task<List<(string Name, int Count)>> CountNamed(string table, string column, object[] names, CancellationToken stop)
+    internal async Task<List<(string Name, int Count)>> CountNamed(string table, string column, object[] names, CancellationToken ct)
     {
         var text = $"SELECT COUNT(*) || ' ' || {column} AS \"Value\" FROM {table} WHERE {Among(column, names)} GROUP BY {column}";
-        return (await Database.SqlQueryRaw<string>(text, names).ToListAsync(stop))
+        return (await Database.SqlQueryRaw<string>(text, names).ToListAsync(ct))
             .ConvertAll(line => line.Split(' ', 2))
             .ConvertAll(parts => (parts[1], int.Parse(parts[0], CultureInfo.InvariantCulture)));
     }
 
     /// <summary>Removes with the next <see cref="Commit"/> the rows of a table that name some things.</summary>
-    internal async Task RemoveNamed(string table, string column, object[] names, CancellationToken stop)
+    internal async Task RemoveNamed(string table, string column, object[] names, CancellationToken ct)
     {
-        await BeginAct(stop);
+        await BeginAct(ct);
         var text = $"DELETE FROM {table} WHERE {Among(column, names)}";
-        await Database.ExecuteSqlRawAsync(text, names, stop);
+        await Database.ExecuteSqlRawAsync(text, names, ct);
     }
 
     // A column of that name may hold numbers, which PostgreSQL does not compare with texts.
@@ -44,30 +44,30 @@ public abstract partial class ModuleDb
     /// <param name="columns">Columns of text in which tables name such things.</param>
     /// <param name="ids">The things.</param>
     /// <param name="except">Tables that do not count.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     public async Task<HashSet<string>> Named(
         IReadOnlyList<string> columns,
         IReadOnlyCollection<string> ids,
         IReadOnlyCollection<string> except,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         ArgumentNullException.ThrowIfNull(columns);
         var named = new HashSet<string>();
         foreach (var column in columns)
-        foreach (var table in (await TablesWith(column, stop)).Except(except))
+        foreach (var table in (await TablesWith(column, ct)).Except(except))
         {
 #pragma warning disable EF1002
             var texts = Database.SqlQueryRaw<string>($"SELECT DISTINCT CAST({column} AS TEXT) AS \"Value\" FROM {table} WHERE {column} IS NOT NULL");
 #pragma warning restore EF1002
-            foreach (var text in await texts.ToListAsync(stop))
+            foreach (var text in await texts.ToListAsync(ct))
                 named.UnionWith(ids.Where(id => text.Contains(id, StringComparison.Ordinal)));
         }
         return named;
     }
 
     // What is written once and for all (log, trail) keeps the name it was written under.
-    internal async Task<List<string>> TablesWith(string column, CancellationToken stop) =>
+    internal async Task<List<string>> TablesWith(string column, CancellationToken ct) =>
         await Database
             .SqlQueryRaw<string>(
                 Database.IsSqlite()
@@ -82,5 +82,5 @@ public abstract partial class ModuleDb
                     """,
                 column
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 }

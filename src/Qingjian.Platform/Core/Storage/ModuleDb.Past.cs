@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Storage;
 public abstract partial class ModuleDb
 {
     /// <summary>How a kept row stood before it was changed between two moments; null when it was not.</summary>
-    public async Task<T?> Before<T>(T row, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    public async Task<T?> Before<T>(T row, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
         where T : class, IKept
     {
         ArgumentNullException.ThrowIfNull(row);
@@ -14,36 +14,36 @@ public abstract partial class ModuleDb
             .AsNoTracking()
             .Where(each => each.ObjectId == row.Id && each.Until >= from && each.Until <= until)
             .OrderBy(each => each.Until)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         return former is null ? null : (T)former.Read(row.GetType());
     }
 
     /// <summary>The states that a kept row had before this one, the oldest first.</summary>
-    public async Task<List<T>> EarlierStates<T>(T row, CancellationToken stop)
+    public async Task<List<T>> EarlierStates<T>(T row, CancellationToken ct)
         where T : class, IKept
     {
         ArgumentNullException.ThrowIfNull(row);
         var (id, file, since) = (row.Id, row.FileId, row.Since);
         var former = Set<FormerRow>().AsNoTracking().Where(each => each.FileId == file && each.ObjectId == id && each.Until <= since);
-        return (await former.OrderBy(each => each.Until).ThenBy(each => each.Id).ToListAsync(stop)).ConvertAll(each => each.Read<T>());
+        return (await former.OrderBy(each => each.Until).ThenBy(each => each.Id).ToListAsync(ct)).ConvertAll(each => each.Read<T>());
     }
 
     /// <summary>The rows of some files as they stood at a moment: those that have not changed since, and the former states of the others.</summary>
     /// <param name="rows">The present rows of these files.</param>
     /// <param name="files">Their <see cref="IKept.FileId"/>; null for all files.</param>
     /// <param name="moment">The moment; null for now.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<T>> AsOf<T>(IQueryable<T> rows, IReadOnlyCollection<string>? files, DateTimeOffset? moment, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<T>> AsOf<T>(IQueryable<T> rows, IReadOnlyCollection<string>? files, DateTimeOffset? moment, CancellationToken ct)
         where T : class, IKept
     {
         if (moment is not { } then)
-            return await rows.AsNoTracking().ToListAsync(stop);
+            return await rows.AsNoTracking().ToListAsync(ct);
         var kind = StoredNameAttribute.Of(typeof(T));
-        var standing = await rows.AsNoTracking().Where(row => row.Since <= then).ToListAsync(stop);
+        var standing = await rows.AsNoTracking().Where(row => row.Since <= then).ToListAsync(ct);
         var former = await Set<FormerRow>()
             .AsNoTracking()
             .Where(row => (files == null || files.Contains(row.FileId)) && row.Kind == kind && row.Since <= then && row.Until > then)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. standing, .. former.Select(row => row.Read<T>()).Where(IsSeen)];
 
         // Whoever may see a file sees it whole, also from the time when it lay elsewhere. Of all files an enterprise sees its own.

@@ -27,10 +27,10 @@ public abstract partial class ModuleDb
     public DbSet<CaseSeal> CaseSeals => Set<CaseSeal>();
 
     /// <summary>Whether a thing is under a seal that hides it from a person.</summary>
-    public Task<bool> IsSealedFrom(string objectId, string personId, CancellationToken stop)
+    public Task<bool> IsSealedFrom(string objectId, string personId, CancellationToken ct)
     {
         var named = NameList.Of([personId]);
-        return CaseSeals.AnyAsync(seal => seal.ObjectId == objectId && !seal.Readers.Contains(named), stop);
+        return CaseSeals.AnyAsync(seal => seal.ObjectId == objectId && !seal.Readers.Contains(named), ct);
     }
 
     /// <summary>Rows as a score, count or rule has to see them to be the same for every reader: those of all areas, and none that is sealed. What is

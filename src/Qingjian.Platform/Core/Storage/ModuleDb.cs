@@ -70,21 +70,21 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     /// <param name="series">What is counted, e.g. <c>clue</c>.</param>
     /// <param name="division">Division that counts for itself; empty for one series in all.</param>
     /// <param name="year">Year of the series.</param>
-    /// <param name="stop">Cancels.</param>
-    public Task<int> NextNumber(string series, string division, int year, CancellationToken stop) => TakeNumber(null, series, division, year, stop);
+    /// <param name="ct">Cancels.</param>
+    public Task<int> NextNumber(string series, string division, int year, CancellationToken ct) => TakeNumber(null, series, division, year, ct);
 
     /// <summary>The same of a series whose numbers up to <paramref name="used"/> were given elsewhere. A restore leaves no gap in it.</summary>
-    public Task<int> NextNumberAbove(int used, string series, string division, int year, CancellationToken stop) =>
-        TakeNumber(used, series, division, year, stop);
+    public Task<int> NextNumberAbove(int used, string series, string division, int year, CancellationToken ct) =>
+        TakeNumber(used, series, division, year, ct);
 
     private void DemandTrustedClock() => this.GetService<ClockHold>().Demand();
 
-    private async Task<int> TakeNumber(int? used, string series, string division, int year, CancellationToken stop)
+    private async Task<int> TakeNumber(int? used, string series, string division, int year, CancellationToken ct)
     {
         DemandTrustedClock();
         if (this.GetService<RestoredCopy>().OnlyReads)
             throw new RefusedException(RestoredCopy.Refusal);
-        await BeginAct(stop);
+        await BeginAct(ct);
         return (
             await Database
                 .SqlQuery<int>(
@@ -95,7 +95,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
                     SET last = CASE WHEN platform_counter.last < excluded.last THEN excluded.last ELSE platform_counter.last + 1 END RETURNING last AS "Value"
                     """
                 )
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )[0];
     }
 
@@ -106,22 +106,22 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     /// <param name="series">What is counted, e.g. <c>task</c>.</param>
     /// <param name="division">Division that counts for itself.</param>
     /// <param name="year">Year of the series.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<string> NextWrittenNumber<T>(string lead, string series, string division, int year, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<string> NextWrittenNumber<T>(string lead, string series, string division, int year, CancellationToken ct)
         where T : class
     {
         var head = $"{lead}〔{year}〕";
         // The words have a counter too: those who share them wait for each other there, and it knows the numbers that are not committed yet.
-        var ordinal = await NextNumberAbove(await NextNumber(series, head, year, stop) - 1, series, division, year, stop);
+        var ordinal = await NextNumberAbove(await NextNumber(series, head, year, ct) - 1, series, division, year, ct);
         // It does not know those that were imported, or given by an older version.
         var stored = Set<T>().IgnoreQueryFilters().Select(row => EF.Property<string>(row, "Number"));
         var wanted = $"{head}{ordinal}号";
-        if (await stored.AnyAsync(number => number == wanted, stop))
+        if (await stored.AnyAsync(number => number == wanted, ct))
         {
-            var alike = await stored.Where(number => number.Contains(head)).ToListAsync(stop);
-            ordinal = await NextNumberAbove(alike.Max(OrdinalOf), series, division, year, stop);
+            var alike = await stored.Where(number => number.Contains(head)).ToListAsync(ct);
+            ordinal = await NextNumberAbove(alike.Max(OrdinalOf), series, division, year, ct);
         }
-        await GoOnAfter(series, head, year, ordinal, stop);
+        await GoOnAfter(series, head, year, ordinal, ct);
         return $"{head}{ordinal}号";
 
         int OrdinalOf(string number) =>
@@ -133,15 +133,15 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     }
 
     /// <summary>A number of a series was used outside the program: from the next commit on, <see cref="NextNumber"/> gives higher ones.</summary>
-    public async Task GoOnAfter(string series, string division, int year, int used, CancellationToken stop)
+    public async Task GoOnAfter(string series, string division, int year, int used, CancellationToken ct)
     {
-        await BeginAct(stop);
+        await BeginAct(ct);
         await Database.ExecuteSqlAsync(
             $"""
             INSERT INTO platform_counter (series, division, year, last) VALUES ({series}, {division}, {year}, {used})
             ON CONFLICT (series, division, year) DO UPDATE SET last = excluded.last WHERE excluded.last > platform_counter.last
             """,
-            stop
+            ct
         );
     }
 
@@ -159,7 +159,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     }
 
     /// <summary>From here on, statements that change rows directly count only with the next commit.</summary>
-    public async Task BeginAct(CancellationToken stop) => numbering ??= await Database.BeginTransactionAsync(stop);
+    public async Task BeginAct(CancellationToken ct) => numbering ??= await Database.BeginTransactionAsync(ct);
 
     /// <inheritdoc />
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder) => HouseConventions.Apply(configurationBuilder);

@@ -12,31 +12,31 @@ public static class PlainRows
     private const int Retries = 4;
 
     /// <summary>The rows of a query.</summary>
-    public static async Task<List<T>> Rows<T>(this HouseStore house, string sql, Func<DbDataReader, T> read, CancellationToken stop, params object[] values)
+    public static async Task<List<T>> Rows<T>(this HouseStore house, string sql, Func<DbDataReader, T> read, CancellationToken ct, params object[] values)
     {
         for (var tried = 0; ; tried++)
             try
             {
-                await using var connection = await house.Open(stop);
+                await using var connection = await house.Open(ct);
                 await using var command = Command(connection, sql, values);
-                await using var reader = await command.ExecuteReaderAsync(stop);
+                await using var reader = await command.ExecuteReaderAsync(ct);
                 List<T> rows = [];
-                while (await reader.ReadAsync(stop))
+                while (await reader.ReadAsync(ct))
                     rows.Add(read(reader));
                 return rows;
             }
             catch (NpgsqlException lost) when (lost.IsTransient && tried < Retries)
             {
-                await Task.Delay(PauseAfter(tried, house), stop);
+                await Task.Delay(PauseAfter(tried, house), ct);
             }
     }
 
     /// <summary>Whether a query has a row.</summary>
-    public static async Task<bool> Any(this HouseStore house, string sql, CancellationToken stop, params object[] values) =>
-        (await house.Rows($"{sql} LIMIT 1", _ => "", stop, values)).Count > 0;
+    public static async Task<bool> Any(this HouseStore house, string sql, CancellationToken ct, params object[] values) =>
+        (await house.Rows($"{sql} LIMIT 1", _ => "", ct, values)).Count > 0;
 
     /// <summary>Runs a statement that is nobody's act: it leaves no audit record.</summary>
-    public static Task Execute(this HouseStore house, string sql, CancellationToken stop, params object[] values) => house.Rows(sql, _ => "", stop, values);
+    public static Task Execute(this HouseStore house, string sql, CancellationToken ct, params object[] values) => house.Rows(sql, _ => "", ct, values);
 
     /// <summary>A text that may be absent.</summary>
     public static string? TextOrNull(this DbDataReader row, int column) => row.IsDBNull(column) ? null : row.GetString(column);

@@ -31,9 +31,9 @@ public static class PostgresLock
     /// <param name="keys">Numbers of the locks.</param>
     /// <param name="longest">After this it gives up.</param>
     /// <param name="say">Told once, in Chinese, that and for whom it waits.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <exception cref="UnfitStoreException">Somebody still holds one.</exception>
-    public static async Task WaitUntilFree(NpgsqlConnection connection, long[] keys, TimeSpan longest, Action<string> say, CancellationToken stop)
+    public static async Task WaitUntilFree(NpgsqlConnection connection, long[] keys, TimeSpan longest, Action<string> say, CancellationToken ct)
     {
         var since = Stopwatch.GetTimestamp();
         var told = false;
@@ -44,7 +44,7 @@ public static class PostgresLock
             if (!told)
                 say($"数据库正由另一个会话写入（{holder}）。它可能是断电前留下的，PostgreSQL 会在一分钟左右把它清除；最多等待 {longest.TotalSeconds:0} 秒。");
             told = true;
-            await Task.Delay(TimeSpan.FromSeconds(1), stop);
+            await Task.Delay(TimeSpan.FromSeconds(1), ct);
         }
     }
 

@@ -15,15 +15,15 @@ internal static class PostgresPlanner
         """;
 
     /// <summary>Answers whether something was set. It holds for the sessions that begin afterwards.</summary>
-    public static async Task<bool> Tune(NpgsqlConnection connection, CancellationToken stop)
+    public static async Task<bool> Tune(NpgsqlConnection connection, CancellationToken ct)
     {
         await using var command = new NpgsqlCommand(Unchosen, connection);
-        if (await command.ExecuteScalarAsync(stop) is not string change)
+        if (await command.ExecuteScalarAsync(ct) is not string change)
             return false;
         command.CommandText = change;
         try
         {
-            await command.ExecuteNonQueryAsync(stop);
+            await command.ExecuteNonQueryAsync(ct);
             return true;
         }
         // A hosted database may forbid it. Everything works without, only more slowly.

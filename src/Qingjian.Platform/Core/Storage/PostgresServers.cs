@@ -104,9 +104,9 @@ public sealed class PostgresServers : DbDataSource
         );
 
     /// <summary>The version of the primary.</summary>
-    public async Task<Version> ServerVersion(CancellationToken stop)
+    public async Task<Version> ServerVersion(CancellationToken ct)
     {
-        await using var connection = await OpenConnectionAsync(stop);
+        await using var connection = await OpenConnectionAsync(ct);
         return connection.PostgreSqlVersion;
     }
 
@@ -117,7 +117,7 @@ public sealed class PostgresServers : DbDataSource
     public new NpgsqlConnection OpenConnection() => Primary.Pool.OpenConnection();
 
     /// <summary>An open connection.</summary>
-    public new ValueTask<NpgsqlConnection> OpenConnectionAsync(CancellationToken stop = default) => Primary.Pool.OpenConnectionAsync(stop);
+    public new ValueTask<NpgsqlConnection> OpenConnectionAsync(CancellationToken ct = default) => Primary.Pool.OpenConnectionAsync(ct);
 
     /// <summary>A command that takes a connection for as long as it runs.</summary>
     public new NpgsqlCommand CreateCommand(string? sql = null) => Primary.Pool.CreateCommand(sql);

@@ -19,11 +19,11 @@ public static class PreparedQueries
             DbCommand command,
             CommandEventData eventData,
             InterceptionResult<DbDataReader> result,
-            CancellationToken cancellationToken = default
+            CancellationToken ct = default
         )
         {
             if (command.CommandText.StartsWith($"-- {Tag}", StringComparison.Ordinal))
-                await command.PrepareAsync(cancellationToken);
+                await command.PrepareAsync(ct);
             return result;
         }
     }

@@ -67,12 +67,12 @@ internal sealed class SearchRow
     }
 
     /// <summary>The rows that a commit adds, changes or removes. Most acts change no word, and cost no query.</summary>
-    public static async Task<List<SearchRow>> Of(ModuleDb db, IEnumerable<EntityEntry> changed, IReadOnlyList<TurnRow> turns, CancellationToken stop)
+    public static async Task<List<SearchRow>> Of(ModuleDb db, IEnumerable<EntityEntry> changed, IReadOnlyList<TurnRow> turns, CancellationToken ct)
     {
         var titled = turns.Where(turn => turn.Ordinal == 0).ToLookup(turn => turn.ObjectId);
         var touched = changed.Where(entry => entry.Entity is ILiving or ISearched && Differs(entry)).ToList();
         var ids = touched.Where(entry => entry.State != EntityState.Added).Select(IdOf).ToList();
-        var known = ids.Count == 0 ? [] : await db.Set<SearchRow>().Where(row => ids.Contains(row.ThingId)).ToListAsync(stop);
+        var known = ids.Count == 0 ? [] : await db.Set<SearchRow>().Where(row => ids.Contains(row.ThingId)).ToListAsync(ct);
         var (stored, rows) = (known.ToLookup(row => (row.Thing, row.ThingId)), new List<SearchRow>(known));
         foreach (var entry in touched)
         {

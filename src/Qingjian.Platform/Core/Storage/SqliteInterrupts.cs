@@ -18,14 +18,14 @@ internal sealed class SqliteInterrupts : DbCommandInterceptor
         DbCommand command,
         CommandEventData eventData,
         InterceptionResult<DbDataReader> result,
-        CancellationToken cancellationToken = default
+        CancellationToken ct = default
     )
     {
         if (
             eventData is { CommandSource: CommandSource.LinqQuery, Context: ModuleDb { Caller.Role: not null } }
             && command is { Transaction: null, Connection: SqliteConnection line }
         )
-            reading[eventData.CommandId] = cancellationToken.Register(() => raw.sqlite3_interrupt(line.Handle));
+            reading[eventData.CommandId] = ct.Register(() => raw.sqlite3_interrupt(line.Handle));
         return new(result);
     }
 
@@ -35,13 +35,13 @@ internal sealed class SqliteInterrupts : DbCommandInterceptor
         return result;
     }
 
-    public override Task CommandFailedAsync(DbCommand command, CommandErrorEventData eventData, CancellationToken cancellationToken = default)
+    public override Task CommandFailedAsync(DbCommand command, CommandErrorEventData eventData, CancellationToken ct = default)
     {
         End(eventData.CommandId);
         return Task.CompletedTask;
     }
 
-    public override Task CommandCanceledAsync(DbCommand command, CommandEndEventData eventData, CancellationToken cancellationToken = default)
+    public override Task CommandCanceledAsync(DbCommand command, CommandEndEventData eventData, CancellationToken ct = default)
     {
         End(eventData.CommandId);
         return Task.CompletedTask;
@@ -59,7 +59,7 @@ internal sealed class SqliteInterrupts : DbCommandInterceptor
     /// <summary>Keeps it out of the log of errors.</summary>
     internal sealed class Detector : IExceptionDetector
     {
-        public bool IsCancellation(Exception exception, CancellationToken cancellationToken = default) =>
+        public bool IsCancellation(Exception exception, CancellationToken ct = default) =>
             exception is OperationCanceledException || Ended(exception);
     }
 }

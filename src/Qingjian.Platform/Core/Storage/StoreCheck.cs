@@ -5,12 +5,12 @@ namespace Qingjian.Platform.Storage;
 /// <summary>Whether the database of house data answers.</summary>
 internal sealed class StoreCheck(HouseStore house) : IHealthCheck
 {
-    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+    public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken ct = default)
     {
-        await using var connection = await house.Open(cancellationToken);
+        await using var connection = await house.Open(ct);
         await using var ask = connection.CreateCommand();
         ask.CommandText = "SELECT count(*) FROM platform_migration";
-        await ask.ExecuteScalarAsync(cancellationToken);
+        await ask.ExecuteScalarAsync(ct);
         return HealthCheckResult.Healthy();
     }
 }

@@ -73,7 +73,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     public ValueTask<InterceptionResult<int>> SavingChangesAsync(
         DbContextEventData eventData,
         InterceptionResult<int> result,
-        CancellationToken cancellationToken = default
+        CancellationToken ct = default
     )
     {
         var writes = uncommitted.GetOrCreateValue(eventData.Context!);
@@ -89,7 +89,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
         return new(result);
     }
 
-    public ValueTask<int> SavedChangesAsync(SaveChangesCompletedEventData eventData, int result, CancellationToken cancellationToken = default)
+    public ValueTask<int> SavedChangesAsync(SaveChangesCompletedEventData eventData, int result, CancellationToken ct = default)
     {
         AfterStatement(eventData.Context!);
         return new(result);
@@ -107,20 +107,20 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
         DbCommand command,
         CommandExecutedEventData eventData,
         int result,
-        CancellationToken cancellationToken = default
+        CancellationToken ct = default
     ) => new(NonQueryExecuted(command, eventData, result));
 
     public void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) => Publish(eventData.Context);
 
-    public Task TransactionCommittedAsync(DbTransaction transaction, TransactionEndEventData eventData, CancellationToken cancellationToken = default)
+    public Task TransactionCommittedAsync(DbTransaction transaction, TransactionEndEventData eventData, CancellationToken ct = default)
     {
         Publish(eventData.Context);
         return Task.CompletedTask;
     }
 
     // A commit whose answer was lost may have been done.
-    public Task TransactionFailedAsync(DbTransaction transaction, TransactionErrorEventData eventData, CancellationToken cancellationToken = default) =>
-        TransactionCommittedAsync(transaction, eventData, cancellationToken);
+    public Task TransactionFailedAsync(DbTransaction transaction, TransactionErrorEventData eventData, CancellationToken ct = default) =>
+        TransactionCommittedAsync(transaction, eventData, ct);
 
     private long Last(string name) => written.GetValueOrDefault(name);
 

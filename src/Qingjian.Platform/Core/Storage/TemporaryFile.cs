@@ -53,16 +53,16 @@ public static class TemporaryFile
             base.Write(buffer);
         }
 
-        public override Task WriteAsync(byte[] buffer, int offset, int count, CancellationToken cancellationToken)
+        public override Task WriteAsync(byte[] buffer, int offset, int count, CancellationToken ct)
         {
             room.Before(count);
-            return base.WriteAsync(buffer, offset, count, cancellationToken);
+            return base.WriteAsync(buffer, offset, count, ct);
         }
 
-        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken ct = default)
         {
             room.Before(buffer.Length);
-            return base.WriteAsync(buffer, cancellationToken);
+            return base.WriteAsync(buffer, ct);
         }
     }
 }

@@ -36,14 +36,14 @@ internal sealed class VouchedTable(IEntityType type, VouchedAttribute vouched)
     }
 
     /// <summary>Every row as it stands, read on a connection of its own.</summary>
-    public async IAsyncEnumerable<(string Owner, RowRecord Record)> Rows(HouseStore store, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<(string Owner, RowRecord Record)> Rows(HouseStore store, [EnumeratorCancellation] CancellationToken ct)
     {
         var columns = Columns.ToList();
-        await using var connection = await store.Open(stop);
+        await using var connection = await store.Open(ct);
         await using var select = connection.CreateCommand();
         select.CommandText = $"SELECT {string.Join(", ", columns.Select(column => $"\"{column.GetColumnName()}\""))} FROM {Name}";
-        await using var reader = await select.ExecuteReaderAsync(stop);
-        while (await reader.ReadAsync(stop))
+        await using var reader = await select.ExecuteReaderAsync(ct);
+        while (await reader.ReadAsync(ct))
             yield return Recorded(columns, column => ColumnCipher.ClearOfStored(column, reader.GetValue(columns.IndexOf(column))));
     }
 

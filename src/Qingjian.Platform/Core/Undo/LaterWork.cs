@@ -11,15 +11,15 @@ internal static class LaterWork
 {
     private sealed record Line(string ObjectId, DateTimeOffset At, string PersonId, string PersonName, string Kind);
 
-    public static async Task Hold(ModuleDb db, ChangeTrace trace, IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public static async Task Hold(ModuleDb db, ChangeTrace trace, IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var changed = records.Where(each => !each.Change.IsStill(each.Entry)).ToHashSet();
         var things = records.Where(each => each.Entry.Entity is ILiving).Select(each => each.As<ILiving>().Id).ToList();
-        var lines = await Lines(db, trace, things, [.. changed.SelectMany(each => RowDigests.Ids(each.Entry)).Distinct()], stop);
+        var lines = await Lines(db, trace, things, [.. changed.SelectMany(each => RowDigests.Ids(each.Entry)).Distinct()], ct);
         var issued =
             things.Count == 0
                 ? []
-                : await db.Set<Paper>().IgnoreQueryFilters().Where(paper => things.Contains(paper.OwnerId)).Select(paper => paper.OwnerId).ToListAsync(stop);
+                : await db.Set<Paper>().IgnoreQueryFilters().Where(paper => things.Contains(paper.OwnerId)).Select(paper => paper.OwnerId).ToListAsync(ct);
         foreach (var record in records)
         {
             var (thing, isChanged) = (record.Entry.Entity as ILiving, changed.Contains(record));
@@ -37,7 +37,7 @@ internal static class LaterWork
         }
     }
 
-    private static async Task<ILookup<string, Line>> Lines(ModuleDb db, ChangeTrace trace, List<string> things, List<string> changed, CancellationToken stop)
+    private static async Task<ILookup<string, Line>> Lines(ModuleDb db, ChangeTrace trace, List<string> things, List<string> changed, CancellationToken ct)
     {
         var (since, own, lines) = (trace.At, trace.Kinds.Split(' '), new List<Line>());
         var (lastStep, lastAudit) = (trace.LastStep, trace.LastAudit);
@@ -47,14 +47,14 @@ internal static class LaterWork
                     .IgnoreQueryFilters()
                     .Where(step => things.Contains(step.ObjectId) && (lastStep == null ? step.At >= since : step.Position > lastStep))
                     .Select(step => new Line(step.ObjectId, step.At, step.PersonId, step.PersonName, step.Kind))
-                    .ToListAsync(stop)
+                    .ToListAsync(ct)
             );
         if (changed.Count > 0)
             lines.AddRange(
                 await db.Set<AuditRow>()
                     .Where(row => changed.Contains(row.ObjectId) && (lastAudit == null ? row.At >= since : row.Position > lastAudit) && row.AfterDigest != null)
                     .Select(row => new Line(row.ObjectId, row.At, row.PersonId, row.PersonName, row.Kind))
-                    .ToListAsync(stop)
+                    .ToListAsync(ct)
             );
         return lines.Where(line => line.Kind != UndoTraces.ActKind && !(line.At <= since && own.Contains(line.Kind))).ToLookup(line => line.ObjectId);
     }

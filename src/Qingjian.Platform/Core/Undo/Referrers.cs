@@ -16,12 +16,12 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
         leaving = [];
 
     /// <summary>Counts what names these records now.</summary>
-    public async Task Read(IEnumerable<ImportedRecord> records, CancellationToken stop)
+    public async Task Read(IEnumerable<ImportedRecord> records, CancellationToken ct)
     {
         stored.Clear();
         foreach (var same in records.Where(each => each.Made).GroupBy(each => each.Entry.Metadata))
-        foreach (var reference in (await Of(same.Key, stop)).Where(each => each.Way == ReferenceWay.Holds))
-        foreach (var (value, count) in await db.CountNamed(reference.Table!, reference.Column, [.. same.Select(each => NameOf(each, reference))], stop))
+        foreach (var reference in (await Of(same.Key, ct)).Where(each => each.Way == ReferenceWay.Holds))
+        foreach (var (value, count) in await db.CountNamed(reference.Table!, reference.Column, [.. same.Select(each => NameOf(each, reference))], ct))
             stored[(reference.Table!, reference.Column, value)] = count;
     }
 
@@ -50,11 +50,11 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
     public void Forget() => leaving.Clear();
 
     /// <summary>Removes with the next commit what was worked out from these records alone.</summary>
-    public async Task RemoveDerived(IEnumerable<ImportedRecord> records, CancellationToken stop)
+    public async Task RemoveDerived(IEnumerable<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var same in records.Where(each => each.Made).GroupBy(each => each.Entry.Metadata))
         foreach (var reference in references[same.Key].Where(each => each.Way == ReferenceWay.GoesAlong))
-            await db.RemoveNamed(reference.Table!, reference.Column, [.. same.Select(each => NameOf(each, reference))], stop);
+            await db.RemoveNamed(reference.Table!, reference.Column, [.. same.Select(each => NameOf(each, reference))], ct);
     }
 
     private static string NameOf(ImportedRecord record, Reference reference) =>
@@ -65,7 +65,7 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
         where property.CurrentValue is string { Length: > 0 and <= 64 }
         select (record.Change.Table, property.Metadata.GetColumnName(), (string)property.CurrentValue!);
 
-    private async Task<List<Reference>> Of(IEntityType type, CancellationToken stop)
+    private async Task<List<Reference>> Of(IEntityType type, CancellationToken ct)
     {
         if (references.TryGetValue(type, out var known))
             return known;
@@ -83,7 +83,7 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
         List<Reference> found = [];
         foreach (var reference in wanted)
             found.AddRange(
-                reference.Table is null ? (await db.TablesWith(reference.Column, stop)).Select(table => reference with { Table = table }) : [reference]
+                reference.Table is null ? (await db.TablesWith(reference.Column, ct)).Select(table => reference with { Table = table }) : [reference]
             );
         // The inbox follows the things, and keeps none.
         return references[type] = [.. found.Where(each => each.Table != "platform_turn").DistinctBy(each => (each.Table, each.Column))];

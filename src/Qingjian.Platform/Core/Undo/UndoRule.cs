@@ -23,13 +23,13 @@ public abstract class UndoRule
     public virtual string? PathOf(ImportedRecord record) => null;
 
     /// <summary>Calls <see cref="ImportedRecord.Stays"/> on those that something rests on. It changes nothing.</summary>
-    public virtual Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken stop) => Task.CompletedTask;
+    public virtual Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
 
     /// <summary>These are marked for removal or have their former values again. Whatever is changed here goes into the same commit.</summary>
-    public virtual Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken stop) => Task.CompletedTask;
+    public virtual Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
 
     /// <summary>After that commit.</summary>
-    public virtual Task Undone(IReadOnlyList<ImportedRecord> records, CancellationToken stop) => Task.CompletedTask;
+    public virtual Task Undone(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
 }
 
 /// <summary>A column that names records of another table.</summary>

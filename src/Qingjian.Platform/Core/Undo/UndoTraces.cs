@@ -42,8 +42,8 @@ public sealed class UndoTraces
     /// <param name="most">It ends with the trace in which it reaches so many rows.</param>
     /// <param name="record">Makes the act of each commit; null for a preview.</param>
     /// <param name="report">Gets what became of each row.</param>
-    /// <param name="stop">Cancels between commits.</param>
-    public async Task Run(string importId, long? from, int most, Func<Act>? record, UndoReport report, CancellationToken stop)
+    /// <param name="ct">Cancels between commits.</param>
+    public async Task Run(string importId, long? from, int most, Func<Act>? record, UndoReport report, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(report);
         var first = from ?? long.MaxValue;
@@ -51,27 +51,27 @@ public sealed class UndoTraces
             .Where(trace => trace.ImportId == importId && trace.Position <= first)
             .OrderByDescending(trace => trace.Position)
             .Select(trace => new { trace.Position, trace.Count })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var reached = 0;
         foreach (var trace in traces)
         {
             if (reached >= most)
                 (report.Next, report.Left) = (report.Next ?? trace.Position, report.Left + trace.Count);
             else if (record is not null)
-                await TakeBack(trace.Position, record, report, stop);
-            else if (await db.Set<ChangeTrace>().AsNoTracking().SingleOrDefaultAsync(each => each.Position == trace.Position, stop) is { } whole)
-                await Preview(whole, report, stop);
+                await TakeBack(trace.Position, record, report, ct);
+            else if (await db.Set<ChangeTrace>().AsNoTracking().SingleOrDefaultAsync(each => each.Position == trace.Position, ct) is { } whole)
+                await Preview(whole, report, ct);
             reached += trace.Count;
         }
     }
 
     // The context keeps the pending changes, so that earlier traces see them.
-    private async Task Preview(ChangeTrace trace, UndoReport report, CancellationToken stop)
+    private async Task Preview(ChangeTrace trace, UndoReport report, CancellationToken ct)
     {
         db.ChangeTracker.AutoDetectChangesEnabled = false;
         try
         {
-            Tell(await Prepare(trace, trace.Rows, stop), report);
+            Tell(await Prepare(trace, trace.Rows, ct), report);
         }
         finally
         {
@@ -79,14 +79,14 @@ public sealed class UndoTraces
         }
     }
 
-    private async Task TakeBack(long position, Func<Act> record, UndoReport report, CancellationToken stop)
+    private async Task TakeBack(long position, Func<Act> record, UndoReport report, CancellationToken ct)
     {
-        if (await Commit(position, null, record, report, stop))
+        if (await Commit(position, null, record, report, ct))
             return;
         // One row has spoilt the others, so each goes by itself. From the end: what goes does not move the rows before it.
-        var rows = (await db.Set<ChangeTrace>().AsNoTracking().SingleOrDefaultAsync(each => each.Position == position, stop))?.Rows ?? [];
+        var rows = (await db.Set<ChangeTrace>().AsNoTracking().SingleOrDefaultAsync(each => each.Position == position, ct))?.Rows ?? [];
         for (var at = rows.Count - 1; at >= 0; at--)
-            if (!await Commit(position, at, record, report, stop))
+            if (!await Commit(position, at, record, report, ct))
             {
                 var why = "刚有人改动过，或者恢复后与现有的记录重复。请核对后再撤销一次。";
                 report.Stays(new(rows[at].Place, "", null, why), rows[at].Changes.Count);
@@ -94,26 +94,26 @@ public sealed class UndoTraces
     }
 
     // The trace changes in the same transaction, by its version: of two who take it back at once, one fails and finds the rest.
-    private async Task<bool> Commit(long position, int? only, Func<Act> record, UndoReport report, CancellationToken stop)
+    private async Task<bool> Commit(long position, int? only, Func<Act> record, UndoReport report, CancellationToken ct)
     {
         try
         {
-            if (await db.Set<ChangeTrace>().SingleOrDefaultAsync(each => each.Position == position, stop) is not { } trace || only >= trace.Rows.Count)
+            if (await db.Set<ChangeTrace>().SingleOrDefaultAsync(each => each.Position == position, ct) is not { } trace || only >= trace.Rows.Count)
                 return true;
             var (first, end) = (only ?? 0, only + 1 ?? trace.Rows.Count);
-            var rows = await Prepare(trace, [.. trace.Rows.Take(first..end)], stop);
+            var rows = await Prepare(trace, [.. trace.Rows.Take(first..end)], ct);
             if (trace.Version == 1 || rows.Exists(row => row.Reason is null))
             {
                 var act = record();
                 var going = rows.Where(row => row.Reason is null).SelectMany(row => row.Records).ToList();
                 var ruled = going.SelectMany(each => rules[each.Change.Table].Select(rule => (rule, each))).ToLookup(pair => pair.rule, pair => pair.each);
                 NoteSteps(rows, act);
-                await referrers.RemoveDerived(going, stop);
+                await referrers.RemoveDerived(going, ct);
                 foreach (var same in ruled)
-                    await same.Key.Undoing([.. same], stop);
+                    await same.Key.Undoing([.. same], ct);
                 var staying = rows.Where(row => row.Reason is not null).Reverse().Select(row => row.Traced);
                 Shrink(trace, [.. trace.Rows.Take(first), .. staying, .. trace.Rows.Skip(end)]);
-                await db.Commit(act, stop);
+                await db.Commit(act, ct);
                 Wrote = true;
                 foreach (var same in ruled)
                     await same.Key.Undone([.. same], CancellationToken.None);
@@ -144,7 +144,7 @@ public sealed class UndoTraces
     private bool IsShared(TracedChange change) => rules[change.Table].Any(rule => rule.Shared);
 
     // Decides each row, the last first, and marks in the context what goes. Shared records come after all that may need them.
-    private async Task<List<Row>> Prepare(ChangeTrace trace, IReadOnlyList<TracedFileRow> traced, CancellationToken stop)
+    private async Task<List<Row>> Prepare(ChangeTrace trace, IReadOnlyList<TracedFileRow> traced, CancellationToken ct)
     {
         List<Row> rows =
         [
@@ -153,13 +153,13 @@ public sealed class UndoTraces
         ];
         rows.RemoveAll(row => row.Traced.Changes.Count == 0);
         foreach (var row in rows)
-            await Load(row, trace.At, stop);
+            await Load(row, trace.At, ct);
         var records = rows.SelectMany(row => row.Records).ToList();
-        await LaterWork.Hold(db, trace, records, stop);
+        await LaterWork.Hold(db, trace, records, ct);
         foreach (var same in records.GroupBy(each => each.Change.Table))
         foreach (var rule in rules[same.Key])
-            await rule.Hold([.. same], stop);
-        await referrers.Read(records, stop);
+            await rule.Hold([.. same], ct);
+        await referrers.Read(records, ct);
         foreach (var row in rows)
         {
             referrers.Hold(row.Records);
@@ -173,7 +173,7 @@ public sealed class UndoTraces
         return rows;
     }
 
-    private async Task Load(Row row, DateTimeOffset at, CancellationToken stop)
+    private async Task Load(Row row, DateTimeOffset at, CancellationToken ct)
     {
         foreach (var change in row.Traced.Changes)
         {
@@ -183,8 +183,8 @@ public sealed class UndoTraces
                 continue;
             }
             var key = change.KeyIn(type);
-            var entry = await db.FindAsync(type.ClrType, key, stop) is { } found ? db.Entry(found) : null;
-            if (entry is null && await IsHidden(type, key, stop))
+            var entry = await db.FindAsync(type.ClrType, key, ct) is { } found ? db.Entry(found) : null;
+            if (entry is null && await IsHidden(type, key, ct))
                 (row.Hidden, row.Reason) = (true, new(null, "", null, "已经不在您可以查看的范围内，请主管它的人员撤销。"));
             else if (entry is { State: not EntityState.Deleted })
             {
@@ -199,14 +199,14 @@ public sealed class UndoTraces
         }
     }
 
-    private Task<bool> IsHidden(IEntityType type, object?[] key, CancellationToken stop) =>
+    private Task<bool> IsHidden(IEntityType type, object?[] key, CancellationToken ct) =>
         (Task<bool>)
             typeof(UndoTraces)
                 .GetMethod(nameof(Exists), BindingFlags.Instance | BindingFlags.NonPublic)!
                 .MakeGenericMethod(type.ClrType)
-                .Invoke(this, [type, key, stop])!;
+                .Invoke(this, [type, key, ct])!;
 
-    private Task<bool> Exists<T>(IEntityType type, object?[] key, CancellationToken stop)
+    private Task<bool> Exists<T>(IEntityType type, object?[] key, CancellationToken ct)
         where T : class
     {
         var row = Expression.Parameter(typeof(T));
@@ -218,7 +218,7 @@ public sealed class UndoTraces
                 return Expression.Equal(Expression.Property(row, column.Name), Expression.Convert(held.Body, column.ClrType));
             })
             .Aggregate(Expression.AndAlso);
-        return db.Set<T>().IgnoreQueryFilters().AnyAsync(Expression.Lambda<Func<T, bool>>(same, row), stop);
+        return db.Set<T>().IgnoreQueryFilters().AnyAsync(Expression.Lambda<Func<T, bool>>(same, row), ct);
     }
 
     private void Apply(Row row)

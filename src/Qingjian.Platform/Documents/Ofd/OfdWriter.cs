@@ -15,7 +15,7 @@ internal static class OfdWriter
     /// <param name="Id">32 hexadecimal digits.</param>
     internal sealed record About(string Id, string Title, string Author, DateOnly Day);
 
-    public static async Task<byte[]> Write(IReadOnlyList<PrintedPage> pages, About about, CancellationToken stop)
+    public static async Task<byte[]> Write(IReadOnlyList<PrintedPage> pages, About about, CancellationToken ct)
     {
         // Signing packs the file anew, and compresses it then.
         var package = new OfdDocumentPackage
@@ -50,7 +50,7 @@ internal static class OfdWriter
             })
         );
         using var file = new MemoryStream();
-        await new OfdPackageWriter().WriteAsync(package, file, stop);
+        await new OfdPackageWriter().WriteAsync(package, file, ct);
         Complete(file, about);
         return file.ToArray();
     }

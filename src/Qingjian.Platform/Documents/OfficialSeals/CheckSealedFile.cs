@@ -37,19 +37,19 @@ internal static class CheckSealedFile
             .AtMost(AnHour, "核验文件的次数太多，请过一小时再试，或者改用文书上的核验码。")
             .WithSummary("核验盖有电子印章的文件，请求体为 PDF 或者 OFD 文件本身");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(HttpRequest request, PlatformDb db, SigningKeys keys, CancellationToken stop)
+    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(HttpRequest request, PlatformDb db, SigningKeys keys, CancellationToken ct)
     {
-        if (!await Places.WaitAsync(0, stop))
+        if (!await Places.WaitAsync(0, ct))
             return Problems.Make429();
         try
         {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
             limit.CancelAfter(LongestUpload);
             using var file = new MemoryStream();
             await request.Body.CopyToAsync(file, limit.Token);
-            return TypedResults.Ok(await Check(file.ToArray(), db, keys, stop));
+            return TypedResults.Ok(await Check(file.ToArray(), db, keys, ct));
         }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
             return Problems.Make(StatusCodes.Status408RequestTimeout, "upload-slow", "文件没有及时传完，请换一个网络再试。");
         }
@@ -59,21 +59,21 @@ internal static class CheckSealedFile
         }
     }
 
-    private static async Task<Answer> Check(byte[] file, PlatformDb db, SigningKeys keys, CancellationToken stop)
+    private static async Task<Answer> Check(byte[] file, PlatformDb db, SigningKeys keys, CancellationToken ct)
     {
-        var check = await keys.Check(file, stop);
+        var check = await keys.Check(file, ct);
         if (check.Verdict != SignatureVerdict.Whole)
             return Unconfirmed(check.Verdict, check.Message);
         // A key can also be used outside this program, so its signature alone does not prove an approved use of the seal.
         if (
-            await db.StampedWithDigest(Convert.ToHexStringLower(SHA256.HashData(file)), stop) is not { } stamped
-            || await db.Set<Paper>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == stamped.PaperId, stop) is not { } paper
+            await db.StampedWithDigest(Convert.ToHexStringLower(SHA256.HashData(file)), ct) is not { } stamped
+            || await db.Set<Paper>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == stamped.PaperId, ct) is not { } paper
         )
             return Unconfirmed(
                 SignatureVerdict.Foreign,
                 "文件完整，用的也是本机关的证书，但系统里没有它的用印记录。印章的样张就是这样；不是样张的，请向文书上写明的机关核实。"
             );
-        var head = await CheckPaper.Of(db, await IssuedPapers.Of(db, paper, stop), stop);
+        var head = await CheckPaper.Of(db, await IssuedPapers.Of(db, paper, ct), ct);
         var origin = stamped.SealName.Contains(AgencySeals.SelfMadeMark, StringComparison.Ordinal) ? "所盖的是本机关自制的印章，不是制章单位制发的。" : "";
         return new(check.Verdict, check.Message + origin, check.Signer, check.SignedAt, head, stamped.AnnulledReason is not null);
     }

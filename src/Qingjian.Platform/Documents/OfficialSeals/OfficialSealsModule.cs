@@ -54,13 +54,13 @@ internal static class OfficialSealsModule
         var seals = app.MapGroup("/api/official-seals").WithTags("电子印章");
         seals.MapLife(OfficialSealLife.Table, ReadOfficialSeals.Register);
         seals
-            .MapPost("/", (RegisterOfficialSeal.Request request, RegisterOfficialSeal register, Desk<OfficialSeal> desk, CancellationToken stop) =>
-                register.Handle(request, desk, stop)
+            .MapPost("/", (RegisterOfficialSeal.Request request, RegisterOfficialSeal register, Desk<OfficialSeal> desk, CancellationToken ct) =>
+                register.Handle(request, desk, ct)
             )
             .Requires(Duty.ManageSeals)
             .WithSummary("登记电子印章");
         seals
-            .MapGet("/choices", (RegisterOfficialSeal register, CancellationToken stop) => register.Choices(stop))
+            .MapGet("/choices", (RegisterOfficialSeal register, CancellationToken ct) => register.Choices(ct))
             .Requires(Duty.ManageSeals)
             .WithSummary("可以登记印章的机关及其人员");
         seals.MapGet("/{id}/condition", ReadOfficialSeals.ConditionOf).Requires(Duty.ReadCases).WithSummary("印章的证书、图样和须处理的问题");
@@ -71,7 +71,7 @@ internal static class OfficialSealsModule
         requests.MapFile<StampRequest, ReadStampRequests.Row>(Duty.ReadCases, ReadStampRequests.View);
         requests.MapLife(StampRequestLife.Table);
         requests
-            .MapPost("/", (AskForStamp.Request request, AskForStamp ask, CancellationToken stop) => ask.Handle(request, stop))
+            .MapPost("/", (AskForStamp.Request request, AskForStamp ask, CancellationToken ct) => ask.Handle(request, ct))
             .Requires(Duty.ReadCases)
             .WithSummary("为一份文书申请用印");
         requests.MapGet("/of-papers", ReadStampRequests.OfPapers).Requires(Duty.ReadCases).WithSummary("一批文书的用印进展");
@@ -79,7 +79,7 @@ internal static class OfficialSealsModule
         var signatures = app.MapGroup("/api/countersignatures").WithTags("文书签名");
         signatures.MapLife(CountersignatureLife.Table, ReadCountersignatures.Register);
         signatures
-            .MapPost("/", (AskToCountersign.Request request, AskToCountersign ask, CancellationToken stop) => ask.Handle(request, stop))
+            .MapPost("/", (AskToCountersign.Request request, AskToCountersign ask, CancellationToken ct) => ask.Handle(request, ct))
             .Requires(Duty.ReadCases)
             .WithSummary("请同事在文书上签名");
 

@@ -11,22 +11,22 @@ public static class PaperFormalities
     public static bool WantsSeal(this Paper paper) => AskForStamp.TakesSeal(paper);
 
     /// <summary>Ids of those papers on which a signature that was asked for is awaited, declined or left to the pen.</summary>
-    public static Task<List<string>> UnsignedAmong(this ModuleDb db, IReadOnlyList<string> papers, CancellationToken stop) =>
+    public static Task<List<string>> UnsignedAmong(this ModuleDb db, IReadOnlyList<string> papers, CancellationToken ct) =>
         db.Set<Countersignature>()
             .Where(each => papers.Contains(each.PaperId) && each.State != CountersignatureState.Signed)
             .Select(each => each.PaperId)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     /// <summary>The requests whose entries in the evidence log prove who approved, stamped and signed the papers.</summary>
-    public static async Task<List<EvidenceObject>> RequestsOn(this ModuleDb db, IReadOnlyList<string> papers, CancellationToken stop) =>
+    public static async Task<List<EvidenceObject>> RequestsOn(this ModuleDb db, IReadOnlyList<string> papers, CancellationToken ct) =>
         [
             .. await db.Set<StampRequest>()
                 .Where(each => papers.Contains(each.PaperId))
                 .Select(each => new EvidenceObject("stamp-request", each.Id))
-                .ToListAsync(stop),
+                .ToListAsync(ct),
             .. await db.Set<Countersignature>()
                 .Where(each => papers.Contains(each.PaperId))
                 .Select(each => new EvidenceObject("countersignature", each.Id))
-                .ToListAsync(stop),
+                .ToListAsync(ct),
         ];
 }

@@ -10,7 +10,7 @@ internal sealed class FontInbox(PaperFaces faces, CallerContext caller, TimeProv
 {
     public IReadOnlyList<string> Kinds { get; } = ["系统"];
 
-    public Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !caller.Current.May(Duty.ManageSettings) || !faces.NoneInstalled)
             return Task.FromResult(InboxSlice.Empty);

@@ -10,5 +10,5 @@ internal sealed class LookAtFonts(PaperFaces faces) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromHours(1);
 
-    public Task Run(CancellationToken stop) => PdfConverter.Program() is null ? Task.CompletedTask : faces.Look(stop);
+    public Task Run(CancellationToken ct) => PdfConverter.Program() is null ? Task.CompletedTask : faces.Look(ct);
 }

@@ -7,11 +7,11 @@ public interface ISigningKey
     SignerCertificate Certificate { get; }
 
     /// <summary>A signature of the message that was verified against the certificate, or why there is none.</summary>
-    Task<Outcome<byte[]>> Sign(byte[] message, CancellationToken stop);
+    Task<Outcome<byte[]>> Sign(byte[] message, CancellationToken ct);
 }
 
 /// <summary>What the key store, a device and a seal service each do. The answer is not yet verified.</summary>
-internal delegate Task<Outcome<byte[]>> SignMessage(SignerCertificate certificate, byte[] message, CancellationToken stop);
+internal delegate Task<Outcome<byte[]>> SignMessage(SignerCertificate certificate, byte[] message, CancellationToken ct);
 
 /// <summary>Hands on only signatures that fit the certificate.</summary>
 internal sealed class VerifiedKey(SignerCertificate certificate, SignMessage sign) : ISigningKey
@@ -23,9 +23,9 @@ internal sealed class VerifiedKey(SignerCertificate certificate, SignMessage sig
 
     public SignerCertificate Certificate => certificate;
 
-    public async Task<Outcome<byte[]>> Sign(byte[] message, CancellationToken stop)
+    public async Task<Outcome<byte[]>> Sign(byte[] message, CancellationToken ct)
     {
-        if (!(await sign(certificate, message, stop)).Try(out var signature, out var why))
+        if (!(await sign(certificate, message, ct)).Try(out var signature, out var why))
             return why;
         signature = KeyAlgorithms.AsDer(signature);
         return certificate.Verifies(message, signature) ? signature : Wrong;

@@ -26,16 +26,16 @@ public static class PaperSealer
         ISigningKey pdfKey,
         ISigningKey ofdKey,
         SealUse use,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!PdfPages.Read(pdf).Try(out var pages, out var why) || !SealPlacement.Find(pages, picture, use.Agency).Try(out var place, out why))
             return why;
         var id = Convert.ToHexStringLower(SHA256.HashData(pdf), 0, 16);
-        var ofd = await OfdWriter.Write(pages, new(id, use.Title, use.Agency, BeijingTime.DayOf(use.At)), stop);
+        var ofd = await OfdWriter.Write(pages, new(id, use.Title, use.Agency, BeijingTime.DayOf(use.At)), ct);
         var mark = new SealMark(use.SealId, use.SealName, picture.Png, place.Page - 1, place.Left, place.Top, place.Width, place.Height, use.Issued);
-        if (!(await PdfSignature.Sign(pdf, pdfKey, mark, use.At, stop)).Try(out var sealedPdf, out why))
+        if (!(await PdfSignature.Sign(pdf, pdfKey, mark, use.At, ct)).Try(out var sealedPdf, out why))
             return why;
-        return (await OfdSignature.Sign(ofd, ofdKey, mark, use.At, stop)).Try(out var sealedOfd, out why) ? new SealedPages(sealedPdf, sealedOfd, place) : why;
+        return (await OfdSignature.Sign(ofd, ofdKey, mark, use.At, ct)).Try(out var sealedOfd, out why) ? new SealedPages(sealedPdf, sealedOfd, place) : why;
     }
 }

@@ -15,7 +15,7 @@ internal sealed class SealDrawing(PaperFaces faces)
         Radius = SealPicture.Usual / 2.0;
 
     /// <summary>The picture, in the 宋体 of this machine or else in another of its fonts that has all the characters.</summary>
-    public async Task<Outcome<SealPicture>> Draw(string agency, string? lowerLine, int millimetres, CancellationToken stop)
+    public async Task<Outcome<SealPicture>> Draw(string agency, string? lowerLine, int millimetres, CancellationToken ct)
     {
         var (name, line) = (Characters(agency), Characters(lowerLine ?? ""));
         if (SealPicture.RefuseWidth(millimetres) is { } why)
@@ -24,8 +24,8 @@ internal sealed class SealDrawing(PaperFaces faces)
             return Refusal.Of("seal-name-length", $"自动绘制的印章，单位名称须为 2 到 {LongestName} 个字。名称更长的，请上传印模。");
         if (line.Count > LongestLine)
             return Refusal.OfField("seal-line-length", "lowerLine", $"印章下方的文字最多 {LongestLine} 个字。更长的，请上传印模。");
-        var song = (await faces.Look(stop)).FirstOrDefault(each => each.Face.Name == "宋体")?.By;
-        if (await FontFiles.WithAll(string.Concat(name.Concat(line)), song, stop) is not { } font)
+        var song = (await faces.Look(ct)).FirstOrDefault(each => each.Face.Name == "宋体")?.By;
+        if (await FontFiles.WithAll(string.Concat(name.Concat(line)), song, ct) is not { } font)
             return Refusal.Of("seal-no-font", "服务器上没有印得出这些字的中文字体，不能自动绘制印章。请上传印模。");
         return Files.Photo.CanDecode("image/png")
             ? Draw(name, line, $"@{font.Path}[{font.Index}]", millimetres)

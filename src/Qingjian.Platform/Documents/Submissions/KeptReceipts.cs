@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Submissions;
 /// <summary>Each receipt has the text that was entered.</summary>
 internal sealed class KeptReceipts(PlatformDb db) : IKeptEvidence
 {
-    public Task Check(RowCheck check, CancellationToken stop) =>
+    public Task Check(RowCheck check, CancellationToken ct) =>
         check.Each(
             "platform_receipt",
             db.Set<Receipt>().OrderBy(receipt => receipt.Id),
@@ -15,8 +15,8 @@ internal sealed class KeptReceipts(PlatformDb db) : IKeptEvidence
             {
                 var subject = $"receipt/{receipt.Id}";
                 check.Digest(place, subject, "回执", Encoding.UTF8.GetBytes(receipt.Content), receipt.ContentSha256);
-                return check.Entered(place, subject, "回执", receipt.ContentSha256, null, stop);
+                return check.Entered(place, subject, "回执", receipt.ContentSha256, null, ct);
             },
-            stop
+            ct
         );
 }

@@ -39,8 +39,8 @@ internal static class ReadReceipts
         receipts.MapGet("/{id}/docx", Docx).Requires(Duty.ReadOrders).WithSummary("下载报送回执（Word）");
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, PlatformDb db, PublicSite site, CancellationToken stop) =>
-        await Find(id, db, stop) is { } receipt
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
+        await Find(id, db, ct) is { } receipt
             ? TypedResults.Ok(
                 new View(
                     new(receipt.Id, receipt.Number, receipt.EnterpriseId, receipt.Title, receipt.At, receipt.SignedBy, receipt.FilledBy),
@@ -52,8 +52,8 @@ internal static class ReadReceipts
             : Problems.NotFound();
 
     // Made when it is asked for; what counts is the text, whose digest is in its check code.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, PlatformDb db, PublicSite site, CancellationToken stop) =>
-        await Find(id, db, stop) is { } receipt
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
+        await Find(id, db, ct) is { } receipt
             ? TypedResults.File(
                 PaperWriter.Write(
                     PaperContent.FromJson(receipt.Content),
@@ -66,17 +66,17 @@ internal static class ReadReceipts
             )
             : Problems.NotFound();
 
-    private static Task<Receipt?> Find(string id, PlatformDb db, CancellationToken stop) =>
-        db.Set<Receipt>().AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, stop);
+    private static Task<Receipt?> Find(string id, PlatformDb db, CancellationToken ct) =>
+        db.Set<Receipt>().AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct);
 }
 
 /// <summary>Finds a receipt by its check code.</summary>
 internal sealed class IssuedReceipts(PlatformDb db) : IIssued
 {
-    public async Task<Issued?> Find(string digest, string? number, CancellationToken stop)
+    public async Task<Issued?> Find(string digest, string? number, CancellationToken ct)
     {
         var found = db.Set<Receipt>().IgnoreQueryFilters().AsNoTracking().Where(r => r.ContentSha256.StartsWith(digest) && r.Number == number);
-        return await found.FirstOrDefaultAsync(stop) is { } receipt
+        return await found.FirstOrDefaultAsync(ct) is { } receipt
             ? new(
                 receipt.Id,
                 "报送回执",

@@ -22,17 +22,17 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
 
     /// <summary>Whoever acts may sign: the same commit ends the submission and gives the receipt. A request that commits more
     /// than once gets one receipt.</summary>
-    public async Task Give(ModuleDb db, Act act, string division, string? enterpriseId, CancellationToken stop)
+    public async Task Give(ModuleDb db, Act act, string division, string? enterpriseId, CancellationToken ct)
     {
         if (given)
             return;
         given = true;
-        var submission = Signs is null ? null : await db.Set<Submission>().SingleAsync(each => each.Id == Signs, stop);
+        var submission = Signs is null ? null : await db.Set<Submission>().SingleAsync(each => each.Id == Signs, ct);
         if (submission is not null)
             End(db, submission);
         var today = db.Today;
-        var agency = await agencies.For(division, stop);
-        var number = $"{agency?.DocumentPrefix}回执〔{today.Year}〕{await db.NextNumber("receipt", agency?.Division ?? "", today.Year, stop)}号";
+        var agency = await agencies.For(division, ct);
+        var number = $"{agency?.DocumentPrefix}回执〔{today.Year}〕{await db.NextNumber("receipt", agency?.Division ?? "", today.Year, ct)}号";
         var content = new PaperContent(
             "RECEIPT",
             agency?.Name ?? "生态环境局",
@@ -41,7 +41,7 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
             FactForm.Blocks(
                 new PaperHead(agency ?? new("", "生态环境局", "", division, "", "", ""), number, today),
                 [
-                    new("报送单位", enterpriseId is null ? "" : await enterprises.Of(enterpriseId, stop) ?? ""),
+                    new("报送单位", enterpriseId is null ? "" : await enterprises.Of(enterpriseId, ct) ?? ""),
                     new("事项", act.Title),
                     new("收到时间", $"{BeijingTime.ClockOf(db.Now):yyyy-MM-dd HH:mm:ss}"),
                     new("签署人", db.Caller.Name),

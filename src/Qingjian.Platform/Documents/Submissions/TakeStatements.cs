@@ -63,11 +63,11 @@ internal static class TakeStatements
     // The request becomes the one that was kept.
     private static async Task<ProblemHttpResult?> Recall(HttpContext http, CallerContext context)
     {
-        var stop = http.RequestAborted;
-        var asked = await http.Request.ReadFromJsonAsync<Plain>(Json(http), stop);
+        var ct = http.RequestAborted;
+        var asked = await http.Request.ReadFromJsonAsync<Plain>(Json(http), ct);
         var id = (string)http.Request.RouteValues["id"]!;
         var db = http.RequestServices.GetRequiredService<PlatformDb>();
-        if (await db.Set<Submission>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } kept)
+        if (await db.Set<Submission>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } kept)
             return Problems.NotFound();
         context.Current = context.Current.For(kept.EnterpriseId);
         if (kept.State != SubmissionState.Waiting)
@@ -93,10 +93,10 @@ internal static class TakeStatements
 
     private static async Task<IResult> Keep(HttpContext http, RouteEndpoint endpoint, UnsignedException unsigned, Statement statement)
     {
-        var stop = http.RequestAborted;
+        var ct = http.RequestAborted;
         http.Request.Body.Position = 0;
         using var reader = new StreamReader(http.Request.Body, Encoding.UTF8);
-        var body = await reader.ReadToEndAsync(stop);
+        var body = await reader.ReadToEndAsync(ct);
         var type = endpoint.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType;
         var db = http.RequestServices.GetRequiredService<PlatformDb>();
         var about = unsigned.Act.ObjectId;
@@ -115,10 +115,10 @@ internal static class TakeStatements
             FilledById = db.Caller.PersonId,
             FilledBy = db.Caller.Name,
             FilledAt = db.Now,
-            DueAt = await db.Set<TurnRow>().Where(row => row.ObjectId == about && row.Box == InboxBox.Todo).MinAsync(row => row.DueAt, stop),
+            DueAt = await db.Set<TurnRow>().Where(row => row.ObjectId == about && row.Box == InboxBox.Todo).MinAsync(row => row.DueAt, ct),
         };
         var desk = http.RequestServices.GetRequiredService<Desk<Submission>>();
-        await desk.Commit(submission, desk.Begin(submission, "fill", "填报", stop));
+        await desk.Commit(submission, desk.Begin(submission, "fill", "填报", ct));
         return TypedResults.Json(new Kept(submission.Id, "已填好，等企业负责人签署；签署后才算报送。"), Json(http), statusCode: StatusCodes.Status202Accepted);
     }
 

@@ -58,14 +58,14 @@ public sealed class Attestations
     }
 
     /// <summary>Attests what an act on an object has entered; a checkpoint is signed if need be. Refused while the entry has not reached the log.</summary>
-    public async Task<Outcome<Attestation>> Of(EvidenceObject about, string sha256, CancellationToken stop)
+    public async Task<Outcome<Attestation>> Of(EvidenceObject about, string sha256, CancellationToken ct)
     {
-        await sequencer.CatchUp(stop);
+        await sequencer.CatchUp(ct);
         var entered = await db
             .Evidence.Where(row => row.ObjectType == about.Type && row.ObjectId == about.Id && row.Sha256 == sha256)
             .Select(row => row.LogIndex)
-            .FirstOrDefaultAsync(stop);
-        if (entered is not { } index || await sequencer.SignUpTo(index, stop) is not { } head || house.Current is not { } log)
+            .FirstOrDefaultAsync(ct);
+        if (entered is not { } index || await sequencer.SignUpTo(index, ct) is not { } head || house.Current is not { } log)
             return Refusal.Of("evidence-waiting", "存证条目正在写入日志，请几秒后再试。");
         return new Attestation(
             head.Note.ToArray(),

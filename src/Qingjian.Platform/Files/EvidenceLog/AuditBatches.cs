@@ -15,22 +15,22 @@ internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurri
     // PostgreSQL may commit a lower position after a higher one; a record can be late by far fewer than this many.
     private const long LateBy = 10_000;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        while (await Next(stop) == Most) { }
+        while (await Next(ct) == Most) { }
     }
 
     /// <summary>Enters the next batch; returns how many records it holds.</summary>
-    public async Task<int> Next(CancellationToken stop)
+    public async Task<int> Next(CancellationToken ct)
     {
-        var low = await db.Database.SqlQuery<long>($"SELECT COALESCE(MAX(row_position), 0) AS \"Value\" FROM platform_audit_batch").SingleAsync(stop) - LateBy;
+        var low = await db.Database.SqlQuery<long>($"SELECT COALESCE(MAX(row_position), 0) AS \"Value\" FROM platform_audit_batch").SingleAsync(ct) - LateBy;
         var batched = db.Database.SqlQuery<long>($"SELECT row_position AS \"Value\" FROM platform_audit_batch WHERE row_position > {low}");
         var rows = await db
             .Audit.AsNoTracking()
             .Where(r => r.Position > low && !batched.Contains(r.Position))
             .OrderBy(r => r.Position)
             .Take(Most)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (rows.Count == 0)
             return 0;
 
@@ -43,13 +43,13 @@ internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurri
             rows.Select((row, place) => string.Create(CultureInfo.InvariantCulture, $"({row.Position},'{batch}',{place},'{digests[place]}')"))
         );
         var insert = "INSERT INTO platform_audit_batch (row_position, batch, place, sha256) VALUES " + places; // numbers, digests and an id of our own
-        await using var transaction = await db.Database.BeginTransactionAsync(stop);
+        await using var transaction = await db.Database.BeginTransactionAsync(ct);
         await db.Database.ExecuteSqlAsync(
             $"INSERT INTO platform_evidence (id, type, object_type, object_id, actor, at, sha256, size, salt, division) VALUES ({NewId.Make()}, {EntryTypes.AuditBatch}, 'audit', {batch}, 'system', {now}, {root}, {rows.Count}, '', '')",
-            stop
+            ct
         );
-        await db.Database.ExecuteSqlRawAsync(insert, stop);
-        await transaction.CommitAsync(stop);
+        await db.Database.ExecuteSqlRawAsync(insert, ct);
+        await transaction.CommitAsync(ct);
         return rows.Count;
     }
 

@@ -15,8 +15,8 @@ internal sealed class Custody(PlatformDb db, ObjectWords words)
     public static string Who(string name, string post) => post.Length == 0 ? name : $"{name}（{post}）";
 
     /// <param name="entries">Rows that stand in the log, each with the place of its content in the bundle.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<List<CustodyStep>> Of(IReadOnlyList<(EvidenceRow Row, string? File)> entries, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<List<CustodyStep>> Of(IReadOnlyList<(EvidenceRow Row, string? File)> entries, CancellationToken ct)
     {
         var traces = new List<Trace>();
         foreach (var group in entries.GroupBy(static each => each.Row.ObjectType, static each => each.Row.ObjectId))
@@ -25,7 +25,7 @@ internal sealed class Custody(PlatformDb db, ObjectWords words)
                 await db
                     .Audit.Where(a => a.ObjectType == group.Key && ids.Contains(a.ObjectId) && a.Result == "done")
                     .Select(a => new Trace(a.ObjectId, a.PersonId, a.PersonName, a.Post, a.Kind, a.Title, a.At))
-                    .ToListAsync(stop)
+                    .ToListAsync(ct)
             );
         var byPerson = traces.ToLookup(static trace => (trace.ObjectId, trace.PersonId));
         return [.. entries.Select(each => Step(each.Row, each.File, byPerson[(each.Row.ObjectId, each.Row.Actor)]))];

@@ -56,7 +56,7 @@ public interface IBundleSource
     string ObjectType { get; }
 
     /// <summary>What belongs to the object, or null when the present caller may not see it.</summary>
-    Task<BundleRequest?> Gather(string id, CancellationToken stop);
+    Task<BundleRequest?> Gather(string id, CancellationToken ct);
 }
 
 /// <summary>Makes evidence bundles. Whoever asks has already made sure that the caller may see what is asked for.</summary>
@@ -64,5 +64,5 @@ public interface IEvidenceBundles
 {
     /// <summary>Writes a bundle as a zip: entries, proofs, checkpoint, keys, contents, description, index and the page that checks it. The
     /// handing-out is an act of the caller and enters the log itself. Refused when nothing of the object stands in the log.</summary>
-    Task<Outcome<long>> Write(BundleRequest request, Stream zip, CancellationToken stop);
+    Task<Outcome<long>> Write(BundleRequest request, Stream zip, CancellationToken ct);
 }

@@ -73,8 +73,8 @@ internal static class EvidenceEndpoints
         PlatformDb db,
         CallerContext caller,
         HouseLog house,
-        CancellationToken stop
-    ) => TypedResults.Ok(await Found(query, type, objectType, objectId, db, caller).ToPage(query, Sorting, Tabs(Signed(house)), View(db), stop));
+        CancellationToken ct
+    ) => TypedResults.Ok(await Found(query, type, objectType, objectId, db, caller).ToPage(query, Sorting, Tabs(Signed(house)), View(db), ct));
 
     internal static readonly Orders<EvidenceRow> Sorting = new("-position")
     {
@@ -123,7 +123,7 @@ internal static class EvidenceEndpoints
         return rows.Between(query, r => r.At);
     }
 
-    private static async Task<Ok<StatusView>> Status(HouseLog house, PlatformDb db, CancellationToken stop)
+    private static async Task<Ok<StatusView>> Status(HouseLog house, PlatformDb db, CancellationToken ct)
     {
         var log = house.Current;
         var head = log?.Head();
@@ -138,8 +138,8 @@ internal static class EvidenceEndpoints
                 head?.Checkpoint.Root.ToHex(),
                 head is null ? null : System.Text.Encoding.UTF8.GetString(head.Note.Span),
                 house.SignedAt,
-                await waiting.LongCountAsync(stop),
-                await waiting.OrderBy(r => r.Position).Select(r => (DateTimeOffset?)r.At).FirstOrDefaultAsync(stop),
+                await waiting.LongCountAsync(ct),
+                await waiting.OrderBy(r => r.Position).Select(r => (DateTimeOffset?)r.At).FirstOrDefaultAsync(ct),
                 house.Keys.Split('\n', StringSplitOptions.RemoveEmptyEntries),
                 [.. log?.Trees ?? []]
             )
@@ -155,16 +155,16 @@ internal static class EvidenceEndpoints
         FileReaders files,
         IEvidenceBundles bundles,
         HouseStore house,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Asked(objectType, objectId, db, caller.Current, sources, files, stop) is not { } request)
+        if (await Asked(objectType, objectId, db, caller.Current, sources, files, ct) is not { } request)
             return Problems.NotFound();
         // A bundle may be many gigabytes: it is made on the disk of the house.
         var zip = TemporaryFile.Open(Path.Combine(house.Folder, "tmp"));
         try
         {
-            if (!(await bundles.Write(request, zip, stop)).Try(out _, out var why))
+            if (!(await bundles.Write(request, zip, ct)).Try(out _, out var why))
             {
                 await zip.DisposeAsync();
                 return why.ToProblem();
@@ -180,14 +180,14 @@ internal static class EvidenceEndpoints
     }
 
     // The old key signs the entry that names the new one; both sign for a day.
-    private static async Task<Results<Ok<KeyView>, ProblemHttpResult>> ChangeKey(HouseLog house, Sequencer sequencer, PlatformDb db, CancellationToken stop)
+    private static async Task<Results<Ok<KeyView>, ProblemHttpResult>> ChangeKey(HouseLog house, Sequencer sequencer, PlatformDb db, CancellationToken ct)
     {
         if (house.Current is null || house.KeyIsLost)
             return Refusal.Of("log-closed", "存证日志暂时不可用，不能更换密钥，请稍后再试。").ToProblem();
         var key = house.NextKey();
         var id = key.Id.ToString("x8", System.Globalization.CultureInfo.InvariantCulture);
-        await db.Commit(new Act("evidence.key", "log-key", id, "更换存证签名密钥").Enter(EntryTypes.Key, new { Key = key.ToString() }), stop);
-        await sequencer.Reopen(stop);
+        await db.Commit(new Act("evidence.key", "log-key", id, "更换存证签名密钥").Enter(EntryTypes.Key, new { Key = key.ToString() }), ct);
+        await sequencer.Reopen(ct);
         return TypedResults.Ok(new KeyView(key.ToString()));
     }
 
@@ -199,14 +199,14 @@ internal static class EvidenceEndpoints
         Caller caller,
         IEnumerable<IBundleSource> sources,
         FileReaders files,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // The auditor gets the entries with their proofs, and no papers or files. A key that reads evidence was given it for whole bundles.
         if ((caller.May(Duty.ReadCases) || caller.Granted is not null) && sources.FirstOrDefault(s => s.ObjectType == objectType) is { } source)
-            return await source.Gather(objectId, stop);
-        var seen = await db.Evidence.AsNoTracking().Where(Seen(caller)).AnyAsync(r => r.ObjectType == objectType && r.ObjectId == objectId, stop);
-        var opens = objectType == "file" && await files.Find(objectId, stop) is not null;
+            return await source.Gather(objectId, ct);
+        var seen = await db.Evidence.AsNoTracking().Where(Seen(caller)).AnyAsync(r => r.ObjectType == objectType && r.ObjectId == objectId, ct);
+        var opens = objectType == "file" && await files.Find(objectId, ct) is not null;
         return seen ? new BundleRequest(new EvidenceObject(objectType, objectId), [], opens ? [objectId] : [], []) : null;
     }
 

@@ -39,20 +39,20 @@ internal static class ExportEvidence
         CallerContext caller,
         HouseLog house,
         ObjectWords words,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var signed = EvidenceEndpoints.Signed(house);
         var rows = await EvidenceEndpoints
             .Found(query, type, objectType, objectId, db, caller)
-            .ToAll(query, EvidenceEndpoints.Sorting, EvidenceEndpoints.Tabs(signed), EvidenceEndpoints.View(db), stop);
+            .ToAll(query, EvidenceEndpoints.Sorting, EvidenceEndpoints.Tabs(signed), EvidenceEndpoints.View(db), ct);
         return await sheet.Answer(
             "存证条目",
             query,
             Columns,
             rows.Select(r => new Line(r, words.Of(r.ObjectType), r.Index < signed)),
             new Act("evidence.export", "list", "evidence", $"导出存证条目 {rows.Count} 条"),
-            stop
+            ct
         );
     }
 

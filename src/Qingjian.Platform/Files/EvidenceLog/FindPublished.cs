@@ -15,7 +15,7 @@ internal static class FindPublished
 
     public static void Map(RouteGroupBuilder log) => log.MapGet("/find", Handle).WithSummary("按摘要查找公开文本在存证日志中的位置");
 
-    private static async Task<Results<Ok<Place>, ProblemHttpResult>> Handle(string sha256, PlatformDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Place>, ProblemHttpResult>> Handle(string sha256, PlatformDb db, CancellationToken ct)
     {
         if (sha256.Length != 64 || !sha256.All(char.IsAsciiHexDigit))
             return Refusal.OfField("digest", "sha256", "摘要应为 64 位十六进制数（0-9、a-f）。").ToProblem();
@@ -27,7 +27,7 @@ internal static class FindPublished
             .Where(r => r.Sha256 == digest && r.Type == EntryTypes.Publish)
             .OrderBy(r => r.Position)
             .Select(r => new Place(r.LogIndex, r.At))
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         return found is null ? Problems.NotFound() : TypedResults.Ok(found);
     }
 }

@@ -34,7 +34,7 @@ internal static class KeptCheckpoints
 
     public static long HourOf(DateTimeOffset at) => at.ToUnixTimeSeconds() / 3600;
 
-    public static Task Keep(PlatformDb db, SignedCheckpoint signed, DateTimeOffset at, CancellationToken stop)
+    public static Task Keep(PlatformDb db, SignedCheckpoint signed, DateTimeOffset at, CancellationToken ct)
     {
         var note = Encoding.UTF8.GetString(signed.Note.Span);
         return db.Database.ExecuteSqlAsync(
@@ -42,11 +42,11 @@ internal static class KeptCheckpoints
             INSERT INTO platform_checkpoint (hour, size, at, note) VALUES ({HourOf(at)}, {signed.Checkpoint.Size}, {at.ToUnixTimeMilliseconds()}, {note})
             ON CONFLICT (hour) DO NOTHING
             """,
-            stop
+            ct
         );
     }
 
-    private static async Task<Ok<Earlier>> List(DateTimeOffset? before, PlatformDb db, CancellationToken stop)
+    private static async Task<Ok<Earlier>> List(DateTimeOffset? before, PlatformDb db, CancellationToken ct)
     {
         var hour = before is { } at ? HourOf(at) : long.MaxValue;
         var found = await db.Set<KeptCheckpoint>()
@@ -54,7 +54,7 @@ internal static class KeptCheckpoints
             .OrderByDescending(kept => kept.Hour)
             .Take(AtOnce + 1)
             .Select(kept => new Published(kept.Size, kept.At, kept.Note))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(new Earlier([.. found.Take(AtOnce)], found.Count > AtOnce));
     }
 }

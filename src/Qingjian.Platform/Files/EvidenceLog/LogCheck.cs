@@ -5,6 +5,6 @@ namespace Qingjian.Platform.EvidenceLog;
 /// <summary>Whether the evidence log takes entries. A broken one stops nobody's work: its entries wait in the database until a person has looked.</summary>
 internal sealed class LogCheck(HouseLog house) : IHealthCheck
 {
-    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
+    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken ct = default) =>
         Task.FromResult(house.State == LogState.Open ? HealthCheckResult.Healthy() : HealthCheckResult.Degraded());
 }

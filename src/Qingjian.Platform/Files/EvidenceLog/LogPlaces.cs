@@ -12,8 +12,8 @@ public sealed class LogPlaces
     /// <summary>The index, from 0, of the first entry of an object with a plain digest, as <see cref="Act.Enter(string, string, long)"/> entered it.</summary>
     /// <param name="objectId">Id of the object of the act.</param>
     /// <param name="sha256">Lower-case hexadecimal SHA-256 of the content.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>Null while the sequencer has not taken the entry, and when there is none.</returns>
-    public Task<long?> Of(string objectId, string sha256, CancellationToken stop) =>
-        db.Evidence.Where(row => row.Sha256 == sha256 && row.ObjectId == objectId && row.Salt == "").MinAsync(row => row.LogIndex, stop);
+    public Task<long?> Of(string objectId, string sha256, CancellationToken ct) =>
+        db.Evidence.Where(row => row.Sha256 == sha256 && row.ObjectId == objectId && row.Salt == "").MinAsync(row => row.LogIndex, ct);
 }

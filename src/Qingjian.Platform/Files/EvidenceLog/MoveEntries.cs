@@ -11,7 +11,7 @@ internal sealed partial class MoveEntries(PlatformDb db, HouseLog house, ILogger
     public const int Batch = 1000;
 
     /// <summary>Brings rows and log in step after a start.</summary>
-    public async Task Reconcile(CancellationToken stop)
+    public async Task Reconcile(CancellationToken ct)
     {
         var current = house.InFolder!;
         if (current.Opening.CutBytes > 0)
@@ -19,10 +19,10 @@ internal sealed partial class MoveEntries(PlatformDb db, HouseLog house, ILogger
             var entries = new FileInfo(Path.Combine(house.Folder, LogLayout.Entries));
             Torn(log, entries.FullName, entries.Length, current.Opening.CutBytes);
         }
-        await Rebuild(current, stop);
+        await Rebuild(current, ct);
 
         // Entries no row claims: written just before a crash.
-        var known = await db.Evidence.MaxAsync(r => r.LogIndex, stop) ?? -1;
+        var known = await db.Evidence.MaxAsync(r => r.LogIndex, ct) ?? -1;
         for (var from = known + 1; from < current.Size; from += Batch)
         {
             var found = new Dictionary<string, long>(StringComparer.Ordinal);
@@ -30,8 +30,8 @@ internal sealed partial class MoveEntries(PlatformDb db, HouseLog house, ILogger
                 if (EntryReader.TryRead(current.Entry(i), out var entry, out _))
                     found.Add(entry!.Id, i);
             var ids = found.Keys.ToList();
-            var rows = await db.Evidence.AsNoTracking().Where(r => ids.Contains(r.Id)).Select(r => new { r.Position, r.Id }).ToListAsync(stop);
-            await Mark([.. rows.Select(r => (r.Position, found[r.Id]))], stop);
+            var rows = await db.Evidence.AsNoTracking().Where(r => ids.Contains(r.Id)).Select(r => new { r.Position, r.Id }).ToListAsync(ct);
+            await Mark([.. rows.Select(r => (r.Position, found[r.Id]))], ct);
             if (rows.Count < found.Count)
                 Unclaimed(log, found.Count - rows.Count, from);
         }
@@ -39,11 +39,11 @@ internal sealed partial class MoveEntries(PlatformDb db, HouseLog house, ILogger
 
     // Rows that claim a place behind the end: the log lost an unsigned tail, or its folder is another machine's. An entry is a function
     // of its row, so in the order of their places they give the same log, byte for byte; from a gap on they wait again.
-    private async Task Rebuild(TransparencyLog current, CancellationToken stop)
+    private async Task Rebuild(TransparencyLog current, CancellationToken ct)
     {
         while (true)
         {
-            var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex >= current.Size).OrderBy(r => r.LogIndex).Take(Batch).ToListAsync(stop);
+            var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex >= current.Size).OrderBy(r => r.LogIndex).Take(Batch).ToListAsync(ct);
             var whole = rows.TakeWhile((row, i) => row.LogIndex == current.Size + i).ToList();
             if (whole.Count == 0)
             {
@@ -51,7 +51,7 @@ internal sealed partial class MoveEntries(PlatformDb db, HouseLog house, ILogger
                     return;
                 var again = await db
                     .Evidence.Where(r => r.LogIndex >= current.Size)
-                    .ExecuteUpdateAsync(set => set.SetProperty(r => r.LogIndex, (long?)null), stop);
+                    .ExecuteUpdateAsync(set => set.SetProperty(r => r.LogIndex, (long?)null), ct);
                 Requeued(log, again);
                 return;
             }
@@ -61,18 +61,18 @@ internal sealed partial class MoveEntries(PlatformDb db, HouseLog house, ILogger
     }
 
     /// <summary>Moves what waits, up to one batch; returns how many rows it was, and whether a decision was among them.</summary>
-    public async Task<(int Moved, bool Decision)> MoveWaiting(CancellationToken stop)
+    public async Task<(int Moved, bool Decision)> MoveWaiting(CancellationToken ct)
     {
-        var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex == null).OrderBy(r => r.Position).Take(Batch).ToListAsync(stop);
+        var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex == null).OrderBy(r => r.Position).Take(Batch).ToListAsync(ct);
         if (rows.Count == 0)
             return (0, false);
         var first = house.InFolder!.Append([.. rows.Select(LogEntries.Of)]);
-        await Mark([.. rows.Select((row, i) => (row.Position, first + i))], stop);
+        await Mark([.. rows.Select((row, i) => (row.Position, first + i))], ct);
         return (rows.Count, rows.Exists(r => r.Type == EntryTypes.Decision));
     }
 
     // One statement for a whole batch, understood by both engines; the values are numbers of our own.
-    private async Task Mark(IReadOnlyList<(long Position, long Index)> places, CancellationToken stop)
+    private async Task Mark(IReadOnlyList<(long Position, long Index)> places, CancellationToken ct)
     {
         if (places.Count == 0)
             return;
@@ -81,7 +81,7 @@ internal sealed partial class MoveEntries(PlatformDb db, HouseLog house, ILogger
             $"WITH place (row_position, place_index) AS (VALUES {values}) "
             + "UPDATE platform_evidence SET log_index = (SELECT place_index FROM place WHERE row_position = position) "
             + "WHERE position IN (SELECT row_position FROM place) AND log_index IS NULL";
-        var marked = await db.Database.ExecuteSqlRawAsync(sql, stop);
+        var marked = await db.Database.ExecuteSqlRawAsync(sql, ct);
         if (marked != places.Count)
             throw new InvalidOperationException($"{places.Count} entries stand in the log, {marked} rows could be marked.");
     }

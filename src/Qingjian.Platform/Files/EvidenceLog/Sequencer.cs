@@ -25,30 +25,30 @@ internal sealed partial class Sequencer(
     private long? _keptHour;
 
     /// <summary>Opens the log before the program serves, so that a key that others can read stops the start in words.</summary>
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task StartAsync(CancellationToken ct)
     {
         if (store.Shared)
             return;
         try
         {
             if (house.TryOpen())
-                await Step(m => m.Reconcile(cancellationToken));
+                await Step(m => m.Reconcile(ct));
         }
         catch (EvidenceLogBrokenException fault)
         {
             Broken(log, fault);
             house.Close(fault.Message);
         }
-        await base.StartAsync(cancellationToken);
+        await base.StartAsync(ct);
     }
 
     /// <summary>One round: moves up to a batch and signs when due. True when there may be more at once.</summary>
-    public async Task<bool> Round(CancellationToken stop)
+    public async Task<bool> Round(CancellationToken ct)
     {
-        await _rounds.WaitAsync(stop);
+        await _rounds.WaitAsync(ct);
         try
         {
-            return await MoveAndSign(stop);
+            return await MoveAndSign(ct);
         }
         finally
         {
@@ -56,7 +56,7 @@ internal sealed partial class Sequencer(
         }
     }
 
-    private async Task<bool> MoveAndSign(CancellationToken stop)
+    private async Task<bool> MoveAndSign(CancellationToken ct)
     {
         if (house.OldKeyIsDone || house.SecondPlaceChanged)
             house.Close(null);
@@ -65,46 +65,46 @@ internal sealed partial class Sequencer(
         {
             if (house.State == LogState.Broken || !house.TryOpen())
                 return false;
-            await Step(m => m.Reconcile(stop));
+            await Step(m => m.Reconcile(ct));
         }
         var (moved, decision) = (0, false);
-        await Step(async m => (moved, decision) = await m.MoveWaiting(stop));
+        await Step(async m => (moved, decision) = await m.MoveWaiting(ct));
         var due = decision || house.IsDue();
         if (due)
             house.Sign();
-        await KeepCheckpoint(stop);
+        await KeepCheckpoint(ct);
         if (moved > 0 || due)
             live.Raise("evidence");
         return moved > 0;
     }
 
-    private async Task KeepCheckpoint(CancellationToken stop)
+    private async Task KeepCheckpoint(CancellationToken ct)
     {
         if (house.InFolder?.Head() is not { Checkpoint.Size: > 0 } head || house.SignedAt is not { } at || KeptCheckpoints.HourOf(at) == _keptHour)
             return;
         await using var scope = scopes.CreateAsyncScope();
-        await KeptCheckpoints.Keep(scope.ServiceProvider.GetRequiredService<PlatformDb>(), head, at, stop);
+        await KeptCheckpoints.Keep(scope.ServiceProvider.GetRequiredService<PlatformDb>(), head, at, ct);
         _keptHour = KeptCheckpoints.HourOf(at);
     }
 
     /// <summary>Moves what waits now; under a steady stream of entries it ends with the first batch that is not full.</summary>
-    public async Task CatchUp(CancellationToken stop)
+    public async Task CatchUp(CancellationToken ct)
     {
         if (store.Shared)
         {
-            await shared.CatchUp(stop);
+            await shared.CatchUp(ct);
             return;
         }
-        for (var before = house.InFolder?.Size; await Round(stop) && house.InFolder?.Size - before >= MoveEntries.Batch; )
+        for (var before = house.InFolder?.Size; await Round(ct) && house.InFolder?.Size - before >= MoveEntries.Batch; )
             before = house.InFolder?.Size;
     }
 
     /// <summary>A checkpoint that covers an index, made now if need be; null when the entry has not entered the log yet.</summary>
-    public async Task<SignedCheckpoint?> SignUpTo(long index, CancellationToken stop)
+    public async Task<SignedCheckpoint?> SignUpTo(long index, CancellationToken ct)
     {
         if (store.Shared)
-            return await shared.SignUpTo(index, stop);
-        await _rounds.WaitAsync(stop);
+            return await shared.SignUpTo(index, ct);
+        await _rounds.WaitAsync(ct);
         try
         {
             if (house.InFolder is not { } current || index >= current.Size)
@@ -122,23 +122,23 @@ internal sealed partial class Sequencer(
     }
 
     /// <summary>Moves and signs what there is, then opens the log anew: a key that was made meanwhile signs from here on.</summary>
-    public async Task Reopen(CancellationToken stop)
+    public async Task Reopen(CancellationToken ct)
     {
         if (store.Shared)
         {
             // The keys are read for each checkpoint.
-            await shared.CatchUp(stop);
-            await shared.SignUpTo(house.Current!.Size - 1, stop);
+            await shared.CatchUp(ct);
+            await shared.SignUpTo(house.Current!.Size - 1, ct);
             return;
         }
-        await _rounds.WaitAsync(stop);
+        await _rounds.WaitAsync(ct);
         try
         {
-            while (await MoveAndSign(stop)) { }
+            while (await MoveAndSign(ct)) { }
             if (house.InFolder is not null)
                 house.Sign();
             house.Close(null);
-            await MoveAndSign(stop);
+            await MoveAndSign(ct);
         }
         finally
         {

@@ -14,25 +14,25 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
 
     private sealed record Content(BundleFile File, BundleNote Note);
 
-    public async Task<Outcome<long>> Write(BundleRequest request, Stream zip, CancellationToken stop)
+    public async Task<Outcome<long>> Write(BundleRequest request, Stream zip, CancellationToken ct)
     {
         if (house.Current is null)
             return Refusal.Of("log-closed", "存证日志暂时不可用，请稍后再试；如长时间如此，请联系系统管理员。");
-        var rows = await EnteredRows([request.About, .. request.Further, .. request.Files.Select(static id => new EvidenceObject("file", id))], stop);
+        var rows = await EnteredRows([request.About, .. request.Further, .. request.Files.Select(static id => new EvidenceObject("file", id))], ct);
         rows.RemoveAll(row => request.Withheld.Contains(row.Id) || request.Withheld.Contains(row.Sha256));
         if (rows.Count == 0)
             return Refusal.Of("no-evidence", "这个对象还没有存证条目，无法生成证据包。");
         if (rows.Exists(static row => row.LogIndex is null))
             return Waiting;
 
-        var contents = await Contents(request, stop);
+        var contents = await Contents(request, ct);
         var entries = rows.ConvertAll(row => (Row: row, File: RecordOf(row) ?? (row.Salt.Length == 0 ? contents.GetValueOrDefault(row.Sha256)?.File : null)));
         var keys = house.Keys;
         // In the area of the object: in that of a caller who sees all areas, the entry would open the object to everybody.
         var beside = rows.FindLast(row => row.ObjectId == request.About.Id) ?? rows[^1];
         var act = new Act("evidence.bundle", request.About.Type, request.About.Id, "下载证据包") { Area = (beside.Division, beside.EnterpriseId) };
-        entries.AddRange(await HandOut(act, await Describe(request, entries, contents, stop), keys, stop));
-        if (await sequencer.SignUpTo(entries.Max(static each => each.Row.LogIndex ?? long.MaxValue), stop) is not { } head || house.Current is not { } log)
+        entries.AddRange(await HandOut(act, await Describe(request, entries, contents, ct), keys, ct));
+        if (await sequencer.SignUpTo(entries.Max(static each => each.Row.LogIndex ?? long.MaxValue), ct) is not { } head || house.Current is not { } log)
             return Waiting;
         await BundleWriter.Write(
             new BundleContent
@@ -43,7 +43,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
                 Entries = entries.ConvertAll(each => Entry(each.Row.LogIndex!.Value, each.File)),
             },
             zip,
-            stop
+            ct
         );
         return entries.Count;
 
@@ -51,27 +51,27 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
     }
 
     // The bundle holds the entries that exist when it is asked for. It does not wait for those that colleagues or background work add meanwhile.
-    private async Task<List<EvidenceRow>> EnteredRows(List<EvidenceObject> objects, CancellationToken stop)
+    private async Task<List<EvidenceRow>> EnteredRows(List<EvidenceObject> objects, CancellationToken ct)
     {
-        var rows = await Rows(objects, stop);
+        var rows = await Rows(objects, ct);
         if (rows.TrueForAll(static row => row.LogIndex is not null))
             return rows;
-        await sequencer.CatchUp(stop);
+        await sequencer.CatchUp(ct);
         var asked = rows.Select(static row => row.Id).ToHashSet();
-        return (await Rows(objects, stop)).FindAll(row => asked.Contains(row.Id));
+        return (await Rows(objects, ct)).FindAll(row => asked.Contains(row.Id));
     }
 
-    private async Task<List<EvidenceRow>> Rows(IEnumerable<EvidenceObject> objects, CancellationToken stop)
+    private async Task<List<EvidenceRow>> Rows(IEnumerable<EvidenceObject> objects, CancellationToken ct)
     {
         var rows = new List<EvidenceRow>();
         foreach (var group in objects.Distinct().GroupBy(static o => o.Type, static o => o.Id))
         foreach (var ids in group.Chunk(500))
-            rows.AddRange(await db.Evidence.AsNoTracking().Where(r => r.ObjectType == group.Key && ids.Contains(r.ObjectId)).ToListAsync(stop));
+            rows.AddRange(await db.Evidence.AsNoTracking().Where(r => r.ObjectType == group.Key && ids.Contains(r.ObjectId)).ToListAsync(ct));
         return [.. rows.OrderBy(static row => row.LogIndex)];
     }
 
     // By digest: besides the file's own entry, that of the act that took the file in speaks of the same bytes.
-    private async Task<Dictionary<string, Content>> Contents(BundleRequest request, CancellationToken stop)
+    private async Task<Dictionary<string, Content>> Contents(BundleRequest request, CancellationToken ct)
     {
         var contents = new Dictionary<string, Content>(StringComparer.Ordinal);
         foreach (var placed in request.Placed)
@@ -79,7 +79,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
             var name = Path.GetFileName(placed.Path);
             contents.Add(placed.Sha256, new(new BundleFile(name, placed.Open) { Place = placed.Path }, new BundleNote(placed.Sha256, name, "文件", [])));
         }
-        foreach (var file in await files.FindNamed([.. request.Files], stop))
+        foreach (var file in await files.FindNamed([.. request.Files], ct))
             // The original of an informant's photo tells where he stood. It is handed out once a case has taken it in.
             if (request.About.Type != "file" || InformantFile.BlanksOf(db, file.Id).Count == 0)
                 contents.TryAdd(
@@ -98,7 +98,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
         BundleRequest request,
         List<(EvidenceRow Row, BundleFile? File)> entries,
         Dictionary<string, Content> contents,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var firsts = entries.Where(static each => each.File is not null).DistinctBy(static each => each.File).ToList();
@@ -116,7 +116,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
                     .OrderBy(each => places.GetValueOrDefault(each.Row.Sha256, int.MaxValue))
                     .Select(each => Item(each.Row, paths[each.File!])),
             ],
-            await custody.Of(entries.ConvertAll(each => (each.Row, each.File is null ? null : paths[each.File])), stop),
+            await custody.Of(entries.ConvertAll(each => (each.Row, each.File is null ? null : paths[each.File])), ct),
             [.. contents.Values.Where(content => !paths.ContainsKey(content.File)).Select(static content => content.Note.Name)]
         );
 
@@ -136,7 +136,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
     }
 
     // Description and index enter under an object of their own: later bundles tell of this handing-out and need not carry them.
-    private async Task<List<(EvidenceRow, BundleFile?)>> HandOut(Act act, BundleDescription description, string keys, CancellationToken stop)
+    private async Task<List<(EvidenceRow, BundleFile?)>> HandOut(Act act, BundleDescription description, string keys, CancellationToken ct)
     {
         var (said, index) = (description.ToBytes(), BundleIndex.Of(description));
         var handout = Handout.Of(description.HandedOutBy, said, index, keys);
@@ -144,15 +144,15 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, HouseLog house
             .Enter(EntryTypes.EvidenceAdded, handout.Members[BundleDescription.FileName], said.Length)
             .Enter(EntryTypes.EvidenceAdded, handout.Members[BundleIndex.FileName], index.Length);
         act.Enter(EntryTypes.CaseStep, handout).Adopt(own);
-        await db.Commit(act, stop);
-        await sequencer.CatchUp(stop);
+        await db.Commit(act, ct);
+        await sequencer.CatchUp(ct);
 
         var digests = act.Evidence.ConvertAll(static item => item.Sha256);
         var rows = await db
             .Evidence.AsNoTracking()
             .Where(row => digests.Contains(row.Sha256) && (row.ObjectId == act.ObjectId || row.ObjectId == own.ObjectId))
             .OrderBy(row => row.LogIndex)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return rows.ConvertAll<(EvidenceRow, BundleFile?)>(row =>
             (
                 row,

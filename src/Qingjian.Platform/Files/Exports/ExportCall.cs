@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Exports;
 internal sealed class ExportCall : IAsyncDisposable
 {
     private readonly FileStream file = TemporaryFile.Open();
-    private readonly CancellationTokenSource stop = new();
+    private readonly CancellationTokenSource cancellation = new();
     private readonly AsyncServiceScope scope;
 
     /// <param name="outer">The request as it came.</param>
@@ -18,7 +18,7 @@ internal sealed class ExportCall : IAsyncDisposable
     {
         scope = outer.RequestServices.CreateAsyncScope();
         var inner = InnerCalls.For(outer, HttpMethods.Get, outer.Request.Path, scope.ServiceProvider);
-        (inner.Request.QueryString, inner.Response.Body, inner.RequestAborted) = (outer.Request.QueryString, file, stop.Token);
+        (inner.Request.QueryString, inner.Response.Body, inner.RequestAborted) = (outer.Request.QueryString, file, cancellation.Token);
         inner.Features.Set(this);
         (Post, Response, Progress) = (post, inner.Response, scope.ServiceProvider.GetRequiredService<ExportProgress>());
         Answered = Task.Run(() => answer(inner));
@@ -61,10 +61,10 @@ internal sealed class ExportCall : IAsyncDisposable
     /// <summary>Ends the request if it is still running.</summary>
     public async ValueTask DisposeAsync()
     {
-        await stop.CancelAsync();
+        await cancellation.CancelAsync();
         await Answered.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await scope.DisposeAsync();
         await file.DisposeAsync();
-        stop.Dispose();
+        cancellation.Dispose();
     }
 }

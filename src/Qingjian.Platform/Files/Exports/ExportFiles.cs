@@ -9,15 +9,15 @@ internal sealed class ExportFiles(FileParts parts, DataKeys keys)
 {
     private const int PartSize = 1 << 20;
 
-    public async Task Put(KeptExport export, Stream file, CancellationToken stop)
+    public async Task Put(KeptExport export, Stream file, CancellationToken ct)
     {
         var key = keys.Newest ?? throw new InvalidOperationException("The installation has no data key.");
         file.Position = 0;
         for (var index = 0; index < PartsOf(file.Length); index++)
         {
             var clear = new byte[Math.Min(PartSize, file.Length - file.Position)];
-            await file.ReadExactlyAsync(clear, stop);
-            await parts.Put(export.StoredAs, index, key.Encrypt(clear), stop);
+            await file.ReadExactlyAsync(clear, ct);
+            await parts.Put(export.StoredAs, index, key.Encrypt(clear), ct);
         }
     }
 

@@ -39,23 +39,23 @@ internal static class ExportsModule
     }
 
     /// <summary>Ids of the confidential cases that the caller may not see.</summary>
-    public static async Task<List<string>> SealedFromCaller(this PlatformDb db, CancellationToken stop) =>
+    public static async Task<List<string>> SealedFromCaller(this PlatformDb db, CancellationToken ct) =>
         db.ScopeReader is { } reader
-            ? await db.CaseSeals.Where(seal => !seal.Readers.Contains(reader)).Select(seal => seal.CaseId).Distinct().ToListAsync(stop)
+            ? await db.CaseSeals.Where(seal => !seal.Readers.Contains(reader)).Select(seal => seal.CaseId).Distinct().ToListAsync(ct)
             : [];
 
-    private static async Task<Ok<List<ExportView>>> List(PlatformDb db, Leases leases, ExportFiles files, CancellationToken stop)
+    private static async Task<Ok<List<ExportView>>> List(PlatformDb db, Leases leases, ExportFiles files, CancellationToken ct)
     {
         var own = db.OwnExports().OrderByDescending(each => each.BegunAt).ThenBy(each => each.Id);
-        var exports = await own.ToListAsync(stop);
+        var exports = await own.ToListAsync(ct);
         HashSet<string> unheld = [];
         foreach (var export in exports)
-            if (export is { Size: null, Failure: null } && !await leases.IsHeld(KeptExport.LeaseOf(export.Id), stop))
+            if (export is { Size: null, Failure: null } && !await leases.IsHeld(KeptExport.LeaseOf(export.Id), ct))
                 unheld.Add(export.Id);
         // One may have given back its lease because it ended just now.
         if (unheld.Count > 0)
-            exports = await own.ToListAsync(stop);
-        var hidden = exports.Count == 0 ? [] : await db.SealedFromCaller(stop);
+            exports = await own.ToListAsync(ct);
+        var hidden = exports.Count == 0 ? [] : await db.SealedFromCaller(ct);
         return TypedResults.Ok(exports.ConvertAll(export => export.View(Lost(export))));
 
         string? Lost(KeptExport export) =>
@@ -70,26 +70,26 @@ internal static class ExportsModule
         PlatformDb db,
         ExportFiles files,
         HttpResponse response,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } export)
+        if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
             return Problems.NotFound();
         if (!files.Has(export))
             return Problems.Make(422, "export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : Gone));
-        if (export.MayShow(await db.SealedFromCaller(stop)))
+        if (export.MayShow(await db.SealedFromCaller(ct)))
             return Problems.Make(422, "export-no-file", RightsChanged);
-        await db.Commit(new Act("export.fetch", "list", id, $"下载导出的文件 {export.FileName}"), stop);
+        await db.Commit(new Act("export.fetch", "list", id, $"下载导出的文件 {export.FileName}"), ct);
         response.ContentLength = export.Size;
         return TypedResults.File(files.Open(export), export.MediaType, export.FileName);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Delete(string id, PlatformDb db, ExportFiles files, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Delete(string id, PlatformDb db, ExportFiles files, CancellationToken ct)
     {
-        if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } export)
+        if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
             return Problems.NotFound();
         db.Remove(export);
-        await db.Commit(new Act("export.delete", "list", id, export.Size is null ? $"取消导出{export.Title}" : $"删除导出的文件 {export.FileName}"), stop);
+        await db.Commit(new Act("export.delete", "list", id, export.Size is null ? $"取消导出{export.Title}" : $"删除导出的文件 {export.FileName}"), ct);
         files.Forget(export);
         return TypedResults.NoContent();
     }

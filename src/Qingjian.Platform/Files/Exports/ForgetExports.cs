@@ -9,13 +9,13 @@ internal sealed class ForgetExports(PlatformDb db, ExportFiles files) : IRecurri
 {
     public static readonly TimeSpan Every = TimeSpan.FromHours(1);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var before = db.Now - KeptExport.KeptFor;
-        foreach (var export in await db.Set<KeptExport>().AsNoTracking().Where(each => each.BegunAt <= before).ToListAsync(stop))
+        foreach (var export in await db.Set<KeptExport>().AsNoTracking().Where(each => each.BegunAt <= before).ToListAsync(ct))
         {
             files.Forget(export);
-            await db.Set<KeptExport>().Where(each => each.Id == export.Id).ExecuteDeleteAsync(stop);
+            await db.Set<KeptExport>().Where(each => each.Id == export.Id).ExecuteDeleteAsync(ct);
         }
     }
 }

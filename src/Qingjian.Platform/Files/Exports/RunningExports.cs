@@ -25,10 +25,10 @@ internal sealed class RunningExports(
     /// <summary>Completes when those that are running now have ended.</summary>
     public Task Ended => Task.WhenAll(running.Values);
 
-    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StartAsync(CancellationToken ct) => Task.CompletedTask;
 
-    public async Task StopAsync(CancellationToken cancellationToken) =>
-        await Ended.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    public async Task StopAsync(CancellationToken ct) =>
+        await Ended.WaitAsync(ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <summary>Lets a call go on in the background, or ends it where a limit is reached. Either way it is disposed of here.</summary>
     public async Task<Outcome<KeptExport>> TakeOver(ExportCall call, PlatformDb db)
@@ -97,18 +97,18 @@ internal sealed class RunningExports(
     // A row that is left without an end and without its lease is shown as interrupted.
     private async Task Follow(KeptExport export, ExportCall call, List<Lease> held)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(program.ApplicationStopping, held[^1].Lost);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(program.ApplicationStopping, held[^1].Lost);
         try
         {
             await using var scope = scopes.AsHouse();
             var row = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<KeptExport>().Where(each => each.Id == export.Id);
             for (var ended = false; !ended; )
             {
-                ended = await call.EndsWithin(ReportEvery, stop.Token);
+                ended = await call.EndsWithin(ReportEvery, cancellation.Token);
                 // Whoever cancels it, in whatever process, deletes the row.
                 try
                 {
-                    if (await Report(row, call, stop.Token) == 0)
+                    if (await Report(row, call, cancellation.Token) == 0)
                         return;
                 }
                 catch (Exception fault) when (!ended && fault is not OperationCanceledException)
@@ -116,10 +116,10 @@ internal sealed class RunningExports(
                     log.LogWarning(fault, "The progress of export {Id} was not stored; it goes on.", export.Id);
                 }
             }
-            if ((await call.Failure() ?? await Store(export, row, call.Response, stop.Token)) is { } failure)
-                await row.ExecuteUpdateAsync(set => set.SetProperty(each => each.Failure, failure), stop.Token);
+            if ((await call.Failure() ?? await Store(export, row, call.Response, cancellation.Token)) is { } failure)
+                await row.ExecuteUpdateAsync(set => set.SetProperty(each => each.Failure, failure), cancellation.Token);
         }
-        catch (Exception fault) when (!stop.IsCancellationRequested)
+        catch (Exception fault) when (!cancellation.IsCancellationRequested)
         {
             log.LogError(fault, "Export {Id} broke off.", export.Id);
         }
@@ -129,7 +129,7 @@ internal sealed class RunningExports(
         }
     }
 
-    private static Task<int> Report(IQueryable<KeptExport> row, ExportCall call, CancellationToken stop)
+    private static Task<int> Report(IQueryable<KeptExport> row, ExportCall call, CancellationToken ct)
     {
         var (title, scope, done, total) = (call.Progress.Title, call.Progress.Scope, call.Progress.Done, call.Progress.Total);
         return row.ExecuteUpdateAsync(
@@ -138,21 +138,21 @@ internal sealed class RunningExports(
                     .SetProperty(each => each.Scope, scope)
                     .SetProperty(each => each.Done, done)
                     .SetProperty(each => each.Total, total),
-            stop
+            ct
         );
     }
 
     /// <returns>Why it could not be stored, or null.</returns>
-    private async Task<string?> Store(KeptExport export, IQueryable<KeptExport> row, HttpResponse answer, CancellationToken stop)
+    private async Task<string?> Store(KeptExport export, IQueryable<KeptExport> row, HttpResponse answer, CancellationToken ct)
     {
         var (name, type, size) = (answer.GetTypedHeaders().ContentDisposition?.FileNameStar.Value, answer.ContentType, (long?)answer.Body.Length);
         var stored = 0;
         try
         {
-            await files.Put(export, answer.Body, stop);
+            await files.Put(export, answer.Body, ct);
             stored = await row.ExecuteUpdateAsync(
                 set => set.SetProperty(each => each.FileName, name).SetProperty(each => each.MediaType, type).SetProperty(each => each.Size, size),
-                stop
+                ct
             );
             return null;
         }

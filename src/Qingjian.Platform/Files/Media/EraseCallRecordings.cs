@@ -17,7 +17,7 @@ internal sealed class EraseCallRecordings(MediaProcess process, TimeProvider clo
     // The clip of a fresh mark has yet to be cut from these minutes.
     private static readonly TimeSpan Spared = TimeSpan.FromMinutes(5);
 
-    public Task Run(CancellationToken stop)
+    public Task Run(CancellationToken ct)
     {
         var recordings = new DirectoryInfo(Path.Combine(process.Folder, "recordings"));
         if (!process.Runs && recordings.Exists)

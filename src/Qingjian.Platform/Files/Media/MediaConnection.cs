@@ -35,7 +35,7 @@ internal sealed class MediaConnection(IOptions<MediaOptions> options) : IDisposa
         HttpMethod method,
         string path,
         HttpContent? body,
-        CancellationToken stop,
+        CancellationToken ct,
         bool streamed = false
     )
     {
@@ -45,33 +45,33 @@ internal sealed class MediaConnection(IOptions<MediaOptions> options) : IDisposa
         request.Headers.Authorization = new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"{MediaConfiguration.User}:{Password}")));
         try
         {
-            return await http.SendAsync(request, streamed ? HttpCompletionOption.ResponseHeadersRead : HttpCompletionOption.ResponseContentRead, stop);
+            return await http.SendAsync(request, streamed ? HttpCompletionOption.ResponseHeadersRead : HttpCompletionOption.ResponseContentRead, ct);
         }
-        catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !stop.IsCancellationRequested)
+        catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !ct.IsCancellationRequested)
         {
             throw new MediaServerException(Silent, fault);
         }
     }
 
     /// <summary>Calls the control interface; false if what the path names does not exist.</summary>
-    public async Task<bool> Control(HttpMethod method, string path, object? body, CancellationToken stop)
+    public async Task<bool> Control(HttpMethod method, string path, object? body, CancellationToken ct)
     {
-        using var answer = await Send(MediaPort.Control, method, $"v3/{path}", body is null ? null : JsonContent.Create(body), stop);
+        using var answer = await Send(MediaPort.Control, method, $"v3/{path}", body is null ? null : JsonContent.Create(body), ct);
         return answer.IsSuccessStatusCode || (answer.StatusCode == HttpStatusCode.NotFound ? false : throw Refused(answer));
     }
 
     /// <summary>A whole list of the control interface.</summary>
-    public async Task<IReadOnlyList<T>> List<T>(string what, CancellationToken stop)
+    public async Task<IReadOnlyList<T>> List<T>(string what, CancellationToken ct)
     {
-        using var answer = await Send(MediaPort.Control, HttpMethod.Get, $"v3/{what}/list?itemsPerPage=100000", null, stop);
-        return (await Read<Listed<T>>(answer, stop)).Items ?? [];
+        using var answer = await Send(MediaPort.Control, HttpMethod.Get, $"v3/{what}/list?itemsPerPage=100000", null, ct);
+        return (await Read<Listed<T>>(answer, ct)).Items ?? [];
     }
 
-    public static async Task<T> Read<T>(HttpResponseMessage answer, CancellationToken stop)
+    public static async Task<T> Read<T>(HttpResponseMessage answer, CancellationToken ct)
     {
         try
         {
-            return (answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<T>(stop) : default) ?? throw Refused(answer);
+            return (answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<T>(ct) : default) ?? throw Refused(answer);
         }
         catch (JsonException fault)
         {

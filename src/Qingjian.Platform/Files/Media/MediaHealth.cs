@@ -9,11 +9,11 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
 {
     public const string NotInstalled = "服务器上没有安装 MediaMTX。请机房人员把 1.17 版的 mediamtx 文件放到 /usr/local/bin，不用重启。";
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop)
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
     {
         if (!server.Enabled || !node.Plays(NodeRoles.Web | NodeRoles.Worker))
             return [];
-        var advice = await Advice(stop);
+        var advice = await Advice(ct);
         var part = new HealthPart(
             "视频服务",
             Soundness.Sound,
@@ -25,7 +25,7 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
         };
         if (advice is not null)
             return [part.Unless(true, Soundness.Faulty, advice)];
-        var ports = await UnwantedPorts(stop);
+        var ports = await UnwantedPorts(ct);
         return
         [
             part.Unless(
@@ -36,12 +36,12 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
         ];
     }
 
-    private async Task<string> UnwantedPorts(CancellationToken stop)
+    private async Task<string> UnwantedPorts(CancellationToken ct)
     {
         try
         {
-            using var answer = await connection.Send(MediaPort.Control, HttpMethod.Get, "v3/config/global/get", null, stop);
-            return string.Join('、', MediaConfiguration.Unwanted(await MediaConnection.Read<Dictionary<string, JsonElement>>(answer, stop)).Distinct());
+            using var answer = await connection.Send(MediaPort.Control, HttpMethod.Get, "v3/config/global/get", null, ct);
+            return string.Join('、', MediaConfiguration.Unwanted(await MediaConnection.Read<Dictionary<string, JsonElement>>(answer, ct)).Distinct());
         }
         catch (MediaServerException)
         {
@@ -51,10 +51,10 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
     }
 
     /// <summary>What the administrator has to do; null while it runs or is switched off.</summary>
-    public async Task<string?> Advice(CancellationToken stop)
+    public async Task<string?> Advice(CancellationToken ct)
     {
         var set = options.Value;
-        if (!set.Enabled || await server.Missing(stop) is null)
+        if (!set.Enabled || await server.Missing(ct) is null)
             return null;
         if (node.Clustered && set.Password.Length == 0)
             return "各个程序没有共同的视频服务口令。请重新保存一次本项设置；写在配置文件里的，请加上 Media:Password。";

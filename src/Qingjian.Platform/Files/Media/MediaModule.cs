@@ -43,6 +43,6 @@ internal static class MediaModule
         MediaSettings.Map(app.SettingRoutes());
     }
 
-    private static async Task<Ok<Availability>> Show(MediaServer server, CancellationToken stop) =>
-        TypedResults.Ok(new Availability(await server.Missing(stop)));
+    private static async Task<Ok<Availability>> Show(MediaServer server, CancellationToken ct) =>
+        TypedResults.Ok(new Availability(await server.Missing(ct)));
 }

@@ -69,10 +69,10 @@ internal sealed partial class MediaProcess(
         }
     }
 
-    private async Task Run(string program, MediaOptions wanted, Lease lease, CancellationToken stop)
+    private async Task Run(string program, MediaOptions wanted, Lease lease, CancellationToken ct)
     {
         DataFolder.Make(Folder);
-        await File.WriteAllTextAsync(Path.Combine(Folder, "mediamtx.yml"), MediaConfiguration.Of(wanted, connection.Password), stop);
+        await File.WriteAllTextAsync(Path.Combine(Folder, "mediamtx.yml"), MediaConfiguration.Of(wanted, connection.Password), ct);
         var start = new ProcessStartInfo(program, ["mediamtx.yml"])
         {
             WorkingDirectory = Folder,
@@ -93,9 +93,9 @@ internal sealed partial class MediaProcess(
         {
             for (var silent = 0; silent < SilentSweepsAllowed && options.Value == wanted && !lease.Lost.IsCancellationRequested; )
             {
-                if (await Task.WhenAny(ended, Task.Delay(MediaSessions.SweepEvery, stop)) == ended || stop.IsCancellationRequested)
+                if (await Task.WhenAny(ended, Task.Delay(MediaSessions.SweepEvery, ct)) == ended || ct.IsCancellationRequested)
                     return;
-                silent = await Sweep(stop) ? 0 : silent + 1;
+                silent = await Sweep(ct) ? 0 : silent + 1;
             }
         }
         finally
@@ -108,11 +108,11 @@ internal sealed partial class MediaProcess(
         }
     }
 
-    private async Task<bool> Sweep(CancellationToken stop)
+    private async Task<bool> Sweep(CancellationToken ct)
     {
         try
         {
-            await sessions.Sweep(stop);
+            await sessions.Sweep(ct);
             faults.TryRemove("", out _);
             return true;
         }

@@ -33,21 +33,21 @@ public sealed class MediaRelay
     private static Refusal Unreadable => Refusal.Of("media-offer", "没能建立视频连接。请刷新页面再试，或者换用新版浏览器。");
 
     /// <summary>Lets the caller receive a stream. The act is audited when a session opens, and not at its renewals.</summary>
-    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Watch(string path, MediaOffer offer, Act act, CancellationToken stop) =>
-        Pass("whep", path, offer, act, stop);
+    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Watch(string path, MediaOffer offer, Act act, CancellationToken ct) =>
+        Pass("whep", path, offer, act, ct);
 
     /// <summary>Lets the caller send a stream, whose path begins with <c>call-</c>. It is recorded for a day if the path ends in <c>-field</c>.</summary>
-    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Publish(string path, MediaOffer offer, Act act, CancellationToken stop) =>
-        Pass("whip", path, offer, act, stop);
+    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Publish(string path, MediaOffer offer, Act act, CancellationToken ct) =>
+        Pass("whip", path, offer, act, ct);
 
     /// <summary>Disconnects one person, or with null everybody, from these paths now, if the media server can be reached.</summary>
-    public async Task Disconnect(IReadOnlyCollection<string> paths, string? personId, CancellationToken stop)
+    public async Task Disconnect(IReadOnlyCollection<string> paths, string? personId, CancellationToken ct)
     {
         try
         {
-            foreach (var session in (await sessions.All(stop)).Where(session => paths.Contains(session.Path)))
+            foreach (var session in (await sessions.All(ct)).Where(session => paths.Contains(session.Path)))
                 if (personId is null || session.Query == QueryOf(personId))
-                    await sessions.Disconnect(session, stop);
+                    await sessions.Disconnect(session, ct);
         }
         catch (MediaServerException)
         {
@@ -55,13 +55,13 @@ public sealed class MediaRelay
         }
     }
 
-    private async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Pass(string protocol, string path, MediaOffer offer, Act act, CancellationToken stop)
+    private async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Pass(string protocol, string path, MediaOffer offer, Act act, CancellationToken ct)
     {
         var query = QueryOf(caller.Current.PersonId);
         try
         {
             if (offer is { Sdp: null, Session: { } session })
-                return await sessions.Renew(new(session, path, query), stop)
+                return await sessions.Renew(new(session, path, query), ct)
                     ? TypedResults.Ok(new MediaAnswer(session, null))
                     : Refusal.Of("media-interrupted", "画面中断了，正在重新连接。").ToProblem();
             if (offer.Sdp is not { Length: > 0 and <= LongestOffer } sdp)
@@ -70,11 +70,11 @@ public sealed class MediaRelay
             var lines = sdp.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
                 .Where(line => !line.Contains("candidate", StringComparison.OrdinalIgnoreCase));
             using var body = new StringContent(string.Concat(lines.Select(line => line + "\r\n")), new MediaTypeHeaderValue("application/sdp"));
-            using var answer = await connection.Send(MediaPort.Signalling, HttpMethod.Post, $"{Uri.EscapeDataString(path)}/{protocol}?{query}", body, stop);
-            var said = await answer.Content.ReadAsStringAsync(stop);
+            using var answer = await connection.Send(MediaPort.Signalling, HttpMethod.Post, $"{Uri.EscapeDataString(path)}/{protocol}?{query}", body, ct);
+            var said = await answer.Content.ReadAsStringAsync(ct);
             if (answer.StatusCode != HttpStatusCode.Created || !answer.Headers.TryGetValues("ID", out var ids))
                 return Why(answer, said).ToProblem();
-            await trail.Note(act, stop);
+            await trail.Note(act, ct);
             return TypedResults.Ok(new MediaAnswer(ids.First(), said));
         }
         catch (MediaServerException fault)

@@ -35,11 +35,11 @@ public sealed class MediaServer
     public string? RecordingFolder => process.Runs ? Path.Combine(process.Folder, "recordings") : null;
 
     /// <summary>What a page says in place of live video; null while the media server answers.</summary>
-    public async Task<string?> Missing(CancellationToken stop)
+    public async Task<string?> Missing(CancellationToken ct)
     {
         try
         {
-            return await connection.Control(HttpMethod.Get, "info", null, stop) ? null : MediaConnection.Silent;
+            return await connection.Control(HttpMethod.Get, "info", null, ct) ? null : MediaConnection.Silent;
         }
         catch (MediaServerException fault)
         {
@@ -48,7 +48,7 @@ public sealed class MediaServer
     }
 
     /// <summary>Has a stream fetched until the media server restarts. Repeating the same call does not interrupt it.</summary>
-    public async Task Pull(string path, PulledStream stream, CancellationToken stop)
+    public async Task Pull(string path, PulledStream stream, CancellationToken ct)
     {
         var settings = new
         {
@@ -57,43 +57,43 @@ public sealed class MediaServer
             record = stream.RecordFor is not null,
             recordDeleteAfter = $"{(long)Math.Max(60, (stream.RecordFor ?? TimeSpan.FromHours(1)).TotalSeconds)}s",
         };
-        await connection.Control(HttpMethod.Post, $"config/paths/replace/{Uri.EscapeDataString(path)}", settings, stop);
+        await connection.Control(HttpMethod.Post, $"config/paths/replace/{Uri.EscapeDataString(path)}", settings, ct);
         // The media server answers before it has applied the change.
-        for (var tries = 0; tries < 20 && !await connection.Control(HttpMethod.Get, $"paths/get/{Uri.EscapeDataString(path)}", null, stop); tries++)
-            await Task.Delay(25, stop);
+        for (var tries = 0; tries < 20 && !await connection.Control(HttpMethod.Get, $"paths/get/{Uri.EscapeDataString(path)}", null, ct); tries++)
+            await Task.Delay(25, ct);
     }
 
     /// <summary>Stops fetching a stream, and disconnects those who watch it.</summary>
-    public Task Drop(string path, CancellationToken stop) =>
-        connection.Control(HttpMethod.Delete, $"config/paths/delete/{Uri.EscapeDataString(path)}", null, stop);
+    public Task Drop(string path, CancellationToken ct) =>
+        connection.Control(HttpMethod.Delete, $"config/paths/delete/{Uri.EscapeDataString(path)}", null, ct);
 
     /// <summary>The paths that it has been told to fetch.</summary>
-    public async Task<IReadOnlyList<string>> Pulled(CancellationToken stop) =>
-        [.. (await connection.List<Configured>("config/paths", stop)).Where(path => path.Source != "publisher").Select(path => path.Name)];
+    public async Task<IReadOnlyList<string>> Pulled(CancellationToken ct) =>
+        [.. (await connection.List<Configured>("config/paths", ct)).Where(path => path.Source != "publisher").Select(path => path.Name)];
 
     /// <summary>All streams, fetched or sent to it.</summary>
-    public Task<IReadOnlyList<MediaStream>> Streams(CancellationToken stop) => connection.List<MediaStream>("paths", stop);
+    public Task<IReadOnlyList<MediaStream>> Streams(CancellationToken ct) => connection.List<MediaStream>("paths", ct);
 
     /// <summary>The last error that it logged for a path, in English. Only the process that runs it knows.</summary>
     public string? LastFault(string path) => process.LastFault(path);
 
     /// <summary>What is recorded of a path between two instants.</summary>
-    public async Task<IReadOnlyList<RecordedSpan>> Recorded(string path, DateTimeOffset from, DateTimeOffset to, CancellationToken stop)
+    public async Task<IReadOnlyList<RecordedSpan>> Recorded(string path, DateTimeOffset from, DateTimeOffset to, CancellationToken ct)
     {
         var query = $"list?path={Uri.EscapeDataString(path)}&start={Instant(from)}&end={Instant(to)}";
-        using var answer = await connection.Send(MediaPort.Playback, HttpMethod.Get, query, null, stop);
-        if (await HasNothing(answer, stop))
+        using var answer = await connection.Send(MediaPort.Playback, HttpMethod.Get, query, null, ct);
+        if (await HasNothing(answer, ct))
             return [];
-        var entries = await MediaConnection.Read<List<Entry>>(answer, stop);
+        var entries = await MediaConnection.Read<List<Entry>>(answer, ct);
         return [.. entries.Where(entry => entry.Duration > 0).Select(entry => new RecordedSpan(entry.Start, entry.Start.AddSeconds(entry.Duration)))];
     }
 
     /// <summary>Writes a span that <see cref="Recorded"/> gave as an MP4 file, without encoding it anew; false if nothing of it is there.</summary>
-    public async Task<bool> Clip(string path, RecordedSpan span, Stream into, CancellationToken stop)
+    public async Task<bool> Clip(string path, RecordedSpan span, Stream into, CancellationToken ct)
     {
         var seconds = (span.To - span.From).TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
         var query = $"get?path={Uri.EscapeDataString(path)}&start={Instant(span.From)}&duration={seconds}&format=mp4";
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromMinutes(2));
         try
         {
@@ -103,17 +103,17 @@ public sealed class MediaServer
             await (answer.IsSuccessStatusCode ? answer.Content.CopyToAsync(into, limit.Token) : throw MediaConnection.Refused(answer));
             return true;
         }
-        catch (Exception fault) when (fault is HttpRequestException or HttpIOException or OperationCanceledException && !stop.IsCancellationRequested)
+        catch (Exception fault) when (fault is HttpRequestException or HttpIOException or OperationCanceledException && !ct.IsCancellationRequested)
         {
             throw new MediaServerException(MediaConnection.Silent, fault);
         }
     }
 
     // A path that was never recorded has no folder, which the media server answers with 400.
-    private static async Task<bool> HasNothing(HttpResponseMessage answer, CancellationToken stop) =>
+    private static async Task<bool> HasNothing(HttpResponseMessage answer, CancellationToken ct) =>
         answer.StatusCode == HttpStatusCode.NotFound
         || (
-            answer.StatusCode == HttpStatusCode.BadRequest && (await answer.Content.ReadAsStringAsync(stop)).Contains("no such file", StringComparison.Ordinal)
+            answer.StatusCode == HttpStatusCode.BadRequest && (await answer.Content.ReadAsStringAsync(ct)).Contains("no such file", StringComparison.Ordinal)
         );
 
     private static string Instant(DateTimeOffset at) => at.UtcDateTime.ToString("O", CultureInfo.InvariantCulture);

@@ -26,28 +26,28 @@ internal sealed class MediaSessions
     /// <summary>A session as the media server lists it. <c>Query</c> names the person who opened it.</summary>
     internal sealed record Session(string Id, string Path, string Query);
 
-    public Task<IReadOnlyList<Session>> All(CancellationToken stop) => connection.List<Session>("webrtcsessions", stop);
+    public Task<IReadOnlyList<Session>> All(CancellationToken ct) => connection.List<Session>("webrtcsessions", ct);
 
     /// <summary>False unless the session is open, on this path and for this person.</summary>
-    public async Task<bool> Renew(Session session, CancellationToken stop)
+    public async Task<bool> Renew(Session session, CancellationToken ct)
     {
-        if (!(await All(stop)).Contains(session))
+        if (!(await All(ct)).Contains(session))
             return false;
         Renewed(session.Id);
         news.Tell(Topic + session.Id);
         return true;
     }
 
-    public Task Disconnect(Session session, CancellationToken stop) => connection.Control(HttpMethod.Post, $"webrtcsessions/kick/{session.Id}", null, stop);
+    public Task Disconnect(Session session, CancellationToken ct) => connection.Control(HttpMethod.Post, $"webrtcsessions/kick/{session.Id}", null, ct);
 
-    public async Task Sweep(CancellationToken stop)
+    public async Task Sweep(CancellationToken ct)
     {
-        var open = await All(stop);
+        var open = await All(ct);
         foreach (var gone in sweepsSinceRenewal.Keys.Except(open.Select(session => session.Id)))
             sweepsSinceRenewal.TryRemove(gone, out _);
         foreach (var session in open)
             if (sweepsSinceRenewal.AddOrUpdate(session.Id, 1, (_, sweeps) => sweeps + 1) >= SweepsAllowed)
-                await Disconnect(session, stop);
+                await Disconnect(session, ct);
     }
 
     private void Renewed(string? id)

@@ -25,10 +25,10 @@ internal static class MediaSettings
         settings.MapPut("/media", Set).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("设置视频服务");
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<MediaOptions> options, MediaHealth health, Node node, CancellationToken stop)
+    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<MediaOptions> options, MediaHealth health, Node node, CancellationToken ct)
     {
-        var (state, set) = (await desk.StateOf(Group, stop), options.Value);
-        return TypedResults.Ok(new View(state, set.Enabled, set.Port, set.Hosts, node.Clustered ? set.Machine : null, await health.Advice(stop)));
+        var (state, set) = (await desk.StateOf(Group, ct), options.Value);
+        return TypedResults.Ok(new View(state, set.Enabled, set.Port, set.Hosts, node.Clustered ? set.Machine : null, await health.Advice(ct)));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Set(
@@ -36,7 +36,7 @@ internal static class MediaSettings
         SettingsDesk desk,
         IOptions<MediaOptions> options,
         Node node,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.Port is < 1024 or > 65535 || request.Port - options.Value.ControlPort is >= 0 and <= 2)
@@ -62,7 +62,7 @@ internal static class MediaSettings
             // Always a new one: a machine that is named by mistake must not learn the password of the running server.
             Secrets = { ["Media:Password"] = MediaConnection.NewPassword() },
         };
-        return await desk.Save(Group, change, stop);
+        return await desk.Save(Group, change, ct);
 
         static ProblemHttpResult Wrong(string field, string why) => Refusal.OfField("media-setting", field, why).ToProblem();
         static bool IsOfMachine(IPAddress address) => address.GetAddressBytes() is not ([0, ..] or [169, 254, _, _] or [>= 224, _, _, _]);

@@ -23,12 +23,12 @@ public sealed class ExportProgress
     }
 
     /// <summary>The same rows, counted as they are taken.</summary>
-    internal IEnumerable<T> Counting<T>(IEnumerable<T> rows, CancellationToken stop)
+    internal IEnumerable<T> Counting<T>(IEnumerable<T> rows, CancellationToken ct)
     {
         Total ??= (rows as IReadOnlyCollection<T>)?.Count;
         foreach (var row in rows)
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             yield return row;
             done++;
         }

@@ -22,8 +22,8 @@ public sealed record SheetRequest(
 )
 {
     /// <summary>Hands out rows that a list's own filter found.</summary>
-    public Task<FileStreamHttpResult> Answer<T>(string title, ListQuery query, SheetColumns<T> columns, IEnumerable<T> rows, Act act, CancellationToken stop) =>
-        Answer(title, query.Scope, columns, rows, act, stop);
+    public Task<FileStreamHttpResult> Answer<T>(string title, ListQuery query, SheetColumns<T> columns, IEnumerable<T> rows, Act act, CancellationToken ct) =>
+        Answer(title, query.Scope, columns, rows, act, ct);
 
     /// <summary>Notes the act, then hands out the rows.</summary>
     /// <param name="title">Title of the table and name of the file.</param>
@@ -31,24 +31,24 @@ public sealed record SheetRequest(
     /// <param name="columns">Columns of the list.</param>
     /// <param name="rows">Rows in their order.</param>
     /// <param name="act">The line in the trail.</param>
-    /// <param name="stop">Ends waiting.</param>
+    /// <param name="ct">Ends waiting.</param>
     public async Task<FileStreamHttpResult> Answer<T>(
         string title,
         string? scope,
         SheetColumns<T> columns,
         IEnumerable<T> rows,
         Act act,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        await Trail.Note(act, stop);
+        await Trail.Note(act, ct);
         (Progress.Title, Progress.Scope) = (title, scope);
         var who = Caller.Current;
         return SheetExport.Answer(
             Format,
             new SheetHead(title, scope, $"{who.PostTitle} {who.Name}".Trim(), Clock.GetUtcNow()),
             columns.Chosen(Columns),
-            Progress.Counting(rows, stop)
+            Progress.Counting(rows, ct)
         );
     }
 }

@@ -14,19 +14,19 @@ internal sealed class StrangerBudget(HouseStore house, IOptions<StrangerOptions>
 
     private string Day => BeijingTime.DayOf(clock.GetUtcNow()).ToString("O", CultureInfo.InvariantCulture);
 
-    public Task<long> Today(CancellationToken stop) => Used(Day, All, stop);
+    public Task<long> Today(CancellationToken ct) => Used(Day, All, ct);
 
     /// <summary>Null when the day's budget does not have them.</summary>
     /// <param name="address">Of the sender.</param>
     /// <param name="bytes">Length of the upload; null where it is not told, which claims what is left.</param>
     /// <param name="most">What the route takes.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<Claim?> Take(IPAddress? address, long? bytes, long most, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<Claim?> Take(IPAddress? address, long? bytes, long most, CancellationToken ct)
     {
         var (day, own, all) = (Day, (long)options.Value.AddressMegabytes << 20, (long)options.Value.DailyMegabytes << 20);
         var network = NetworkOf(address ?? IPAddress.None, day);
-        var wanted = bytes ?? Math.Min(most, Math.Min(own - await Used(day, network, stop), all - await Used(day, All, stop)));
-        await house.Execute("DELETE FROM platform_stranger_budget WHERE day < @p0", stop, day);
+        var wanted = bytes ?? Math.Min(most, Math.Min(own - await Used(day, network, ct), all - await Used(day, All, ct)));
+        await house.Execute("DELETE FROM platform_stranger_budget WHERE day < @p0", ct, day);
         if (wanted <= 0 || !await Add(day, network, wanted, own))
             return null;
         if (await Add(day, All, wanted, all))
@@ -50,8 +50,8 @@ internal sealed class StrangerBudget(HouseStore house, IOptions<StrangerOptions>
         return Convert.ToHexStringLower(SHA256.HashData([.. bytes, .. Encoding.ASCII.GetBytes(day)]).AsSpan(0, 2));
     }
 
-    private async Task<long> Used(string day, string network, CancellationToken stop) =>
-        (await house.Rows("SELECT bytes FROM platform_stranger_budget WHERE day = @p0 AND network = @p1", row => row.GetInt64(0), stop, day, network)).Sum();
+    private async Task<long> Used(string day, string network, CancellationToken ct) =>
+        (await house.Rows("SELECT bytes FROM platform_stranger_budget WHERE day = @p0 AND network = @p1", row => row.GetInt64(0), ct, day, network)).Sum();
 
     // One statement, so that two processes never both get the last bytes.
     private async Task<bool> Add(string day, string network, long bytes, long most) =>

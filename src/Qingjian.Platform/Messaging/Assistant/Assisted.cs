@@ -29,8 +29,8 @@ public sealed class Assisted<T> : IResult, IEndpointMetadataProvider
     /// <inheritdoc />
     public async Task ExecuteAsync(HttpContext httpContext)
     {
-        var (response, stop) = (httpContext.Response, httpContext.RequestAborted);
-        var running = work(stop);
+        var (response, ct) = (httpContext.Response, httpContext.RequestAborted);
+        var running = work(ct);
         if (!httpContext.Request.Headers.Accept.ToString().Contains(Lines, StringComparison.Ordinal))
         {
             await (await running).ToAnswer().ExecuteAsync(httpContext);

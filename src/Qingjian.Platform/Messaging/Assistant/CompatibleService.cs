@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Assistant;
 
 /// <summary>Evens out how compatible services differ from OpenAI's. The client library throws on an empty role or an unknown finish reason, passes over
 /// an error within a stream, and reads nothing from a service that does not stream.</summary>
-internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, CancellationToken stop) : DelegatingHandler(inner)
+internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, CancellationToken ct) : DelegatingHandler(inner)
 {
     private const int LongestEvent = 1_000_000;
     private const string Limit = "max_completion_tokens",
@@ -18,7 +18,7 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        var body = JsonNode.Parse(await request.Content!.ReadAsStringAsync(stop))!.AsObject();
+        var body = JsonNode.Parse(await request.Content!.ReadAsStringAsync(ct))!.AsObject();
         Rename(body, Limit, OlderLimit);
         // Without them Ollama takes 1.0 for both. Much lower values make reasoning models repeat themselves.
         (body[Temperature], body[TopP]) = (0.6, 0.95);
@@ -29,7 +29,7 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
             sent.Headers.Authorization = hasKey ? request.Headers.Authorization : null;
             sent.Headers.Add("Accept", "application/json, text/event-stream");
             sent.Headers.Add("User-Agent", "Qingjian");
-            var answer = await base.SendAsync(sent, stop);
+            var answer = await base.SendAsync(sent, ct);
             if (answer.IsSuccessStatusCode)
             {
                 var pipe = new Pipe();
@@ -38,7 +38,7 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
             }
             using (answer)
             {
-                var (status, said) = ((int)answer.StatusCode, ErrorOf(await Events(answer, stop).Select(each => Parse(each.Json)).FirstOrDefaultAsync(stop)));
+                var (status, said) = ((int)answer.StatusCode, ErrorOf(await Events(answer, ct).Select(each => Parse(each.Json)).FirstOrDefaultAsync(ct)));
                 // Each change can be made only once.
                 if (
                     status is not (400 or 422)
@@ -61,11 +61,11 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
             try
             {
                 var begun = false;
-                await foreach (var (json, streamed) in Events(answer, stop).TakeWhile(each => each.Json != "[DONE]"))
+                await foreach (var (json, streamed) in Events(answer, ct).TakeWhile(each => each.Json != "[DONE]"))
                 {
                     var read = Parse(json) ?? throw new ModelServiceException(begun || json[0] == '{' ? ModelRefusals.Cut : ModelRefusals.Unreadable);
                     begun = true;
-                    await writer.WriteAsync(Encoding.UTF8.GetBytes($"data: {Chunk(read, streamed)}\n\n"), stop);
+                    await writer.WriteAsync(Encoding.UTF8.GetBytes($"data: {Chunk(read, streamed)}\n\n"), ct);
                 }
                 await writer.CompleteAsync();
             }
@@ -76,15 +76,15 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
     }
 
     // Gateways label the content wrongly, so the lines say whether it is a stream. What is no part of a stream comes last, as one text.
-    private static async IAsyncEnumerable<(string Json, bool Streamed)> Events(HttpResponseMessage answer, [EnumeratorCancellation] CancellationToken stop)
+    private static async IAsyncEnumerable<(string Json, bool Streamed)> Events(HttpResponseMessage answer, [EnumeratorCancellation] CancellationToken ct)
     {
         // Latin-1 keeps the bytes, which are decoded once their line is complete.
-        using var reader = new StreamReader(await answer.Content.ReadAsStreamAsync(stop), Encoding.Latin1, detectEncodingFromByteOrderMarks: false);
+        using var reader = new StreamReader(await answer.Content.ReadAsStreamAsync(ct), Encoding.Latin1, detectEncodingFromByteOrderMarks: false);
         var charset = answer.Content.Headers.ContentType?.CharSet;
         var (buffer, rest, plain) = (new char[4096], "", new StringBuilder());
         for (var count = 1; count > 0; )
         {
-            count = await reader.ReadAsync(buffer, stop);
+            count = await reader.ReadAsync(buffer, ct);
             var lines = (rest + (count == 0 ? "\n" : new string(buffer, 0, count))).Split('\n', '\r');
             rest = lines[^1];
             foreach (var line in lines[..^1].Select(Decoded))

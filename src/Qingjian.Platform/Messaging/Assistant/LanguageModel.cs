@@ -33,30 +33,30 @@ public sealed class LanguageModel
     public Assisted<T> Answer<T>(Func<CancellationToken, Task<Outcome<T>>> work) => new(work, () => exchange?.Progress ?? AssistantProgress.Waiting);
 
     /// <summary>Asks, and waits for the complete answer. That may take minutes, so call it outside any transaction.</summary>
-    public async Task<Outcome<ModelAnswer>> Ask(ModelQuestion question, CancellationToken stop) =>
-        options.Value is var service && service.IsOn() ? await Ask(service, question, stop) : ModelRefusals.Off;
+    public async Task<Outcome<ModelAnswer>> Ask(ModelQuestion question, CancellationToken ct) =>
+        options.Value is var service && service.IsOn() ? await Ask(service, question, ct) : ModelRefusals.Off;
 
     /// <summary>Sends a fixed text. Since that holds no data, the administrator may read what the service says of a failure.</summary>
-    internal async Task<Outcome<ModelAnswer>> Test(AssistantOptions service, bool longest, CancellationToken stop)
+    internal async Task<Outcome<ModelAnswer>> Test(AssistantOptions service, bool longest, CancellationToken ct)
     {
         const string filler = "这段文字不含任何案情，只用来试一试模型能否把最长的材料从头读到尾。";
         var text = longest ? string.Concat(Enumerable.Repeat(filler, MostLetters / filler.Length)) : "你好";
-        var outcome = await Ask(service, new("测试连接", "这是连接测试，请只回答“连接正常”。", [new("测试", text, MaterialKind.Public)]), stop);
+        var outcome = await Ask(service, new("测试连接", "这是连接测试，请只回答“连接正常”。", [new("测试", text, MaterialKind.Public)]), ct);
         if (outcome.Try(out _, out var why) || exchange?.Said is not { } said)
             return outcome;
         why = why == ModelRefusals.TooLong ? ModelRefusals.Context : why;
         return why with { Message = $"{why.Message}（对方的提示：{said}）" };
     }
 
-    private async Task<Outcome<ModelAnswer>> Ask(AssistantOptions service, ModelQuestion question, CancellationToken stop)
+    private async Task<Outcome<ModelAnswer>> Ask(AssistantOptions service, ModelQuestion question, CancellationToken ct)
     {
         var call = LogOf(service, question);
-        if (!(await Permitted(question, stop)).Try(out var hidden, out var why))
+        if (!(await Permitted(question, ct)).Try(out var hidden, out var why))
         {
             // Its number would tell the readers of the log which matter is secret.
             (call.Result, call.Failure, call.Subject) = (ModelCallResult.Withheld, why.Message, null);
             db.Add(call);
-            await db.Commit(ActOf("assistant.withhold", call, "未发出"), stop);
+            await db.Commit(ActOf("assistant.withhold", call, "未发出"), ct);
             return why;
         }
         try
@@ -65,7 +65,7 @@ public sealed class LanguageModel
                 return ModelRefusals.Busy;
             (call.Sent, var placeholders) = Masked(question, hidden);
             call.Instruction = question.Instruction + Rules;
-            if (!(await Send(service, call, stop)).Try(out var text, out why))
+            if (!(await Send(service, call, ct)).Try(out var text, out why))
                 return why;
             var (restored, unknown) = placeholders.Restore(text);
             return new ModelAnswer(call.Id, restored, unknown);
@@ -76,16 +76,16 @@ public sealed class LanguageModel
         }
     }
 
-    private async Task<Outcome<InformantMask[]>> Permitted(ModelQuestion question, CancellationToken stop)
+    private async Task<Outcome<InformantMask[]>> Permitted(ModelQuestion question, CancellationToken ct)
     {
         var about = question.About.ToList();
-        if (await db.CaseSeals.AnyAsync(seal => about.Contains(seal.ObjectId) || about.Contains(seal.CaseId), stop))
+        if (await db.CaseSeals.AnyAsync(seal => about.Contains(seal.ObjectId) || about.Contains(seal.CaseId), ct))
             return ModelRefusals.Confidential;
         if (question.Materials.Sum(each => each.Text.Length) > MostLetters)
             return ModelRefusals.TooLong;
         if (question.Materials.Any(each => each.Kind == MaterialKind.Complaint && InformantClauses.AsksSecrecyOrReward(each.Text)))
             return ModelRefusals.Informant;
-        return await informants.Of(question, stop);
+        return await informants.Of(question, ct);
     }
 
     private static (string Json, Placeholders Placeholders) Masked(ModelQuestion question, InformantMask[] stored)
@@ -113,15 +113,15 @@ public sealed class LanguageModel
             };
     }
 
-    private async Task<Outcome<string>> Send(AssistantOptions service, ModelCall call, CancellationToken stop)
+    private async Task<Outcome<string>> Send(AssistantOptions service, ModelCall call, CancellationToken ct)
     {
         db.Add(call);
-        await db.Commit(ActOf("assistant.send", call, "发出"), stop);
+        await db.Commit(ActOf("assistant.send", call, "发出"), ct);
         var (began, answered) = (clock.GetTimestamp(), false);
         exchange = new(service, clock);
         try
         {
-            var why = await exchange.Run(call.Instruction, call.Sent!, stop);
+            var why = await exchange.Run(call.Instruction, call.Sent!, ct);
             (answered, call.Failure) = (why is null, why?.Message);
             return why is null ? exchange.Text : why;
         }
@@ -129,7 +129,7 @@ public sealed class LanguageModel
         {
             call.Result =
                 answered ? ModelCallResult.Answered
-                : stop.IsCancellationRequested ? ModelCallResult.Cancelled
+                : ct.IsCancellationRequested ? ModelCallResult.Cancelled
                 : ModelCallResult.Failed;
             (call.Received, call.Milliseconds) = (answered ? exchange.Text : exchange.Said, (long)clock.GetElapsedTime(began).TotalMilliseconds);
             (call.InputTokens, call.OutputTokens) = (exchange.Usage?.InputTokenCount, exchange.Usage?.OutputTokenCount);

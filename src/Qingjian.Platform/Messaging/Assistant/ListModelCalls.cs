@@ -69,13 +69,13 @@ internal static class ListModelCalls
             : calls.Where(call => call.PersonId == person);
     }
 
-    private static async Task<Results<Ok<Texts>, ProblemHttpResult>> Read(string id, PlatformDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Texts>, ProblemHttpResult>> Read(string id, PlatformDb db, CancellationToken ct)
     {
-        if (await Rows(db).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } call)
+        if (await Rows(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } call)
             return Problems.NotFound();
         // A case may have become confidential since.
         foreach (var quoted in call.About)
-            if (await db.IsSealedFrom(quoted, db.Caller.PersonId, stop))
+            if (await db.IsSealedFrom(quoted, db.Caller.PersonId, ct))
                 return Problems.NotFound();
         return TypedResults.Ok(new Texts(call.Instruction, call.Sent, call.Received));
     }

@@ -33,12 +33,12 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
 
     /// <summary>Null when <see cref="Text"/> is a complete answer.</summary>
     /// <exception cref="OperationCanceledException">The caller has cancelled.</exception>
-    public async Task<Refusal?> Run(string instruction, string materials, CancellationToken stop)
+    public async Task<Refusal?> Run(string instruction, string materials, CancellationToken ct)
     {
         var wait = TimeSpan.FromSeconds(service.WaitSeconds);
         using var silence = new CancellationTokenSource(wait, clock);
         using var overall = new CancellationTokenSource(LongestCall, clock);
-        using var any = CancellationTokenSource.CreateLinkedTokenSource(stop, silence.Token, overall.Token);
+        using var any = CancellationTokenSource.CreateLinkedTokenSource(ct, silence.Token, overall.Token);
         var line = new SocketsHttpHandler
         {
             ActivityHeadersPropagator = null,
@@ -62,7 +62,7 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
         }
         catch (Exception fault) when (RefusalOf(fault) is { } why)
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             if (fault is ModelServiceException { Message: { Length: > 0 } said })
                 Said = string.Concat((service.Key == "" ? said : said.Replace(service.Key, "***", StringComparison.Ordinal)).EnumerateRunes().Take(300));
             return overall.IsCancellationRequested ? ModelRefusals.Endless

@@ -53,5 +53,5 @@ public sealed record ModelAnswer(string CallId, string Text, IReadOnlyList<strin
 public interface IQuestionInformants
 {
     /// <summary>The informants behind what a question is about, or why it may not be sent.</summary>
-    Task<Outcome<InformantMask[]>> Of(ModelQuestion question, CancellationToken stop);
+    Task<Outcome<InformantMask[]>> Of(ModelQuestion question, CancellationToken ct);
 }

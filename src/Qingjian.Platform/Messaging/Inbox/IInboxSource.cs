@@ -54,7 +54,7 @@ public interface IInboxSource
     IReadOnlyList<string> Kinds { get; }
 
     /// <summary>At most <paramref name="most"/> lines: those due first (for <see cref="InboxBox.Done"/>: the latest), and how many there are in all.</summary>
-    Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop);
+    Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct);
 }
 
 /// <summary>What one source has for one box.</summary>

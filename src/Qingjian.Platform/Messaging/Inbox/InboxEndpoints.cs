@@ -25,7 +25,7 @@ internal static class InboxEndpoints
 
     private static async Task<Ok<Page<InboxItem>>> List(
         WholeInbox inbox,
-        CancellationToken stop,
+        CancellationToken ct,
         [FromQuery(Name = "box")] Word<InboxBox>? named = null,
         string? kind = null,
         int page = 1,
@@ -34,23 +34,23 @@ internal static class InboxEndpoints
     {
         size = Math.Clamp(size, 1, 200);
         page = Math.Clamp(page, 1, WholeInbox.DeepestRow / size);
-        var first = await inbox.Read(named?.Value ?? InboxBox.Todo, kind, page * size, stop);
+        var first = await inbox.Read(named?.Value ?? InboxBox.Todo, kind, page * size, ct);
         return TypedResults.Ok(new Page<InboxItem>([.. first.Items.Skip((page - 1) * size)], first.Total, page, size));
     }
 
-    private static async Task<Ok<List<InboxKind>>> Kinds(WholeInbox inbox, CancellationToken stop, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
-        TypedResults.Ok(await inbox.Kinds(named?.Value ?? InboxBox.Todo, stop));
+    private static async Task<Ok<List<InboxKind>>> Kinds(WholeInbox inbox, CancellationToken ct, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
+        TypedResults.Ok(await inbox.Kinds(named?.Value ?? InboxBox.Todo, ct));
 
-    private static async Task<Ok<InboxSlice>> Box(WholeInbox inbox, CancellationToken stop, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
-        TypedResults.Ok(await inbox.Read(named?.Value ?? InboxBox.Todo, null, MostOnWorkbench, stop));
+    private static async Task<Ok<InboxSlice>> Box(WholeInbox inbox, CancellationToken ct, [FromQuery(Name = "box")] Word<InboxBox>? named = null) =>
+        TypedResults.Ok(await inbox.Read(named?.Value ?? InboxBox.Todo, null, MostOnWorkbench, ct));
 
-    private static async Task<Ok<InboxSlice>> Team(TurnInbox turns, CancellationToken stop, string? step = null) =>
-        TypedResults.Ok(await turns.OfTeam(step, MostOnWorkbench, stop));
+    private static async Task<Ok<InboxSlice>> Team(TurnInbox turns, CancellationToken ct, string? step = null) =>
+        TypedResults.Ok(await turns.OfTeam(step, MostOnWorkbench, ct));
 
     // The bell of every page asks this. What somebody has handled in all his years is counted only when he looks at it.
-    private static async Task<Ok<OpenCounts>> Open(WholeInbox inbox, CancellationToken stop)
+    private static async Task<Ok<OpenCounts>> Open(WholeInbox inbox, CancellationToken ct)
     {
-        var (open, ofOthers) = await inbox.Counts(stop);
+        var (open, ofOthers) = await inbox.Counts(ct);
         return TypedResults.Ok(
             new OpenCounts(
                 open[InboxBox.Todo],
@@ -65,9 +65,9 @@ internal static class InboxEndpoints
         );
     }
 
-    private static async Task<Ok<InboxCounts>> Counts(WholeInbox inbox, CancellationToken stop, bool whole = false)
+    private static async Task<Ok<InboxCounts>> Counts(WholeInbox inbox, CancellationToken ct, bool whole = false)
     {
-        var (open, _) = await inbox.Counts(stop);
+        var (open, _) = await inbox.Counts(ct);
         return TypedResults.Ok(
             new InboxCounts(
                 open[InboxBox.Todo],
@@ -83,7 +83,7 @@ internal static class InboxEndpoints
             )
         );
 
-        async Task<int> Total(InboxBox box) => (await inbox.Read(box, null, 0, stop)).Total;
+        async Task<int> Total(InboxBox box) => (await inbox.Read(box, null, 0, ct)).Total;
     }
 
     /// <summary>Lines in each box that holds open work.</summary>

@@ -8,24 +8,24 @@ namespace Qingjian.Platform.Inbox;
 internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
 {
     /// <summary>Whether it can answer now; ask this first. It serves only officials who share answers, so no enterprise has to be looked at here.</summary>
-    public async Task<bool> Serves(CancellationToken stop) => SharedAnswers.Asker == db.Caller && await open.CatchUp(stop);
+    public async Task<bool> Serves(CancellationToken ct) => SharedAnswers.Asker == db.Caller && await open.CatchUp(ct);
 
     /// <summary>His lines in a box of open turns, or in all of them; of one kind, or of all.</summary>
-    public Task<List<FoundTurns>> Mine(InboxBox? box, string? kind, int most, CancellationToken stop)
+    public Task<List<FoundTurns>> Mine(InboxBox? box, string? kind, int most, CancellationToken ct)
     {
         var his = Addressed(box == InboxBox.Overdue ? InboxBox.Todo : box);
         var asked = new TurnQuestion(row => (string.IsNullOrEmpty(kind) || row.Kind == kind) && his(row), db.Now, most);
-        return Seen(asked with { PersonIds = [db.Caller.PersonId, db.Caller.FirstPersonId], OnlyOverdue = box == InboxBox.Overdue }, stop);
+        return Seen(asked with { PersonIds = [db.Caller.PersonId, db.Caller.FirstPersonId], OnlyOverdue = box == InboxBox.Overdue }, ct);
     }
 
     /// <summary>Open turns without the sealed cases and planned visits of which he may not know.</summary>
-    public async Task<List<FoundTurns>> Seen(TurnQuestion asked, CancellationToken stop)
+    public async Task<List<FoundTurns>> Seen(TurnQuestion asked, CancellationToken ct)
     {
         while (true)
         {
             var secrets = open.Secrets;
-            var (knew, hidden) = await db.KeptForAsker("things that are hidden", async () => (secrets, await Hidden(stop)), stop, lasting: true);
-            var found = open.Find(asked, knew < secrets ? await Hidden(stop) : hidden);
+            var (knew, hidden) = await db.KeptForAsker("things that are hidden", async () => (secrets, await Hidden(ct)), ct, lasting: true);
+            var found = open.Find(asked, knew < secrets ? await Hidden(ct) : hidden);
             // Else something secret may have come in after the hidden things were read.
             if (open.Secrets == secrets)
                 return found;
@@ -48,10 +48,10 @@ internal sealed class KeptInbox(PlatformDb db, OpenTurns open)
             (box is null || row.Box == box) && (row.Division.Length == 0 || row.Division.StartsWith(me.Division, StringComparison.Ordinal)) && row.IsFor(me);
     }
 
-    private Task<HashSet<string>> Hidden(CancellationToken stop)
+    private Task<HashSet<string>> Hidden(CancellationToken ct)
     {
         var mark = db.ScopePerson;
         var sealedCases = db.CaseSeals.Where(seal => !seal.Readers.Contains(mark)).Select(seal => seal.ObjectId);
-        return sealedCases.Concat(db.WithheldVisits().Select(visit => visit.ObjectId)).ToHashSetAsync(stop);
+        return sealedCases.Concat(db.WithheldVisits().Select(visit => visit.ObjectId)).ToHashSetAsync(ct);
     }
 }

@@ -17,20 +17,20 @@ internal static class ListSigning
     /// <param name="Rest">The other lines of his 待办.</param>
     internal sealed record Answer(IReadOnlyList<Row> Rows, InboxSlice Rest);
 
-    public static async Task<Ok<Answer>> Handle(WholeInbox inbox, HttpContext http, CancellationToken stop)
+    public static async Task<Ok<Answer>> Handle(WholeInbox inbox, HttpContext http, CancellationToken ct)
     {
-        var (services, todo) = (http.RequestServices, await inbox.Read(InboxBox.Todo, null, InboxEndpoints.MostOnWorkbench, stop));
+        var (services, todo) = (http.RequestServices, await inbox.Read(InboxBox.Todo, null, InboxEndpoints.MostOnWorkbench, ct));
         var signed = todo.Items.ToLookup(item => !item.OfAnotherPost && Order.Contains(item.Group));
         var (briefs, barred) = (new Dictionary<string, SigningBrief>(), new Dictionary<string, string?>());
         foreach (var kind in signed[true].OrderBy(Place).Take(MostBriefs).Where(item => item.Type is not null).GroupBy(item => item.Type!))
         {
-            var some = await services.BriefsOf(kind.Key, [.. kind.Select(item => item.Id)], stop);
+            var some = await services.BriefsOf(kind.Key, [.. kind.Select(item => item.Id)], ct);
             foreach (var brief in some)
                 briefs[brief.Id] = brief;
             foreach (var routine in some.Where(brief => brief is { Routine: not null, Warning: null }).GroupBy(brief => brief.Routine!.Act, brief => brief.Id))
             {
                 var acts = services.GetServices<IManyActs>().First(each => each.Life.Type == kind.Key);
-                var open = (await acts.Check(services, [.. routine], stop, routine.Key)).Acts.FirstOrDefault();
+                var open = (await acts.Check(services, [.. routine], ct, routine.Key)).Acts.FirstOrDefault();
                 foreach (var id in routine)
                     barred[id] = open?.Barred.TryGetValue(id, out var why) == true ? why?.Message : "这一步须打开后办理。";
             }

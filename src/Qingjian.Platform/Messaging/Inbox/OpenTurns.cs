@@ -46,7 +46,7 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
 
     /// <summary>Takes in what was written until now. False when that has failed: the database has to be asked then. A slow reading is waited for,
     /// because hundreds of pages that asked the database meanwhile would keep it from ending.</summary>
-    public async Task<bool> CatchUp(CancellationToken stop)
+    public async Task<bool> CatchUp(CancellationToken ct)
     {
         var arrived = house.Writes.Moment;
         while (true)
@@ -71,7 +71,7 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
                 }
                 awaited = reading;
             }
-            await awaited.WaitAsync(stop);
+            await awaited.WaitAsync(ct);
         }
     }
 

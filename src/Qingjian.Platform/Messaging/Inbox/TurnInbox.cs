@@ -39,49 +39,49 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     }
 
     /// <summary>How many lines of his 待办 usually fall to another post.</summary>
-    public async Task<int> CountOfOthers(CancellationToken stop) =>
+    public async Task<int> CountOfOthers(CancellationToken ct) =>
         !MayActForOthers ? 0
-        : await Kept(InboxBox.Todo, null, 1, stop) is { } piles ? piles.Where(pile => IsOfOthers(pile.First[0])).Sum(pile => pile.Count)
-        : await In(InboxBox.Todo).CountAsync(OfOthers(), stop);
+        : await Kept(InboxBox.Todo, null, 1, ct) is { } piles ? piles.Where(pile => IsOfOthers(pile.First[0])).Sum(pile => pile.Count)
+        : await In(InboxBox.Todo).CountAsync(OfOthers(), ct);
 
     /// <summary>At most <paramref name="most"/> lines of a box: those of his own post and due first, for 已办 the latest; and how many there are.</summary>
     /// <param name="box">The box.</param>
     /// <param name="kind">Only this kind of matter; null for all.</param>
     /// <param name="most">Lines wanted.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken ct)
     {
-        if (await Kept(box, kind, most, stop) is { } mine)
+        if (await Kept(box, kind, most, ct) is { } mine)
             return First(mine, most, MayActForOthers);
-        var rows = (await In(box, stop)).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
-        var total = await (box is InboxBox.Done or InboxBox.Started && string.IsNullOrEmpty(kind) ? CountHandled(box, stop) : rows.CountAsync(stop));
+        var rows = (await In(box, ct)).Where(row => string.IsNullOrEmpty(kind) || row.Kind == kind);
+        var total = await (box is InboxBox.Done or InboxBox.Started && string.IsNullOrEmpty(kind) ? CountHandled(box, ct) : rows.CountAsync(ct));
         if (total == 0 || most == 0)
             return new([], total);
         var sorted = LooksBack(box) ? rows.OrderByDescending(row => row.Since) : DueFirst(rows, MayActForOthers && (box is InboxBox.Todo or InboxBox.Overdue));
-        var some = await sorted.ThenBy(row => row.ObjectId).Take(most).ToListAsync(stop);
+        var some = await sorted.ThenBy(row => row.ObjectId).Take(most).ToListAsync(ct);
         // What the bureau does next, and by when, is not told to enterprises and grid workers here.
         if (box is InboxBox.Waiting or InboxBox.Started && db.Caller is { EnterpriseId: null, OnlyReports: false })
-            await NameNextSteps(some, stop);
+            await NameNextSteps(some, ct);
         return new(some.ConvertAll(row => ItemOf(row, box)), total);
     }
 
     /// <summary>How many lines of each kind a box has.</summary>
-    public async Task<Dictionary<string, int>> Kinds(InboxBox box, CancellationToken stop) =>
-        (await Kept(box, null, 0, stop))?.AggregateBy(some => some.Kind, 0, (sum, some) => sum + some.Count).ToDictionary()
-        ?? await (await In(box, stop))
+    public async Task<Dictionary<string, int>> Kinds(InboxBox box, CancellationToken ct) =>
+        (await Kept(box, null, 0, ct))?.AggregateBy(some => some.Kind, 0, (sum, some) => sum + some.Count).ToDictionary()
+        ?? await (await In(box, ct))
             .GroupBy(row => row.Kind)
             .Select(group => new { group.Key, Count = group.Count() })
-            .ToDictionaryAsync(group => group.Key, group => group.Count, stop);
+            .ToDictionaryAsync(group => group.Key, group => group.Count, ct);
 
     /// <summary>The complaints, clues, tasks, problems and cases of the area that wait for anybody, each at its first step.</summary>
     /// <param name="step">Only those with a step that has this word in it, also one whose day has not come, and orders made on site; null for all.</param>
     /// <param name="most">Lines wanted.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<InboxSlice> OfTeam(string? step, int most, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<InboxSlice> OfTeam(string? step, int most, CancellationToken ct)
     {
         var (area, now) = (db.Caller.Division, db.Now);
-        if (string.IsNullOrEmpty(step) && await kept.Serves(stop))
-            return First(await kept.Seen(new(Waits, now, most) { EvenLapsed = true }, stop), most);
+        if (string.IsNullOrEmpty(step) && await kept.Serves(ct))
+            return First(await kept.Seen(new(Waits, now, most) { EvenLapsed = true }, ct), most);
         List<string> types = string.IsNullOrEmpty(step) ? [.. Teamwork] : [.. Teamwork, "site-order"];
         var open = db.Set<TurnRow>()
             .AsNoTracking()
@@ -92,8 +92,8 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
                 : open.Where(row => row.Step.Contains(step) || row.Tag == step),
             first: 1
         );
-        var some = await DueFirst(rows).ThenBy(row => row.ObjectId).Take(most).ToListAsync(stop);
-        return new(some.ConvertAll(row => ItemOf(row, InboxBox.Todo)), await rows.CountAsync(stop));
+        var some = await DueFirst(rows).ThenBy(row => row.ObjectId).Take(most).ToListAsync(ct);
+        return new(some.ConvertAll(row => ItemOf(row, InboxBox.Todo)), await rows.CountAsync(ct));
 
         bool Waits(TurnRow row) =>
             row is { Box: InboxBox.Todo, Duty: not Duty.StateDefence }
@@ -107,8 +107,8 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
             .ThenBy(row => row.Since);
 
     // Null where the database has to be asked.
-    private async Task<List<FoundTurns>?> Kept(InboxBox box, string? kind, int most, CancellationToken stop) =>
-        LooksBack(box) || !await kept.Serves(stop) ? null : await kept.Mine(box, kind, most, stop);
+    private async Task<List<FoundTurns>?> Kept(InboxBox box, string? kind, int most, CancellationToken ct) =>
+        LooksBack(box) || !await kept.Serves(ct) ? null : await kept.Mine(box, kind, most, ct);
 
     private InboxSlice First(List<FoundTurns> found, int most, bool ownFirst = false)
     {
@@ -144,11 +144,11 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     /// <summary>Whether a box holds what the caller has handled, the latest first.</summary>
     public static bool LooksBack(InboxBox box) => box is InboxBox.Done or InboxBox.Started or InboxBox.Waiting;
 
-    private async Task<IQueryable<TurnRow>> In(InboxBox box, CancellationToken stop)
+    private async Task<IQueryable<TurnRow>> In(InboxBox box, CancellationToken ct)
     {
-        if (box != InboxBox.Waiting || !await kept.Serves(stop))
+        if (box != InboxBox.Waiting || !await kept.Serves(ct))
             return In(box);
-        var ids = kept.WithOthers(await ActedOn(db.Set<Step>().IgnoreQueryFilters()).Distinct().ToListAsync(stop));
+        var ids = kept.WithOthers(await ActedOn(db.Set<Step>().IgnoreQueryFilters()).Distinct().ToListAsync(ct));
         return Once(Seen().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => ids.Contains(row.ObjectId));
     }
 
@@ -171,20 +171,20 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
         };
     }
 
-    private async Task NameNextSteps(List<TurnRow> things, CancellationToken stop)
+    private async Task NameNextSteps(List<TurnRow> things, CancellationToken ct)
     {
         var ids = things.ConvertAll(row => row.ObjectId);
-        var turns = await db.Set<TurnRow>().AsNoTracking().Where(row => row.Box == InboxBox.Todo && ids.Contains(row.ObjectId)).ToListAsync(stop);
+        var turns = await db.Set<TurnRow>().AsNoTracking().Where(row => row.Box == InboxBox.Todo && ids.Contains(row.ObjectId)).ToListAsync(ct);
         foreach (var thing in things)
             if (turns.Where(turn => turn.ObjectId == thing.ObjectId).MinBy(turn => turn.Ordinal) is { } next)
                 (thing.Step, thing.DueAt) = (next.Step, next.DueAt);
     }
 
     /// <summary>Lines in each box of open turns; one without any may be left out.</summary>
-    public async Task<IReadOnlyDictionary<InboxBox, int>> Counts(CancellationToken stop)
+    public async Task<IReadOnlyDictionary<InboxBox, int>> Counts(CancellationToken ct)
     {
-        if (await kept.Serves(stop))
-            return (await kept.Mine(null, null, 0, stop)).AggregateBy(some => some.Box, 0, (sum, some) => sum + some.Count).ToDictionary();
+        if (await kept.Serves(ct))
+            return (await kept.Mine(null, null, 0, ct)).AggregateBy(some => some.Box, 0, (sum, some) => sum + some.Count).ToDictionary();
         // Every open page asks this. Named box by box and as a range, his area is all that the store goes through.
         var (area, last, open) = (db.Caller.Division, $"{db.Caller.Division}999999", Open().Where(row => Boxes.Contains(row.Box)));
         return await open.Where(row => row.Division.CompareTo(area) >= 0 && row.Division.CompareTo(last) <= 0)
@@ -192,7 +192,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
             .Concat(open.Where(row => row.Division == "").Select(row => new { row.Box, row.ObjectId }))
             .GroupBy(row => row.Box)
             .Select(group => new { group.Key, Count = group.Select(row => row.ObjectId).Distinct().Count() })
-            .ToDictionaryAsync(group => group.Key, group => group.Count, stop);
+            .ToDictionaryAsync(group => group.Key, group => group.Count, ct);
     }
 
     // Whoever fits two turns of one thing finds it once in a box. Before the first ordinal there is nothing to look for.
@@ -205,15 +205,15 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
         );
 
     // What he has begun is part of what he has handled, and the tabs ask for both.
-    private async Task<int> CountHandled(InboxBox box, CancellationToken stop)
+    private async Task<int> CountHandled(InboxBox box, CancellationToken ct)
     {
         if (handled is null)
         {
             // Given his steps as a subquery, PostgreSQL reads all turns for somebody who has done much.
-            var his = await Handled(InboxBox.Done).Distinct().ToListAsync(stop);
-            handled = await Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId)).Select(row => row.ObjectId).ToHashSetAsync(stop);
+            var his = await Handled(InboxBox.Done).Distinct().ToListAsync(ct);
+            handled = await Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId)).Select(row => row.ObjectId).ToHashSetAsync(ct);
         }
-        return box == InboxBox.Done ? handled.Count : (await Handled(box).ToHashSetAsync(stop)).Count(handled.Contains);
+        return box == InboxBox.Done ? handled.Count : (await Handled(box).ToHashSetAsync(ct)).Count(handled.Contains);
     }
 
     private IQueryable<string> Handled(InboxBox box) =>

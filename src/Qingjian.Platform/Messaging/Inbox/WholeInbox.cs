@@ -15,10 +15,10 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
     private readonly Dictionary<IInboxSource, Dictionary<InboxBox, InboxSlice>> kept = [];
 
     /// <summary>The first lines of a box in their order, and how many there are.</summary>
-    public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, string? kind, int most, CancellationToken ct)
     {
-        var mine = await turns.Read(box, kind, most, stop);
-        var others = await OfSources(box, kind, most, stop);
+        var mine = await turns.Read(box, kind, most, ct);
+        var others = await OfSources(box, kind, most, ct);
         var items = mine.Items.Concat(others.Items);
         var sorted = TurnInbox.LooksBack(box)
             ? items.OrderByDescending(i => i.ArrivedAt)
@@ -27,49 +27,49 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
     }
 
     /// <summary>How many lines of each kind a box has, the most frequent first.</summary>
-    public async Task<List<InboxKind>> Kinds(InboxBox box, CancellationToken stop)
+    public async Task<List<InboxKind>> Kinds(InboxBox box, CancellationToken ct)
     {
-        var kinds = await turns.Kinds(box, stop);
+        var kinds = await turns.Kinds(box, ct);
         foreach (var source in sources)
         foreach (var kind in source.Kinds)
-            kinds[kind] = kinds.GetValueOrDefault(kind) + (await Of(source, box, kind, 0, stop)).Total;
+            kinds[kind] = kinds.GetValueOrDefault(kind) + (await Of(source, box, kind, 0, ct)).Total;
         return [.. kinds.Where(each => each.Value > 0).OrderByDescending(each => each.Value).Select(each => new InboxKind(each.Key, each.Value))];
     }
 
     /// <summary>How many lines each box has that holds open work, and how many of 待办 usually fall to another post.</summary>
-    public async Task<(Dictionary<InboxBox, int> Boxes, int OfOthers)> Counts(CancellationToken stop)
+    public async Task<(Dictionary<InboxBox, int> Boxes, int OfOthers)> Counts(CancellationToken ct)
     {
-        var (mine, (others, ofOthers)) = (await turns.Counts(stop), await CountsOfSources(stop));
+        var (mine, (others, ofOthers)) = (await turns.Counts(ct), await CountsOfSources(ct));
         var counts = others.ToDictionary(each => each.Key, each => each.Value + mine.GetValueOrDefault(each.Key));
         if (!mine.ContainsKey(InboxBox.Todo))
             return (counts, ofOthers);
-        counts[InboxBox.Overdue] += (await turns.Read(InboxBox.Overdue, null, 0, stop)).Total;
-        return (counts, ofOthers + await turns.CountOfOthers(stop));
+        counts[InboxBox.Overdue] += (await turns.Read(InboxBox.Overdue, null, 0, ct)).Total;
+        return (counts, ofOthers + await turns.CountOfOthers(ct));
     }
 
-    private async Task<(Dictionary<InboxBox, int> Boxes, int OfOthers)> CountsOfSources(CancellationToken stop)
+    private async Task<(Dictionary<InboxBox, int> Boxes, int OfOthers)> CountsOfSources(CancellationToken ct)
     {
         var (counts, ofOthers) = (Open.Append(InboxBox.Overdue).ToDictionary(box => box, _ => 0), 0);
         foreach (var source in sources)
         foreach (var box in Open)
         {
-            var lines = (await Lines(source, box, 0, stop)).Total;
+            var lines = (await Lines(source, box, 0, ct)).Total;
             counts[box] += lines;
             if (box != InboxBox.Todo || lines == 0)
                 continue;
-            var all = (await Lines(source, box, DeepestRow, stop)).Items;
+            var all = (await Lines(source, box, DeepestRow, ct)).Items;
             counts[InboxBox.Overdue] += all.Count(item => item.DueAt < db.Now);
             ofOthers += all.Count(item => item.OfAnotherPost);
         }
         return (counts, ofOthers);
     }
 
-    private async Task<InboxSlice> OfSources(InboxBox box, string? kind, int most, CancellationToken stop)
+    private async Task<InboxSlice> OfSources(InboxBox box, string? kind, int most, CancellationToken ct)
     {
         var (items, total) = (new List<InboxItem>(), 0);
         foreach (var source in sources.Where(s => string.IsNullOrEmpty(kind) || s.Kinds.Contains(kind)))
         {
-            var slice = await Of(source, box, kind, most, stop);
+            var slice = await Of(source, box, kind, most, ct);
             items.AddRange(slice.Items);
             total += slice.Total;
         }
@@ -77,41 +77,41 @@ internal sealed class WholeInbox(TurnInbox turns, IEnumerable<IInboxSource> sour
     }
 
     // A source knows neither 逾期 nor the filter of kinds.
-    private async Task<InboxSlice> Of(IInboxSource source, InboxBox box, string? kind, int most, CancellationToken stop)
+    private async Task<InboxSlice> Of(IInboxSource source, InboxBox box, string? kind, int most, CancellationToken ct)
     {
         var (late, anyKind) = (box == InboxBox.Overdue, string.IsNullOrEmpty(kind) || source.Kinds.Count == 1);
         if (!late && anyKind)
-            return await Lines(source, box, most, stop);
-        var all = await Lines(source, late ? InboxBox.Todo : box, DeepestRow, stop);
+            return await Lines(source, box, most, ct);
+        var all = await Lines(source, late ? InboxBox.Todo : box, DeepestRow, ct);
         var fitting = all.Items.Where(item => (!late || item.DueAt < db.Now) && (anyKind || item.Kind == kind)).ToList();
         return new([.. fitting.Take(most)], fitting.Count);
     }
 
     // Where answers are kept, one reading of a source serves the bell, the workbench and the inbox, until a table of that source is written.
-    private async Task<InboxSlice> Lines(IInboxSource source, InboxBox box, int most, CancellationToken stop)
+    private async Task<InboxSlice> Lines(IInboxSource source, InboxBox box, int most, CancellationToken ct)
     {
         if (SharedAnswers.Asker is null || !Open.Contains(box))
-            return await source.Read(box, most, stop);
+            return await source.Read(box, most, ct);
         if (!kept.TryGetValue(source, out var boxes))
-            boxes = kept[source] = await FirstLines(source, stop);
+            boxes = kept[source] = await FirstLines(source, ct);
         var first = boxes.GetValueOrDefault(box, InboxSlice.Empty);
         return most <= MostKept || first.Total <= MostKept
             ? new([.. first.Items.Take(most)], first.Total)
-            : await db.KeptForAsker($"{most} lines of {source.GetType()} in {box}", () => source.Read(box, most, stop), stop);
+            : await db.KeptForAsker($"{most} lines of {source.GetType()} in {box}", () => source.Read(box, most, ct), ct);
     }
 
     // Nearly all sources are empty, and that is believed for longer. A line whose cause was mended outside the tables has to go soon.
-    private async Task<Dictionary<InboxBox, InboxSlice>> FirstLines(IInboxSource source, CancellationToken stop)
+    private async Task<Dictionary<InboxBox, InboxSlice>> FirstLines(IInboxSource source, CancellationToken ct)
     {
-        return await db.KeptForAsker($"any of {source.GetType()}", async () => (await Recent()).Count > 0, stop, lasting: true) ? await Recent() : [];
+        return await db.KeptForAsker($"any of {source.GetType()}", async () => (await Recent()).Count > 0, ct, lasting: true) ? await Recent() : [];
 
-        Task<Dictionary<InboxBox, InboxSlice>> Recent() => db.KeptForAsker($"lines of {source.GetType()}", ReadOpen, stop);
+        Task<Dictionary<InboxBox, InboxSlice>> Recent() => db.KeptForAsker($"lines of {source.GetType()}", ReadOpen, ct);
 
         async Task<Dictionary<InboxBox, InboxSlice>> ReadOpen()
         {
             Dictionary<InboxBox, InboxSlice> slices = [];
             foreach (var box in Open)
-                if (await source.Read(box, MostKept, stop) is { Total: > 0 } slice)
+                if (await source.Read(box, MostKept, ct) is { Total: > 0 } slice)
                     slices[box] = slice;
             return slices;
         }

@@ -17,7 +17,7 @@ internal static class LiveEndpoint
         ISignedIn signedIn,
         IHostApplicationLifetime program,
         HttpResponse response,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         (response.ContentType, response.Headers.CacheControl, response.Headers.ContentEncoding) = ("text/event-stream", "no-cache,no-store", "identity");
@@ -30,11 +30,11 @@ internal static class LiveEndpoint
         lines.Add(line);
         try
         {
-            await response.WriteAsync(Event(new("connected")), stop);
-            await foreach (var looks in line.Listen(stop))
-                await response.WriteAsync(string.Concat(looks.Select(Event)), stop);
+            await response.WriteAsync(Event(new("connected")), ct);
+            await foreach (var looks in line.Listen(ct))
+                await response.WriteAsync(string.Concat(looks.Select(Event)), ct);
         }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
             // The page was closed.
         }

@@ -62,7 +62,7 @@ internal sealed class LiveLine(Caller reader, string? session)
     public void End() => bell.Writer.TryComplete();
 
     /// <summary>All that is untold, whenever there is something, until the line is ended.</summary>
-    public async IAsyncEnumerable<List<Look>> Listen([EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<List<Look>> Listen([EnumeratorCancellation] CancellationToken ct)
     {
         var beats = 0;
         await using var beat = new Timer(
@@ -71,7 +71,7 @@ internal sealed class LiveLine(Caller reader, string? session)
             HeartbeatEvery,
             HeartbeatEvery
         );
-        await foreach (var _ in bell.Reader.ReadAllAsync(stop))
+        await foreach (var _ in bell.Reader.ReadAllAsync(ct))
         {
             List<Look> looks;
             lock (gate)
@@ -80,7 +80,7 @@ internal sealed class LiveLine(Caller reader, string? session)
                 untold.Clear();
             }
             yield return looks;
-            await Task.Delay(Gather, stop);
+            await Task.Delay(Gather, ct);
         }
     }
 }

@@ -31,10 +31,10 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
 
     public void Remove(LiveLine line) => lines.TryRemove(line, out _);
 
-    public override Task StartAsync(CancellationToken cancellationToken)
+    public override Task StartAsync(CancellationToken ct)
     {
         signals.Raised += Take;
-        return base.StartAsync(cancellationToken);
+        return base.StartAsync(ct);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken)
@@ -91,12 +91,12 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
         return Task.CompletedTask;
     }
 
-    private async Task TellChanges(CancellationToken stop)
+    private async Task TellChanges(CancellationToken ct)
     {
         List<LiveSignals.Signal> some = [];
         while (waiting.TryDequeue(out var signal))
             some.Add(signal);
-        if (some.Count > 0 && !await Ask(TellConcerned, stop))
+        if (some.Count > 0 && !await Ask(TellConcerned, ct))
             Tell([.. some.SelectMany(TopicsOf).Distinct()], null);
 
         async Task TellConcerned(IServiceProvider services, CancellationToken limit)
@@ -108,14 +108,14 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
         }
     }
 
-    private static async Task Check(List<LiveLine> some, IServiceProvider services, CancellationToken stop)
+    private static async Task Check(List<LiveLine> some, IServiceProvider services, CancellationToken ct)
     {
         if (some.Count == 0)
             return;
         var signedIn = services.GetRequiredService<ISignedIn>();
-        var ended = await services.GetRequiredService<IEndedPosts>().Among(some.ConvertAll(line => line.Reader.PostId), stop);
-        var lasting = await signedIn.Lasting([.. some.Select(line => line.Session).OfType<string>()], stop);
-        var posts = (await signedIn.PostsOf(some.ConvertAll(line => line.Reader.PersonId), stop)).ToLookup(post => post.PersonId);
+        var ended = await services.GetRequiredService<IEndedPosts>().Among(some.ConvertAll(line => line.Reader.PostId), ct);
+        var lasting = await signedIn.Lasting([.. some.Select(line => line.Session).OfType<string>()], ct);
+        var posts = (await signedIn.PostsOf(some.ConvertAll(line => line.Reader.PersonId), ct)).ToLookup(post => post.PersonId);
         foreach (var line in some)
         {
             (line.SignedIn, line.Posts) = (lasting.Contains(line.Session ?? "") && !ended.Contains(line.Reader.PostId), [.. posts[line.Reader.PersonId]]);
@@ -125,9 +125,9 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
     }
 
     // False when the database did not answer.
-    private async Task<bool> Ask(Func<IServiceProvider, CancellationToken, Task> ask, CancellationToken stop)
+    private async Task<bool> Ask(Func<IServiceProvider, CancellationToken, Task> ask, CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(LongestLookUp);
         try
         {

@@ -86,7 +86,7 @@ internal static class ChannelActs
         Certificates certificates,
         SecretBox box,
         IEnumerable<MessageKind> kinds,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var states = await db
@@ -99,8 +99,8 @@ internal static class ChannelActs
                 g.Key.State,
                 Count = g.Count(),
             })
-            .ToListAsync(stop);
-        var channels = await db.Channels.AsNoTracking().OrderBy(c => c.Name).ToListAsync(stop);
+            .ToListAsync(ct);
+        var channels = await db.Channels.AsNoTracking().OrderBy(c => c.Name).ToListAsync(ct);
         return TypedResults.Ok(
             channels.ConvertAll(c => new View(
                 c.Id,
@@ -137,7 +137,7 @@ internal static class ChannelActs
         PlatformDb db,
         SecretBox box,
         IEnumerable<MessageKind> kinds,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (Wrong(request) is { } why)
@@ -154,7 +154,7 @@ internal static class ChannelActs
             ChangedBy = "",
         };
         db.Channels.Add(channel);
-        return await Write(channel, request, db, box, tooLong, "message.channel.create", "新增消息通道", stop);
+        return await Write(channel, request, db, box, tooLong, "message.channel.create", "新增消息通道", ct);
     }
 
     private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Edit(
@@ -163,10 +163,10 @@ internal static class ChannelActs
         PlatformDb db,
         SecretBox box,
         IEnumerable<MessageKind> kinds,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Channels.FirstOrDefaultAsync(c => c.Id == id, stop) is not { } channel)
+        if (await db.Channels.FirstOrDefaultAsync(c => c.Id == id, ct) is not { } channel)
             return Problems.NotFound();
         if (request.Kind != channel.Kind)
             return Refusal.OfField("channel-kind", "kind", "通道的类别不能改，请停用它另建一个。").ToProblem();
@@ -177,7 +177,7 @@ internal static class ChannelActs
         if (tooLong != TemplateParameters.TooLong(channel.Kind, channel.Settings, kinds) && db.CheckNow([ShortEnough], tooLong) is { } longer)
             return longer.ToProblem();
         db.Entry(channel).Property(c => c.Version).OriginalValue = request.Version;
-        return await Write(channel, request, db, box, tooLong, "message.channel.edit", "修改消息通道", stop);
+        return await Write(channel, request, db, box, tooLong, "message.channel.edit", "修改消息通道", ct);
     }
 
     private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Write(
@@ -188,7 +188,7 @@ internal static class ChannelActs
         string? tooLong,
         string kind,
         string title,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // Makers hand out one address with the key inside; it may be pasted into either field.
@@ -215,7 +215,7 @@ internal static class ChannelActs
             channel.SealedReceiptKey = box.Seal(Receipts.NewKey());
         (channel.ChangedBy, channel.ChangedAt) = (db.Caller.Name, db.Now);
         var act = new Act(kind, "message-channel", channel.Id, $"{title}“{channel.Name}”（{MessageChannel.WordOf(channel.Kind)}）");
-        await db.Commit(act with { Reason = dropped ? "地址改变，原来的密钥已清除" : null }, stop);
+        await db.Commit(act with { Reason = dropped ? "地址改变，原来的密钥已清除" : null }, ct);
         return TypedResults.Ok(new Changed(channel.Id, channel.Version, dropped, tooLong));
     }
 
@@ -225,13 +225,13 @@ internal static class ChannelActs
         PlatformDb db,
         IEnumerable<MessageKind> kinds,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, stop) is not { } channel)
+        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } channel)
             return Problems.NotFound();
         var since = db.Now - TimeSpan.FromDays(1);
-        var dead = await db.Messages.Where(m => m.ChannelId == id && m.State == MessageState.Dead && !m.Test && m.MadeAt > since).ToListAsync(stop);
+        var dead = await db.Messages.Where(m => m.ChannelId == id && m.State == MessageState.Dead && !m.Test && m.MadeAt > since).ToListAsync(ct);
         if (dead.Count == 0)
             return Refusal.Of("nothing-dead", "这个通道最近一天没有发送失败的消息。更早的请在发送记录中逐条重发。").ToProblem();
         foreach (var message in dead)
@@ -239,7 +239,7 @@ internal static class ChannelActs
             TemplateParameters.Refill(message, channel, kinds);
             (message.State, message.Attempts, message.NextAt) = (MessageState.Waiting, 0, db.Now);
         }
-        await db.Commit(new Act("message.resend-all", "message-channel", id, $"重发“{channel.Name}”最近一天发送失败的消息{dead.Count}条"), stop);
+        await db.Commit(new Act("message.resend-all", "message-channel", id, $"重发“{channel.Name}”最近一天发送失败的消息{dead.Count}条"), ct);
         live.Raise("messages");
         return TypedResults.Ok(new Resent(dead.Count));
     }

@@ -42,9 +42,9 @@ internal sealed partial class Courier : IDisposable
         http = new(new TextAnswers(handler, 4 << 20)) { Timeout = Timeout.InfiniteTimeSpan };
     }
 
-    public async Task<Reception> Deliver(MessageChannel channel, OutsideMessage message, CancellationToken stop)
+    public async Task<Reception> Deliver(MessageChannel channel, OutsideMessage message, CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(options.Value.AnswerSeconds));
         try
         {
@@ -59,7 +59,7 @@ internal sealed partial class Courier : IDisposable
                 _ => await Robot(channel, token, key, message, limit.Token),
             };
         }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
             return new($"{options.Value.AnswerSeconds}秒内没有答复");
         }
@@ -87,9 +87,9 @@ internal sealed partial class Courier : IDisposable
 
     /// <summary>Opens a line to the server of a channel and closes it again: so its certificate and its clock are known before a message needs them.
     /// A channel that sends in plain text has neither.</summary>
-    public async Task Look(MessageChannel channel, CancellationToken stop)
+    public async Task Look(MessageChannel channel, CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(TimeSpan.FromSeconds(options.Value.AnswerSeconds));
         if (channel.Kind == ChannelKind.Email)
         {
@@ -119,12 +119,12 @@ internal sealed partial class Courier : IDisposable
 
     private string Open(string? secret) => secret is null ? "" : box.Open(secret);
 
-    private async Task<Reception> Text(ChannelSettings settings, string token, OutsideMessage message, CancellationToken stop)
+    private async Task<Reception> Text(ChannelSettings settings, string token, OutsideMessage message, CancellationToken ct)
     {
         using var request = GatewayCall.Make(settings, token, message);
-        using var answer = await http.SendAsync(request, stop);
+        using var answer = await http.SendAsync(request, ct);
         HearTime(answer);
-        var said = await answer.Content.ReadAsStringAsync(stop);
+        var said = await answer.Content.ReadAsStringAsync(ct);
         if (Refused(answer, "短信网关") is { } refused)
             return refused;
         if (MessageChannel.MissingOf(ChannelKind.Sms, settings) is { } missing)
@@ -140,17 +140,17 @@ internal sealed partial class Courier : IDisposable
     }
 
     // The codes of a service say more than its status, also with a status of refusal.
-    private async Task<Reception> Service(HttpRequestMessage call, Func<JsonElement, Reception?> read, CancellationToken stop, string who = "短信服务")
+    private async Task<Reception> Service(HttpRequestMessage call, Func<JsonElement, Reception?> read, CancellationToken ct, string who = "短信服务")
     {
         using var request = call;
-        using var answer = await http.SendAsync(request, stop);
+        using var answer = await http.SendAsync(request, ct);
         HearTime(answer);
-        var said = await answer.Content.ReadAsStringAsync(stop);
+        var said = await answer.Content.ReadAsStringAsync(ct);
         using var json = Json(said);
         return (json is null ? null : read(json.RootElement)) ?? Refused(answer, who) ?? new($"{who}没有说明是否收下，可能已经发出：{Short(said)}", Over: true);
     }
 
-    private async Task<Reception> Robot(MessageChannel channel, string token, string key, OutsideMessage message, CancellationToken stop)
+    private async Task<Reception> Robot(MessageChannel channel, string token, string key, OutsideMessage message, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var url = channel.Settings.Url.Replace("{密钥}", Uri.EscapeDataString(token), StringComparison.Ordinal);
@@ -176,9 +176,9 @@ internal sealed partial class Courier : IDisposable
             };
         }
         using var content = new StringContent(JsonSerializer.Serialize(body, HouseJson.Options), Encoding.UTF8, "application/json");
-        using var answer = await http.PostAsync(url, content, stop);
+        using var answer = await http.PostAsync(url, content, ct);
         HearTime(answer);
-        var said = await answer.Content.ReadAsStringAsync(stop);
+        var said = await answer.Content.ReadAsStringAsync(ct);
         var codes = CodesIn(said);
         if (codes.Select(code => PauseOf(channel.Kind, code)).FirstOrDefault(pause => pause is not null) is { } pause)
             return new($"机器人说发得太快：{Short(said)}", pause);

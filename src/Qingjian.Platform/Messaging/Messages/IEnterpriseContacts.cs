@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Messages;
 public interface IEnterpriseContacts
 {
     /// <summary>Its people who gave their <see cref="WeComAccount"/>.</summary>
-    Task<IReadOnlyList<EnterpriseContact>> Of(string enterpriseId, CancellationToken stop);
+    Task<IReadOnlyList<EnterpriseContact>> Of(string enterpriseId, CancellationToken ct);
 }
 
 /// <param name="Name">The person and the post.</param>

@@ -14,41 +14,41 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
     public static bool IsEncrypted(ChannelSettings settings) => settings.StartTls || EncryptedPorts.Contains(settings.Port);
 
     /// <exception cref="SslHandshakeException">The server could not be trusted.</exception>
-    public async Task<Reception> Deliver(ChannelSettings settings, string password, OutsideMessage message, CancellationToken stop)
+    public async Task<Reception> Deliver(ChannelSettings settings, string password, OutsideMessage message, CancellationToken ct)
     {
         var from = MailboxAddress.Parse(settings.From);
         using var mail = new MimeMessage { Subject = $"清鉴平台提醒 {message.Number}".Trim(), MessageId = $"{message.Id}@{from.Domain}" };
         mail.From.Add(from);
         mail.To.Add(MailboxAddress.Parse(message.Address));
         mail.Body = new TextPart("plain") { Text = message.Text, ContentTransferEncoding = ContentEncoding.Base64 };
-        using var server = await Open(settings, password, stop);
+        using var server = await Open(settings, password, ct);
         try
         {
-            await server.SendAsync(mail, stop);
+            await server.SendAsync(mail, ct);
         }
         // 5xx is said for good (RFC 5321, 4.2.1): no such mailbox, no right to send.
         catch (SmtpCommandException refusal)
         {
             return new($"邮件服务器没有收下：{Said(refusal)}", Over: (int)refusal.StatusCode >= 500);
         }
-        await Close(server, stop);
+        await Close(server, ct);
         return Reception.Taken;
     }
 
     /// <summary>Opens a line and closes it again, to see the certificate.</summary>
-    public async Task Look(ChannelSettings settings, CancellationToken stop)
+    public async Task Look(ChannelSettings settings, CancellationToken ct)
     {
-        using var server = await Connect(settings, stop);
-        await Close(server, stop);
+        using var server = await Connect(settings, ct);
+        await Close(server, ct);
     }
 
-    private async Task<SmtpClient> Open(ChannelSettings settings, string password, CancellationToken stop)
+    private async Task<SmtpClient> Open(ChannelSettings settings, string password, CancellationToken ct)
     {
-        var server = await Connect(settings, stop);
+        var server = await Connect(settings, ct);
         try
         {
             if (settings.UserName.Length > 0)
-                await server.AuthenticateAsync(settings.UserName, password, stop);
+                await server.AuthenticateAsync(settings.UserName, password, ct);
             return server;
         }
         catch
@@ -58,7 +58,7 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
         }
     }
 
-    private async Task<SmtpClient> Connect(ChannelSettings settings, CancellationToken stop)
+    private async Task<SmtpClient> Connect(ChannelSettings settings, CancellationToken ct)
     {
         var server = new SmtpClient
         {
@@ -71,8 +71,8 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
                 EncryptedPorts.Contains(settings.Port) ? SecureSocketOptions.SslOnConnect
                 : settings.StartTls ? SecureSocketOptions.StartTls
                 : SecureSocketOptions.None;
-            var connection = await options.Value.Line.Connect(settings.Host, settings.Port, listedOnly: !IsEncrypted(settings), stop);
-            await server.ConnectAsync(connection, settings.Host, settings.Port, security, stop);
+            var connection = await options.Value.Line.Connect(settings.Host, settings.Port, listedOnly: !IsEncrypted(settings), ct);
+            await server.ConnectAsync(connection, settings.Host, settings.Port, security, ct);
             return server;
         }
         catch
@@ -83,11 +83,11 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
     }
 
     // What was taken stays taken, however the line ends.
-    private static async Task Close(SmtpClient server, CancellationToken stop)
+    private static async Task Close(SmtpClient server, CancellationToken ct)
     {
         try
         {
-            await server.DisconnectAsync(quit: true, stop);
+            await server.DisconnectAsync(quit: true, ct);
         }
         catch (Exception fault) when (fault is IOException or SocketException or SmtpProtocolException or SmtpCommandException or OperationCanceledException)
         { /* the mail is with the server */

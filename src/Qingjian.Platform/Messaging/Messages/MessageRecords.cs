@@ -80,19 +80,19 @@ internal static class MessageRecords
         PlatformDb db,
         IEnumerable<MessageKind> kinds,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Messages.FirstOrDefaultAsync(m => m.Id == id, stop) is not { } message)
+        if (await db.Messages.FirstOrDefaultAsync(m => m.Id == id, ct) is not { } message)
             return Problems.NotFound();
         if (message.State is MessageState.Sent or MessageState.Delivered)
             return Refusal.Of("message-sent", "这条消息已经发出，不再重发。").ToProblem();
         if (message.Test)
             return Refusal.Of("message-test", "测试消息不重发，请在通道上再按一次“测试”。").ToProblem();
-        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == message.ChannelId, stop) is { } channel)
+        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == message.ChannelId, ct) is { } channel)
             TemplateParameters.Refill(message, channel, kinds);
         (message.State, message.Attempts, message.NextAt) = (MessageState.Waiting, 0, db.Now);
-        await db.Commit(new Act("message.resend", "message", id, $"重发消息{message.Number}"), stop);
+        await db.Commit(new Act("message.resend", "message", id, $"重发消息{message.Number}"), ct);
         live.Raise("messages");
         return TypedResults.NoContent();
     }

@@ -18,20 +18,20 @@ internal sealed class PlaceMessages(
     LiveSignals live
 ) : IHearMany<OutsideNotice>
 {
-    public async Task Hear(IReadOnlyList<OutsideNotice> facts, CancellationToken stop)
+    public async Task Hear(IReadOnlyList<OutsideNotice> facts, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(facts);
-        var channels = await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToDictionaryAsync(channel => channel.Id, stop);
+        var channels = await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToDictionaryAsync(channel => channel.Id, ct);
         if (channels.Count == 0)
             return;
-        var subscriptions = (await db.Subscriptions.AsNoTracking().ToListAsync(stop)).FindAll(each => channels.ContainsKey(each.ChannelId));
+        var subscriptions = (await db.Subscriptions.AsNoTracking().ToListAsync(ct)).FindAll(each => channels.ContainsKey(each.ChannelId));
         List<Act> acts = [];
         foreach (var fact in facts)
-            if (await Place(fact, channels, subscriptions.FindAll(each => each.Wants(fact)), stop) is { } act)
+            if (await Place(fact, channels, subscriptions.FindAll(each => each.Wants(fact)), ct) is { } act)
                 acts.Add(act);
         if (acts.Count == 0)
             return;
-        await db.CommitAll(acts, stop);
+        await db.CommitAll(acts, ct);
         live.Raise("messages");
     }
 
@@ -39,20 +39,20 @@ internal sealed class PlaceMessages(
         OutsideNotice fact,
         Dictionary<string, MessageChannel> channels,
         List<MessageSubscription> subscribed,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var ended = await posts.Among([.. subscribed.Select(each => each.PostId).OfType<string>()], stop);
+        var ended = await posts.Among([.. subscribed.Select(each => each.PostId).OfType<string>()], ct);
         var wanted = subscribed
             .Where(each => each.PostId is null || !ended.Contains(each.PostId))
             .Select(each => (Channel: channels[each.ChannelId], each.Contact, each.Address, Subscription: (string?)each.Id))
-            .Concat(await Named(fact, channels.Values, stop))
+            .Concat(await Named(fact, channels.Values, ct))
             .DistinctBy(each => (each.Channel.Id, each.Address))
             .ToList();
         if (wanted.Count == 0)
             return null;
         var kind = MessageKind.Among(kinds, fact.Kind);
-        var template = (await db.Templates.AsNoTracking().FirstOrDefaultAsync(each => each.Kind == fact.Kind, stop))?.Text ?? MessageText.Usual;
+        var template = (await db.Templates.AsNoTracking().FirstOrDefaultAsync(each => each.Kind == fact.Kind, ct))?.Text ?? MessageText.Usual;
         List<object> messages = [];
         foreach (var (channel, contact, address, subscription) in wanted)
         {
@@ -68,13 +68,13 @@ internal sealed class PlaceMessages(
     private async Task<IEnumerable<(MessageChannel Channel, string Contact, string Address, string? Subscription)>> Named(
         OutsideNotice notice,
         IEnumerable<MessageChannel> channels,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var applications = channels.Where(channel => channel.Kind == ChannelKind.WeComApp).ToList();
         if (applications.Count == 0 || notice.EnterpriseId is not { } enterprise || !notice.To.Contains("enterprise"))
             return [];
-        var people = await contacts.Of(enterprise, stop);
+        var people = await contacts.Of(enterprise, ct);
         return applications.SelectMany(channel => people.Select(person => (channel, person.Name, person.WeCom, (string?)null)));
     }
 

@@ -26,7 +26,7 @@ public sealed class PublicMail
     internal PublicMail(PlatformDb db, Courier courier) => (this.db, this.courier) = (db, courier);
 
     /// <summary>Whether somebody has set up a mail channel and switched it on.</summary>
-    public Task<bool> IsThere(CancellationToken stop) => db.Channels.AnyAsync(channel => channel.Enabled && channel.Kind == ChannelKind.Email, stop);
+    public Task<bool> IsThere(CancellationToken ct) => db.Channels.AnyAsync(channel => channel.Enabled && channel.Kind == ChannelKind.Email, ct);
 
     /// <summary>The mail address that somebody typed, or null.</summary>
     public static string? Read(string? typed) =>
@@ -41,13 +41,13 @@ public sealed class PublicMail
     /// <param name="address">As <see cref="Read"/> gave it.</param>
     /// <param name="subject">Stands in the subject.</param>
     /// <param name="text">Plain text.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<Posted> Send(string address, string subject, string text, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<Posted> Send(string address, string subject, string text, CancellationToken ct)
     {
-        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(each => each.Enabled && each.Kind == ChannelKind.Email, stop) is not { } channel)
+        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(each => each.Enabled && each.Kind == ChannelKind.Email, ct) is not { } channel)
             return Posted.Later;
         var mail = PlaceMessages.New(channel, "", address, new("public", "", subject, "", null, []), text, db.Now, null, test: true);
-        var answer = await courier.Deliver(channel, mail, stop);
+        var answer = await courier.Deliver(channel, mail, ct);
         return answer.Fault is null ? Posted.Taken
             : answer.Over ? Posted.Never
             : Posted.Later;

@@ -40,11 +40,11 @@ internal static class Receipts
         CallerContext caller,
         SecretBox box,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         caller.Current = Caller.System;
-        var channel = await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == channelId, stop);
+        var channel = await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == channelId, ct);
         if (
             channel is null
             || KeyOf(channel, box) is not { } own
@@ -52,17 +52,17 @@ internal static class Receipts
         )
             return Problems.NotFound();
         using var body = new MemoryStream();
-        await request.Body.CopyToAsync(body, stop);
+        await request.Body.CopyToAsync(body, ct);
         var reports = DeliveryReport.Read(EncodedText.Read(body.ToArray()) ?? "", channel.Kind, channel.Settings.Delivered);
 
         var since = db.Now - Latest;
-        var sent = await db.Messages.Where(m => m.ChannelId == channelId && m.State == MessageState.Sent && m.SentAt > since).ToListAsync(stop);
+        var sent = await db.Messages.Where(m => m.ChannelId == channelId && m.State == MessageState.Sent && m.SentAt > since).ToListAsync(ct);
         foreach (var report in reports)
             // One that was settled before, or that another program sent, is none of these: the gateway need not repeat it.
             if (sent.Find(report.IsAbout) is { } message)
             {
                 sent.Remove(message);
-                await db.Commit(Settle(message, report, db.Now), stop);
+                await db.Commit(Settle(message, report, db.Now), ct);
             }
         live.Raise("messages");
         return TypedResults.Ok(new Heard(0, "接收成功", 0, "OK"));

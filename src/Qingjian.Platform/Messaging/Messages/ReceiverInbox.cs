@@ -10,11 +10,11 @@ internal sealed class ReceiverInbox(PlatformDb db, Certificates certificates, Ti
 {
     public IReadOnlyList<string> Kinds { get; } = ["系统"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ManageSettings))
             return InboxSlice.Empty;
-        var lines = (await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToListAsync(stop))
+        var lines = (await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToListAsync(ct))
             .Select(channel => (Channel: channel, Warning: certificates.WarningOf(channel.Host)))
             .Where(each => each.Warning is not null)
             .DistinctBy(each => each.Channel.Host)

@@ -32,39 +32,39 @@ internal sealed class SendMessages(
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         node.Plays(NodeRoles.Worker) ? leases.Hold(Work, KeepSending, stoppingToken) : Task.CompletedTask;
 
-    private async Task KeepSending(CancellationToken stop)
+    private async Task KeepSending(CancellationToken ct)
     {
-        while (!stop.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
         {
             try
             {
-                await Begin(stop);
-                await house.Committed.Messages.Wait(LookAgain, stop);
+                await Begin(ct);
+                await house.Committed.Messages.Wait(LookAgain, ct);
             }
-            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            catch (OperationCanceledException) when (ct.IsCancellationRequested)
             {
                 break;
             }
             catch (Exception fault)
             {
                 log.LogError(fault, "Messages could not be sent; trying again.");
-                await Task.Delay(LookAgain, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Task.Delay(LookAgain, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
         await Task.WhenAll(underWay.Values);
     }
 
     /// <summary>Tries every message that may leave now, and ends when all are through.</summary>
-    public async Task Step(CancellationToken stop)
+    public async Task Step(CancellationToken ct)
     {
-        while (await Begin(stop) is { Count: > 0 } sending)
+        while (await Begin(ct) is { Count: > 0 } sending)
             await Task.WhenAll(sending);
     }
 
     // Takes up the next message of each channel that is free; answers with all that is under way.
-    private async Task<List<Task>> Begin(CancellationToken stop)
+    private async Task<List<Task>> Begin(CancellationToken ct)
     {
-        await one.WaitAsync(stop);
+        await one.WaitAsync(ct);
         try
         {
             await using var scope = scopes.AsHouse();
@@ -73,15 +73,15 @@ internal sealed class SendMessages(
             var due = db.Messages.AsNoTracking().Where(message => message.NextAt != null && message.NextAt <= now);
             if (hold.IsHeld)
                 due = due.Where(message => message.Kind == MessageKind.SystemAlarm);
-            var waiting = await due.Select(message => message.ChannelId).Distinct().ToListAsync(stop);
+            var waiting = await due.Select(message => message.ChannelId).Distinct().ToListAsync(ct);
             waiting.RemoveAll(channel => underWay.TryGetValue(channel, out var sending) && !sending.IsCompleted);
-            var free = waiting.Count == 0 ? [] : await Free(db, now).Where(channel => waiting.Contains(channel.Id)).AsNoTracking().ToListAsync(stop);
+            var free = waiting.Count == 0 ? [] : await Free(db, now).Where(channel => waiting.Contains(channel.Id)).AsNoTracking().ToListAsync(ct);
             foreach (var channel in free)
             {
                 // Behind a long row the most urgent does not wait for its turn.
                 var row = due.Where(message => message.ChannelId == channel.Id).OrderByDescending(message => message.Level == "red");
-                if (await row.ThenBy(message => message.NextAt).Select(message => message.Id).FirstOrDefaultAsync(stop) is { } next)
-                    _ = LookAfter(underWay[channel.Id] = Carry(channel, next, stop), MessageChannel.PaceOf(channel.Kind));
+                if (await row.ThenBy(message => message.NextAt).Select(message => message.Id).FirstOrDefaultAsync(ct) is { } next)
+                    _ = LookAfter(underWay[channel.Id] = Carry(channel, next, ct), MessageChannel.PaceOf(channel.Kind));
             }
             return [.. underWay.Values.Where(sending => !sending.IsCompleted)];
         }
@@ -106,63 +106,63 @@ internal sealed class SendMessages(
         house.Committed.Messages.Ring();
     }
 
-    private async Task Carry(MessageChannel channel, string id, CancellationToken stop)
+    private async Task Carry(MessageChannel channel, string id, CancellationToken ct)
     {
         try
         {
-            await Send(channel, id, stop);
+            await Send(channel, id, ct);
             live.Raise("messages");
         }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (ct.IsCancellationRequested)
         { /* taken again after its lease */
         }
         catch (Exception fault)
         {
             log.LogError(fault, "What came of a message could not be written; it is taken again after its lease.");
-            await Task.Delay(LookAgain, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(LookAgain, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
-    private async Task Send(MessageChannel channel, string id, CancellationToken stop)
+    private async Task Send(MessageChannel channel, string id, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var now = clock.GetUtcNow();
         // Another program on the same house may be at it: whoever moves the robot's next moment and the message's lease first has it.
         DateTimeOffset? free = now + MessageChannel.PaceOf(channel.Kind);
-        if (free > now && await Free(db, now).Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, free), stop) == 0)
+        if (free > now && await Free(db, now).Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, free), ct) == 0)
             return;
         DateTimeOffset? lease = now.AddSeconds(options.Value.AnswerSeconds * 3);
         if (
             await db
                 .Messages.Where(m => m.Id == id && m.NextAt != null && m.NextAt <= now)
-                .ExecuteUpdateAsync(set => set.SetProperty(m => m.NextAt, lease), stop) == 0
+                .ExecuteUpdateAsync(set => set.SetProperty(m => m.NextAt, lease), ct) == 0
         )
             return;
-        var message = await db.Messages.SingleAsync(m => m.Id == id, stop);
+        var message = await db.Messages.SingleAsync(m => m.Id == id, ct);
         var came =
-            await ReceiverLeft(message, db, scope.ServiceProvider, stop) ? new Reception("接收人已经不在这个岗位，或者换了接收账号，不再发送", Over: true)
-            : channel.Enabled ? await courier.Deliver(channel, message, stop)
+            await ReceiverLeft(message, db, scope.ServiceProvider, ct) ? new Reception("接收人已经不在这个岗位，或者换了接收账号，不再发送", Over: true)
+            : channel.Enabled ? await courier.Deliver(channel, message, ct)
             : new Reception("通道已停用");
         now = clock.GetUtcNow();
         if (came.Pause is { } pause)
         {
             free = now + pause;
-            await db.Channels.Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, free), stop);
+            await db.Channels.Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, free), ct);
         }
-        await db.Commit(Settle(message, channel, came, now, options.Value.Waits), stop);
+        await db.Commit(Settle(message, channel, came, now, options.Value.Waits), ct);
     }
 
     // A message may have waited past a last day: through the quiet hours, or for another attempt.
-    private static async Task<bool> ReceiverLeft(OutsideMessage message, PlatformDb db, IServiceProvider services, CancellationToken stop)
+    private static async Task<bool> ReceiverLeft(OutsideMessage message, PlatformDb db, IServiceProvider services, CancellationToken ct)
     {
         if (message.Test)
             return false;
         if (message.SubscriptionId is { } id)
-            return await db.Subscriptions.Where(each => each.Id == id).Select(each => each.PostId).FirstOrDefaultAsync(stop) is { } post
-                && (await services.GetRequiredService<IEndedPosts>().Among([post], stop)).Count > 0;
+            return await db.Subscriptions.Where(each => each.Id == id).Select(each => each.PostId).FirstOrDefaultAsync(ct) is { } post
+                && (await services.GetRequiredService<IEndedPosts>().Among([post], ct)).Count > 0;
         return message is { ChannelKind: ChannelKind.WeComApp, EnterpriseId: { } firm }
-            && (await services.GetRequiredService<IEnterpriseContacts>().Of(firm, stop)).All(contact => contact.WeCom != message.Address);
+            && (await services.GetRequiredService<IEnterpriseContacts>().Of(firm, ct)).All(contact => contact.WeCom != message.Address);
     }
 
     /// <summary>What an attempt leads to: sent, tried again later, or dead.</summary>

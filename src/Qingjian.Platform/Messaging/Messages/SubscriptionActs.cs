@@ -51,10 +51,10 @@ internal static partial class SubscriptionActs
         subscriptions.MapDelete("/{id}", Remove).Requires(Duty.SignedIn).WithSummary("取消消息订阅");
     }
 
-    private static async Task<Ok<Choices>> List(PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken stop)
+    private static async Task<Ok<Choices>> List(PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
-        var channels = await db.Channels.AsNoTracking().OrderBy(c => c.Name).ToListAsync(stop);
-        var found = (await db.Subscriptions.AsNoTracking().OrderBy(s => s.MadeAt).ToListAsync(stop)).Where(s => Visible(s, db.Caller));
+        var channels = await db.Channels.AsNoTracking().OrderBy(c => c.Name).ToListAsync(ct);
+        var found = (await db.Subscriptions.AsNoTracking().OrderBy(s => s.MadeAt).ToListAsync(ct)).Where(s => Visible(s, db.Caller));
         return TypedResults.Ok(
             new Choices(
                 [.. channels.Select(c => new Choice(c.Id, c.Name, c.Kind, MessageChannel.WordOf(c.Kind), c.Enabled, c.IsRobot))],
@@ -88,14 +88,14 @@ internal static partial class SubscriptionActs
         Request request,
         PlatformDb db,
         IEnumerable<MessageKind> kinds,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (db.Caller.Together.Count > 0)
             return Problems.ChooseEnterprise();
         if (db.Caller.IsOutside)
             return Refusal.Of("subscription-outside", "消息订阅只供生态环境部门和企业使用；移送给您的案件在“待办”中查看。").ToProblem();
-        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.ChannelId, stop) is not { } channel)
+        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.ChannelId, ct) is not { } channel)
             return Refusal.OfField("channel-unknown", "channelId", "请选择消息通道。").ToProblem();
         if (request.Kinds.Except(kinds.Where(kind => kind.IsFor(db.Caller)).Select(kind => kind.Code)).Any())
             return Refusal.OfField("kind-unknown", "kinds", "请从列表中选择消息类别。").ToProblem();
@@ -130,16 +130,16 @@ internal static partial class SubscriptionActs
             MadeAt = db.Now,
         };
         db.Subscriptions.Add(subscription);
-        await db.Commit(new Act("message.subscribe", "message-subscription", subscription.Id, $"订阅消息：{subscription.Contact}，{channel.Name}"), stop);
+        await db.Commit(new Act("message.subscribe", "message-subscription", subscription.Id, $"订阅消息：{subscription.Contact}，{channel.Name}"), ct);
         return TypedResults.Ok(new ChannelActs.Changed(subscription.Id, 1));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, PlatformDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, PlatformDb db, CancellationToken ct)
     {
-        if (await db.Subscriptions.FirstOrDefaultAsync(s => s.Id == id, stop) is not { } found || !Visible(found, db.Caller))
+        if (await db.Subscriptions.FirstOrDefaultAsync(s => s.Id == id, ct) is not { } found || !Visible(found, db.Caller))
             return Problems.NotFound();
         db.Subscriptions.Remove(found);
-        await db.Commit(new Act("message.unsubscribe", "message-subscription", id, $"取消消息订阅：{found.Contact}"), stop);
+        await db.Commit(new Act("message.unsubscribe", "message-subscription", id, $"取消消息订阅：{found.Contact}"), ct);
         return TypedResults.NoContent();
     }
 

@@ -19,9 +19,9 @@ internal static class TemplateActs
         templates.MapPut("/{kind}", Edit).Requires(Duty.ManageSettings).WithSummary("修改消息模板");
     }
 
-    private static async Task<Ok<List<View>>> List(PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken stop)
+    private static async Task<Ok<List<View>>> List(PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
-        var own = await db.Templates.AsNoTracking().ToDictionaryAsync(t => t.Kind, stop);
+        var own = await db.Templates.AsNoTracking().ToDictionaryAsync(t => t.Kind, ct);
         return TypedResults.Ok(
             kinds
                 .Select(kind =>
@@ -50,14 +50,14 @@ internal static class TemplateActs
         Request request,
         PlatformDb db,
         IEnumerable<MessageKind> kinds,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (kinds.FirstOrDefault(each => each.Code == kind) is not { } known)
             return Problems.NotFound();
         if (!MessageText.Check(request.Text).Try(out var text, out var why))
             return why.ToProblem();
-        var template = await db.Templates.FirstOrDefaultAsync(t => t.Kind == kind, stop);
+        var template = await db.Templates.FirstOrDefaultAsync(t => t.Kind == kind, ct);
         if (template is null)
             db.Templates.Add(
                 template = new MessageTemplate
@@ -70,7 +70,7 @@ internal static class TemplateActs
         else
             db.Entry(template).Property(t => t.Version).OriginalValue = request.Version;
         (template.Text, template.ChangedBy, template.ChangedAt) = (text, db.Caller.Name, db.Now);
-        await db.Commit(new Act("message.template", "message-template", kind, $"修改消息模板“{known.Name}”"), stop);
+        await db.Commit(new Act("message.template", "message-template", kind, $"修改消息模板“{known.Name}”"), ct);
         return TypedResults.Ok(new ChannelActs.Changed(kind, template.Version));
     }
 }

@@ -28,18 +28,18 @@ internal static class TestChannel
         Courier courier,
         IEnumerable<MessageKind> kinds,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, stop) is not { } channel)
+        if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } channel)
             return Problems.NotFound();
         if (SubscriptionActs.AddressFor(channel.Kind, request.Address) is not { } address)
             return SubscriptionActs.NoAddress(channel.Kind).ToProblem();
-        var template = request.Kind is { } kind ? (await db.Templates.AsNoTracking().FirstOrDefaultAsync(t => t.Kind == kind, stop))?.Text : null;
+        var template = request.Kind is { } kind ? (await db.Templates.AsNoTracking().FirstOrDefaultAsync(t => t.Kind == kind, ct))?.Text : null;
         var notice = new OutsideNotice("test", "", "测试", db.Caller.Division, null, []);
         // A text service judges each value, so only those of a real message prove anything.
         var (named, said) = MessageChannel.IsText(channel.Kind)
-            ? (MessageKind.Among(kinds, request.Kind ?? UsualKind), await Latest(request.Kind ?? UsualKind, db, stop))
+            ? (MessageKind.Among(kinds, request.Kind ?? UsualKind), await Latest(request.Kind ?? UsualKind, db, ct))
             : (new MessageKind("test", "通道测试"), notice);
         var message = PlaceMessages.New(
             channel,
@@ -51,17 +51,17 @@ internal static class TestChannel
             null,
             test: true
         );
-        var came = await courier.Deliver(channel, message, stop);
+        var came = await courier.Deliver(channel, message, ct);
         SendMessages.Settle(message, channel, came, db.Now, []);
         db.Messages.Add(message);
         var title = $"测试消息通道“{channel.Name}”：{(came.Fault is null ? "已发出" : "没有发出")}";
-        await db.Commit(new Act("message.test", "message-channel", channel.Id, title) { Reason = came.Fault }, stop);
+        await db.Commit(new Act("message.test", "message-channel", channel.Id, title) { Reason = came.Fault }, ct);
         live.Raise("messages");
         return TypedResults.Ok(new Result(came.Fault is null, came.Fault, message.Text));
     }
 
-    private static async Task<OutsideNotice> Latest(string kind, PlatformDb db, CancellationToken stop) =>
-        await db.Messages.AsNoTracking().Where(m => m.Kind == kind).OrderByDescending(m => m.Position).FirstOrDefaultAsync(stop) is { } latest
+    private static async Task<OutsideNotice> Latest(string kind, PlatformDb db, CancellationToken ct) =>
+        await db.Messages.AsNoTracking().Where(m => m.Kind == kind).OrderByDescending(m => m.Position).FirstOrDefaultAsync(ct) is { } latest
             ? new(kind, latest.Level, latest.Number, latest.Division, null, [])
             : MessageText.Example(kind, db.Now);
 }

@@ -10,15 +10,15 @@ internal sealed class WatchReceivers(PlatformDb db, Courier courier, ILogger<Wat
 {
     public static readonly TimeSpan Every = TimeSpan.FromHours(6);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        foreach (var channel in await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToListAsync(stop))
+        foreach (var channel in await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToListAsync(ct))
             try
             {
-                await courier.Look(channel, stop);
+                await courier.Look(channel, ct);
             }
             // Whoever cannot be reached now is told of when a message fails.
-            catch (Exception fault) when (!stop.IsCancellationRequested)
+            catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 log.LogDebug(fault, "{Host} could not be looked at.", channel.Host);
             }

@@ -17,7 +17,7 @@ public interface IPartnerRows
     IReportable For(Partner partner);
 
     /// <summary>What a row that came has led to.</summary>
-    Task<TakenRow> Taken(PartnerRow row, CancellationToken stop);
+    Task<TakenRow> Taken(PartnerRow row, CancellationToken ct);
 }
 
 /// <summary>A row that came from a partner. It is told once its parcel has passed every check.</summary>

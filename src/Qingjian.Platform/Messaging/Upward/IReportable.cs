@@ -18,8 +18,8 @@ public interface IReportable
     /// <summary>The matters that the caller may see, in a steady order.</summary>
     /// <param name="since">First Beijing day of those that happen on a day; null for all.</param>
     /// <param name="only">Ids of those that are wanted; null for all.</param>
-    /// <param name="stop">Cancels.</param>
-    IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, CancellationToken ct);
 }
 
 /// <summary>What a reported row is about.</summary>

@@ -6,10 +6,10 @@ namespace Qingjian.Platform.Upward;
 public interface ISentRows
 {
     /// <summary>The forms in which they leave.</summary>
-    Task<IReadOnlyList<SentForm>> Forms(CancellationToken stop);
+    Task<IReadOnlyList<SentForm>> Forms(CancellationToken ct);
 
     /// <summary>What has left in the form of this name; of one matter the earliest row first.</summary>
-    Task<IReadOnlyList<SentRow>> Read(string form, CancellationToken stop);
+    Task<IReadOnlyList<SentRow>> Read(string form, CancellationToken ct);
 }
 
 /// <summary>A form as its receipts know it.</summary>

@@ -89,16 +89,16 @@ internal static class AuditEndpoints
         [AsParameters] SheetRequest sheet,
         PlatformDb db,
         ISuperiors superiors,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // Only what was there when it was asked for: the export itself is a record too.
-        var last = await db.Audit.MaxAsync(r => (long?)r.Position, stop);
-        var rows = await (await Rows(db, await superiors.Hold(Role.AuditAdministrator, stop), query, filter, stop))
+        var last = await db.Audit.MaxAsync(r => (long?)r.Position, ct);
+        var rows = await (await Rows(db, await superiors.Hold(Role.AuditAdministrator, ct), query, filter, ct))
             .Where(r => r.Position <= last)
             .Being(r => r.Result, query.State)
-            .ToAll(query, Orders, Row(db), stop);
-        return await sheet.Answer("审计记录", scope: null, Columns, rows, new Act("audit.export", "list", "audit", $"导出审计记录{rows.Count}条"), stop);
+            .ToAll(query, Orders, Row(db), ct);
+        return await sheet.Answer("审计记录", scope: null, Columns, rows, new Act("audit.export", "list", "audit", $"导出审计记录{rows.Count}条"), ct);
     }
 
     private static async Task<Ok<Page<View>>> List(
@@ -106,17 +106,17 @@ internal static class AuditEndpoints
         [AsParameters] Filter filter,
         PlatformDb db,
         ISuperiors superiors,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var rows = await Rows(db, await superiors.Hold(Role.AuditAdministrator, stop), query, filter, stop);
-        var counts = await rows.GroupBy(r => r.Result).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, stop);
+        var rows = await Rows(db, await superiors.Hold(Role.AuditAdministrator, ct), query, filter, ct);
+        var counts = await rows.GroupBy(r => r.Result).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, ct);
         var total = string.IsNullOrEmpty(query.State) ? counts.Values.Sum() : counts.GetValueOrDefault(query.State);
-        return TypedResults.Ok(await rows.Being(r => r.Result, query.State).PageOf(total, query, Orders, Row(db), counts, stop));
+        return TypedResults.Ok(await rows.Being(r => r.Result, query.State).PageOf(total, query, Orders, Row(db), counts, ct));
     }
 
     // What the house did by itself, and what strangers tried, has no area and may name anybody.
-    private static async Task<IQueryable<AuditRow>> Rows(PlatformDb db, bool hasSuperior, ListQuery query, Filter filter, CancellationToken stop)
+    private static async Task<IQueryable<AuditRow>> Rows(PlatformDb db, bool hasSuperior, ListQuery query, Filter filter, CancellationToken ct)
     {
         var scope = db.Caller.Division;
         var rows = db
@@ -131,13 +131,13 @@ internal static class AuditEndpoints
         if (query.Text is not { } text)
             return rows;
         // A search index would cost every act, so the records of the asked days are read, and where few match, only once.
-        var found = await rows.Select(r => r.Position).Take(FewMatches).ToListAsync(stop);
+        var found = await rows.Select(r => r.Position).Take(FewMatches).ToListAsync(ct);
         if (found.Count < FewMatches)
             rows = db.Audit.AsNoTracking().Where(r => found.Contains(r.Position));
         // What is hidden in a line must not find it either.
         var masked = await rows.Where(r => KeptLines.Types.Contains(r.ObjectType) || db.Set<InformantFile>().Any(file => file.Id == r.ObjectId))
             .Select(Row(db))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var hidden = masked
             .Where(r => r.ObjectId != text && !new[] { r.Person, r.Title, r.Kind }.Any(shown => shown.Contains(text, StringComparison.OrdinalIgnoreCase)))
             .Select(r => r.Position)

@@ -12,24 +12,24 @@ internal sealed class KeepName(Node node, Leases leases) : BackgroundService
 
     private string Work => $"program {node.Name}";
 
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public override async Task StartAsync(CancellationToken ct)
     {
         if (!node.Clustered)
             return;
-        for (var since = Stopwatch.GetTimestamp(); !await IsFree(cancellationToken); await Task.Delay(TimeSpan.FromSeconds(1), cancellationToken))
+        for (var since = Stopwatch.GetTimestamp(); !await IsFree(ct); await Task.Delay(TimeSpan.FromSeconds(1), ct))
             if (Stopwatch.GetElapsedTime(since) > Patience)
                 throw new UnfitStoreException(
                     $"集群里已经有一个叫“{node.Name}”的程序在运行，或者数据库暂时连不上。请用 Cluster:Name 给每个程序起不同的名字，并检查数据库。"
                 );
-        await base.StartAsync(cancellationToken);
+        await base.StartAsync(ct);
     }
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         leases.Hold(Work, held => Task.Delay(Timeout.Infinite, held), stoppingToken, forReading: true);
 
-    private async Task<bool> IsFree(CancellationToken stop)
+    private async Task<bool> IsFree(CancellationToken ct)
     {
-        await using var lease = await leases.TryTake(Work, stop, forReading: true);
+        await using var lease = await leases.TryTake(Work, ct, forReading: true);
         return lease is not null;
     }
 }

@@ -18,11 +18,11 @@ public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
 
     /// <summary>The lease, or null when somebody holds it, in this program or another, or when the database cannot be asked. A
     /// <see cref="RestoredCopy"/> gets only those that are taken <paramref name="forReading"/>, so it tells no facts and sends nothing.</summary>
-    public async Task<Lease?> TryTake(string name, CancellationToken stop, bool forReading = false)
+    public async Task<Lease?> TryTake(string name, CancellationToken ct, bool forReading = false)
     {
         if (house.Restored.OnlyReads && !forReading)
             return null;
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
             if (held.ContainsKey(name) || (node.Clustered && !await Ask("SELECT pg_try_advisory_lock(hashtextextended($1, 0))", name)))
@@ -36,25 +36,25 @@ public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
     }
 
     /// <summary>Waits for a lease that others hold only for a short time.</summary>
-    public async Task<Lease> Take(string name, CancellationToken stop, bool forReading = false)
+    public async Task<Lease> Take(string name, CancellationToken ct, bool forReading = false)
     {
         while (true)
         {
-            if (await TryTake(name, stop, forReading) is { } lease)
+            if (await TryTake(name, ct, forReading) is { } lease)
                 return lease;
-            await Task.Delay(TimeSpan.FromMilliseconds(50), stop);
+            await Task.Delay(TimeSpan.FromMilliseconds(50), ct);
         }
     }
 
     /// <summary>Whether somebody holds a lease, in this program or another; false also when the database cannot be asked.</summary>
-    public async Task<bool> IsHeld(string name, CancellationToken stop)
+    public async Task<bool> IsHeld(string name, CancellationToken ct)
     {
         const string anybody = """
             SELECT EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory' AND granted AND objsubid = 1
                 AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
                 AND ((classid::bigint << 32) | objid::bigint) = hashtextextended($1, 0))
             """;
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
             return held.ContainsKey(name) || (node.Clustered && await Ask(anybody, name));
@@ -66,15 +66,15 @@ public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
     }
 
     /// <summary>Runs the work whenever this program holds the lease: waits for it, cancels the work at its loss and waits again. Ends when the work ends
-    /// by itself, or throws at <paramref name="stop"/>.</summary>
-    public async Task Hold(string name, Func<CancellationToken, Task> work, CancellationToken stop, bool forReading = false)
+    /// by itself, or throws at <paramref name="ct"/>.</summary>
+    public async Task Hold(string name, Func<CancellationToken, Task> work, CancellationToken ct, bool forReading = false)
     {
         while (true)
         {
-            await using (var lease = await TryTake(name, stop, forReading))
+            await using (var lease = await TryTake(name, ct, forReading))
                 if (lease is not null)
                 {
-                    using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, lease.Lost);
+                    using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, lease.Lost);
                     try
                     {
                         await work(either.Token);
@@ -83,7 +83,7 @@ public sealed class Leases(HouseStore house, Node node) : IAsyncDisposable
                     }
                     catch (OperationCanceledException) when (lease.Lost.IsCancellationRequested) { }
                 }
-            await Task.Delay(TimeSpan.FromSeconds(1), stop);
+            await Task.Delay(TimeSpan.FromSeconds(1), ct);
         }
     }
 

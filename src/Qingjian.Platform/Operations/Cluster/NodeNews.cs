@@ -38,7 +38,7 @@ public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log)
 
     /// <summary>Keeps something in this program's memory in step with the house: looks now, and again whenever another program tells the topic or news may
     /// have been missed. A look that fails is repeated. In a program that serves alone it ends at once.</summary>
-    public async Task Follow(string topic, Func<CancellationToken, Task> look, CancellationToken stop)
+    public async Task Follow(string topic, Func<CancellationToken, Task> look, CancellationToken ct)
     {
         if (!node.Clustered)
             return;
@@ -47,13 +47,13 @@ public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log)
         while (true)
             try
             {
-                await look(stop);
-                await heard.Wait(Timeout.InfiniteTimeSpan, stop);
+                await look(ct);
+                await heard.Wait(Timeout.InfiniteTimeSpan, ct);
             }
-            catch (Exception fault) when (!stop.IsCancellationRequested)
+            catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 log.LogWarning(fault, "What was told of {Topic} could not be read; trying again.", topic);
-                await Task.Delay(5 * Rest, stop);
+                await Task.Delay(5 * Rest, ct);
             }
     }
 
@@ -69,23 +69,23 @@ public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log)
         return Task.WhenAll(Keep(Listen, stoppingToken), Keep(Speak, stoppingToken));
     }
 
-    private async Task Keep(Func<NpgsqlConnection, CancellationToken, Task> use, CancellationToken stop)
+    private async Task Keep(Func<NpgsqlConnection, CancellationToken, Task> use, CancellationToken ct)
     {
-        while (!stop.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
             try
             {
                 // News is worth nothing after a crash, so it does not wait for a disk or a standby.
-                await using var session = await house.OwnSession($"qingjian {node.Name} news", "-c synchronous_commit=off", stop);
-                await use(session, stop);
+                await using var session = await house.OwnSession($"qingjian {node.Name} news", "-c synchronous_commit=off", ct);
+                await use(session, ct);
             }
-            catch (Exception fault) when (!stop.IsCancellationRequested)
+            catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 log.LogDebug(fault, "The line for news broke.");
-                await Task.Delay(Rest, stop);
+                await Task.Delay(Rest, ct);
             }
     }
 
-    private async Task Listen(NpgsqlConnection session, CancellationToken stop)
+    private async Task Listen(NpgsqlConnection session, CancellationToken ct)
     {
         session.Notification += (_, news) =>
         {
@@ -93,12 +93,12 @@ public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log)
                 Deliver(news.Payload[(news.Payload.IndexOf(' ', StringComparison.Ordinal) + 1)..]);
         };
         await using var listen = new NpgsqlCommand("LISTEN qingjian", session);
-        await listen.ExecuteNonQueryAsync(stop);
+        await listen.ExecuteNonQueryAsync(ct);
         Deliver(null);
         while (true)
             // Saying it again finds a line that went silent.
-            if (!await session.WaitAsync(TimeSpan.FromSeconds(5), stop))
-                await listen.ExecuteNonQueryAsync(stop);
+            if (!await session.WaitAsync(TimeSpan.FromSeconds(5), ct))
+                await listen.ExecuteNonQueryAsync(ct);
     }
 
     private void Deliver(string? topic)
@@ -115,26 +115,26 @@ public sealed class NodeNews(HouseStore house, Node node, ILogger<NodeNews> log)
                 }
     }
 
-    private async Task Speak(NpgsqlConnection session, CancellationToken stop)
+    private async Task Speak(NpgsqlConnection session, CancellationToken ct)
     {
         while (true)
         {
             if (untold.IsEmpty)
-                await bell.Wait(TimeSpan.FromMinutes(1), stop);
+                await bell.Wait(TimeSpan.FromMinutes(1), ct);
             var topics = untold.Keys.Where(topic => untold.TryRemove(topic, out _)).ToArray();
             await using var tell = new NpgsqlCommand("SELECT pg_notify('qingjian', $1 || topic) FROM unnest($2) topic", session);
             tell.Parameters.Add(new() { Value = own });
             tell.Parameters.Add(new() { Value = topics });
             try
             {
-                await tell.ExecuteNonQueryAsync(stop);
+                await tell.ExecuteNonQueryAsync(ct);
             }
             catch
             {
                 Array.ForEach(topics, Tell);
                 throw;
             }
-            await Task.Delay(Gather, stop);
+            await Task.Delay(Gather, ct);
         }
     }
 }

@@ -11,10 +11,10 @@ internal static class PlainSql
     public static NpgsqlCommand Sql(this NpgsqlConnection session, string text, params object[] values) => With(new(text, session), values);
 
     /// <summary>Runs it and lets go of it; gives the number of rows that it changed.</summary>
-    public static async Task<int> Run(this NpgsqlCommand command, CancellationToken stop)
+    public static async Task<int> Run(this NpgsqlCommand command, CancellationToken ct)
     {
         await using (command)
-            return await command.ExecuteNonQueryAsync(stop);
+            return await command.ExecuteNonQueryAsync(ct);
     }
 
     /// <summary>The same for callers that cannot wait otherwise; gives its first value, or null.</summary>

@@ -98,5 +98,5 @@ public sealed record OpeningPart(OpeningStep Step, int Ready, int Of, string Uni
 public interface IOpeningSource
 {
     /// <summary>Runs as the house, which sees every area. Administrators read the answer, so it holds counts and no names of enterprises or cases.</summary>
-    Task<IReadOnlyList<OpeningPart>> Read(CancellationToken stop);
+    Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct);
 }

@@ -14,14 +14,14 @@ internal sealed class NumberCheckInbox(PlatformDb db, IOfficials officials) : II
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ManagePeople))
             return InboxSlice.Empty;
-        var open = await db.Set<NumberCheck>().AsNoTracking().ToListAsync(stop);
+        var open = await db.Set<NumberCheck>().AsNoTracking().ToListAsync(ct);
         if (open.Count == 0)
             return InboxSlice.Empty;
-        var mine = (await officials.Agencies(stop)).Where(agency => agency.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal));
+        var mine = (await officials.Agencies(ct)).Where(agency => agency.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal));
         var lines = mine.Join(open, agency => agency.Id, check => check.Id, Line).ToList();
         return new([.. lines.Take(most)], lines.Count);
     }

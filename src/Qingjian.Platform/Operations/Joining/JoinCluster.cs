@@ -13,7 +13,7 @@ public static class JoinCluster
     /// <summary>Before the migrations: waits until no other program of the cluster is starting, and holds the others back until the turn is disposed of.
     /// Refuses a wrong master key, and a program that would serve a cluster's house alone.</summary>
     /// <returns>Null for a program that serves alone.</returns>
-    public static async Task<IAsyncDisposable?> TakeTurnToStart(this IServiceProvider services, Action<string> say, CancellationToken stop)
+    public static async Task<IAsyncDisposable?> TakeTurnToStart(this IServiceProvider services, Action<string> say, CancellationToken ct)
     {
         var (house, node) = (services.GetRequiredService<HouseStore>(), services.GetRequiredService<Node>());
         if (!node.Clustered)
@@ -24,11 +24,11 @@ public static class JoinCluster
                 )
                 : null;
         services.GetRequiredService<MasterKey>().Demand();
-        PostgresFitness.DemandForCluster(await house.Postgres.ServerVersion(stop));
-        var session = await house.OwnSession($"qingjian {node.Name} start", "", stop);
+        PostgresFitness.DemandForCluster(await house.Postgres.ServerVersion(ct));
+        var session = await house.OwnSession($"qingjian {node.Name} start", "", ct);
         try
         {
-            await Wait(session, say, stop);
+            await Wait(session, say, ct);
             if (house.LookIfShared())
                 services.GetRequiredService<SharedKeys>().Below(HouseStore.ClusterMark);
             return session;
@@ -58,22 +58,22 @@ public static class JoinCluster
     }
 
     /// <summary>After the migrations, within the turn. The first program of a cluster makes the house a cluster's.</summary>
-    public static async Task JoinHouse(this IServiceProvider services, Action<string> say, CancellationToken stop)
+    public static async Task JoinHouse(this IServiceProvider services, Action<string> say, CancellationToken ct)
     {
         if (!services.GetRequiredService<Node>().Clustered)
             return;
         if (!services.GetRequiredService<HouseStore>().Shared)
-            await ActivatorUtilities.CreateInstance<FoundCluster>(services).Run(say, stop);
+            await ActivatorUtilities.CreateInstance<FoundCluster>(services).Run(say, ct);
         // The first sealing key is made now: else each program would make one of its own.
         services.GetRequiredService<SecretBox>().UseRing();
     }
 
-    private static async Task Wait(NpgsqlConnection session, Action<string> say, CancellationToken stop)
+    private static async Task Wait(NpgsqlConnection session, Action<string> say, CancellationToken ct)
     {
         if (PostgresLock.TryTake(session, StartLock))
             return;
         say("集群的另一个程序正在启动或者升级数据，等它完成。");
         while (!PostgresLock.TryTake(session, StartLock))
-            await Task.Delay(TimeSpan.FromMilliseconds(200), stop);
+            await Task.Delay(TimeSpan.FromMilliseconds(200), ct);
     }
 }

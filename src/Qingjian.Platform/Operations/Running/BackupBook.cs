@@ -59,43 +59,43 @@ public sealed class BackupBook
         db.Set<BackupNote>().AsNoTracking().OrderByDescending(note => note.Position).ThenByDescending(note => note.At).ThenByDescending(note => note.Id);
 
     /// <summary>The newest, newest first.</summary>
-    public Task<List<BackupNote>> Latest(int most, CancellationToken stop) => Newest.Take(most).ToListAsync(stop);
+    public Task<List<BackupNote>> Latest(int most, CancellationToken ct) => Newest.Take(most).ToListAsync(ct);
 
     /// <summary>The newest that was made whole and not found damaged; null for none.</summary>
-    public Task<BackupNote?> LastGood(CancellationToken stop) => Newest.FirstOrDefaultAsync(note => note.Fault == null && note.Mismatch == null, stop);
+    public Task<BackupNote?> LastGood(CancellationToken ct) => Newest.FirstOrDefaultAsync(note => note.Fault == null && note.Mismatch == null, ct);
 
     /// <summary>The line of the last scheduled backup; null for none.</summary>
-    public Task<BackupNote?> LastScheduled(CancellationToken stop) => Newest.FirstOrDefaultAsync(note => note.Runs != null, stop);
+    public Task<BackupNote?> LastScheduled(CancellationToken ct) => Newest.FirstOrDefaultAsync(note => note.Runs != null, ct);
 
     /// <summary>The time of the oldest line; null for none.</summary>
-    public async Task<DateTimeOffset?> FirstAt(CancellationToken stop) => (await Newest.Reverse().FirstOrDefaultAsync(stop))?.At;
+    public async Task<DateTimeOffset?> FirstAt(CancellationToken ct) => (await Newest.Reverse().FirstOrDefaultAsync(ct))?.At;
 
     /// <summary>The newest drills, newest first.</summary>
-    public Task<List<DrillNote>> Drills(int most, CancellationToken stop) =>
+    public Task<List<DrillNote>> Drills(int most, CancellationToken ct) =>
         db.Set<DrillNote>()
             .AsNoTracking()
             .OrderByDescending(note => note.Position)
             .ThenByDescending(note => note.At)
             .ThenByDescending(note => note.Id)
             .Take(most)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     /// <summary>One of them, or null.</summary>
-    public Task<BackupNote?> Find(string id, CancellationToken stop) => db.Set<BackupNote>().AsNoTracking().SingleOrDefaultAsync(note => note.Id == id, stop);
+    public Task<BackupNote?> Find(string id, CancellationToken ct) => db.Set<BackupNote>().AsNoTracking().SingleOrDefaultAsync(note => note.Id == id, ct);
 
     /// <summary>Enters one.</summary>
-    public async Task Add(BackupNote note, CancellationToken stop)
+    public async Task Add(BackupNote note, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(note);
-        note.Position = await NextPosition(stop);
+        note.Position = await NextPosition(ct);
         db.Add(note);
-        await db.Commit(new Act("backup.end", "backup", note.Id, $"备份{(note.Fault is null ? "完成" : "失败")}（{note.MadeBy}）"), stop);
+        await db.Commit(new Act("backup.end", "backup", note.Id, $"备份{(note.Fault is null ? "完成" : "失败")}（{note.MadeBy}）"), ct);
     }
 
     /// <summary>Counts a scheduled backup into the line of its day, whose act stands for it too.</summary>
-    public async Task Repeat(string id, BackupNote next, CancellationToken stop)
+    public async Task Repeat(string id, BackupNote next, CancellationToken ct)
     {
-        var position = await NextPosition(stop);
+        var position = await NextPosition(ct);
         await db.Set<BackupNote>()
             .Where(note => note.Id == id)
             .ExecuteUpdateAsync(
@@ -110,26 +110,26 @@ public sealed class BackupBook
                         .SetProperty(note => note.SecondFault, next.SecondFault)
                         .SetProperty(note => note.Runs, note => note.Runs + 1)
                         .SetProperty(note => note.Added, note => note.Added + next.Added),
-                stop
+                ct
             );
     }
 
     /// <summary>Enters a drill.</summary>
-    public async Task Add(DrillNote note, CancellationToken stop)
+    public async Task Add(DrillNote note, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(note);
-        note.Position = (await db.Set<DrillNote>().MaxAsync(each => (long?)each.Position, stop) ?? 0) + 1;
+        note.Position = (await db.Set<DrillNote>().MaxAsync(each => (long?)each.Position, ct) ?? 0) + 1;
         db.Add(note);
-        await db.Commit(new Act("backup.drilled", "backup", note.Id, $"恢复演练{(note.Fault is null ? "通过" : "失败")}（{note.MadeBy}）"), stop);
+        await db.Commit(new Act("backup.drilled", "backup", note.Id, $"恢复演练{(note.Fault is null ? "通过" : "失败")}（{note.MadeBy}）"), ct);
     }
 
     /// <summary>Enters what a check found.</summary>
-    public async Task Checked(string id, string? mismatch, CancellationToken stop)
+    public async Task Checked(string id, string? mismatch, CancellationToken ct)
     {
-        var note = await db.Set<BackupNote>().SingleAsync(each => each.Id == id, stop);
+        var note = await db.Set<BackupNote>().SingleAsync(each => each.Id == id, ct);
         (note.CheckedAt, note.Mismatch) = (db.Now, mismatch);
-        await db.Commit(new Act("backup.checked", "backup", id, $"备份核验结束：{(mismatch is null ? "全部相符" : "不符")}"), stop);
+        await db.Commit(new Act("backup.checked", "backup", id, $"备份核验结束：{(mismatch is null ? "全部相符" : "不符")}"), ct);
     }
 
-    private async Task<long> NextPosition(CancellationToken stop) => (await db.Set<BackupNote>().MaxAsync(note => (long?)note.Position, stop) ?? 0) + 1;
+    private async Task<long> NextPosition(CancellationToken ct) => (await db.Set<BackupNote>().MaxAsync(note => (long?)note.Position, ct) ?? 0) + 1;
 }

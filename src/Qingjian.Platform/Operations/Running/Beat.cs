@@ -28,7 +28,7 @@ internal sealed class Beat
     public long? Backlog { get; init; }
 
     /// <summary>Writes it, and forgets those of its program that are older than <see cref="Kept"/>.</summary>
-    public async Task Keep(PlatformDb db, CancellationToken stop)
+    public async Task Keep(PlatformDb db, CancellationToken ct)
     {
         await db.Database.ExecuteSqlAsync(
             $"""
@@ -36,10 +36,10 @@ internal sealed class Beat
             VALUES ({Program}, {At}, {Cpu}, {MemoryBytes}, {StoreMillis}, {FreeBytes}, {Packets}, {AnswerMillis}, {Backlog})
             ON CONFLICT (program, at) DO NOTHING
             """,
-            stop
+            ct
         );
         var (program, oldest) = (Program, At - (long)Kept.TotalMilliseconds);
-        await db.Set<Beat>().Where(beat => beat.Program == program && beat.At < oldest).ExecuteDeleteAsync(stop);
+        await db.Set<Beat>().Where(beat => beat.Program == program && beat.At < oldest).ExecuteDeleteAsync(ct);
     }
 }
 

@@ -8,11 +8,11 @@ internal sealed class ClockHealth(HouseStore house, HouseClock witnesses, WatchC
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop)
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)
     {
         if (hold.Notice is { } notice)
             return [new("时钟", Soundness.Faulty, "日期待确认", $"{notice}。") { Advice = "请校正服务器的时钟；如时间无误，请在页面顶部确认日期。" }];
-        var (asked, said, answered) = (clock.GetUtcNow(), await AskDatabaseClock.Time(house, stop), clock.GetUtcNow());
+        var (asked, said, answered) = (clock.GetUtcNow(), await AskDatabaseClock.Time(house, ct), clock.GetUtcNow());
         return [Part(witnesses.Doubted(), said is { } time ? Ahead(asked, time, answered) : null)];
     }
 

@@ -26,6 +26,6 @@ public sealed record DatabaseStop(DateTimeOffset Since, DateTimeOffset Until)
 
 internal sealed class DatabaseStopHealth(StandbyWatch watch, TimeProvider clock) : IHealthSource
 {
-    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
+    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<HealthPart>>(watch.LastStop?.PartAt(clock.GetUtcNow()) is { } part ? [part] : []);
 }

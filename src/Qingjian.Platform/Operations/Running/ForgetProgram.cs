@@ -8,15 +8,15 @@ internal static class ForgetProgram
 {
     internal sealed record Request(string Id);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, Pulse pulse, PlatformDb db, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, Pulse pulse, PlatformDb db, CancellationToken ct)
     {
-        if ((await pulse.Others(db, stop)).Find(report => report.Id == request.Id) is not { } gone)
+        if ((await pulse.Others(db, ct)).Find(report => report.Id == request.Id) is not { } gone)
             return Problems.NotFound();
         if (!gone.IsSilent(db.Now))
             return Refusal.Of("program-running", "这个程序还在报告运行状况。请先停止它，五分钟后再试。").ToProblem();
-        await db.Set<Beat>().Where(beat => beat.Program == gone.Id).ExecuteDeleteAsync(stop);
+        await db.Set<Beat>().Where(beat => beat.Program == gone.Id).ExecuteDeleteAsync(ct);
         db.Remove(new ProgramRow { Id = gone.Id, Report = "" });
-        await db.Commit(new Act("program.forget", "program", gone.Id, $"程序 {gone.Machine} 不再使用"), stop);
+        await db.Commit(new Act("program.forget", "program", gone.Id, $"程序 {gone.Machine} 不再使用"), ct);
         return TypedResults.NoContent();
     }
 }

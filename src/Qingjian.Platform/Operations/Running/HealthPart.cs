@@ -49,5 +49,5 @@ public sealed record HealthPart(string Name, Soundness State, string Figure, str
 public interface IHealthSource
 {
     /// <summary>Its parts.</summary>
-    Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop);
+    Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct);
 }

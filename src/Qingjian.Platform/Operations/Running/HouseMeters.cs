@@ -27,7 +27,7 @@ internal sealed class HouseMeters(IMeterFactory meters, Pulse pulse, StandbyWatc
 
     public Figures? Last { get; set; }
 
-    public Task StartAsync(CancellationToken cancellationToken)
+    public Task StartAsync(CancellationToken ct)
     {
         var meter = meters.Create("Qingjian.House");
         meter.CreateObservableCounter("qingjian.audit.failures", () => Mishaps.Records, description: "Acts that could not be written with their record");
@@ -62,28 +62,28 @@ internal sealed class HouseMeters(IMeterFactory meters, Pulse pulse, StandbyWatc
 
     private double? Age(DateTimeOffset? at) => (clock.GetUtcNow() - at)?.TotalSeconds;
 
-    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task StopAsync(CancellationToken ct) => Task.CompletedTask;
 }
 
 /// <summary>Reads from the database what the metrics tell of it.</summary>
 [Job("更新运行指标", InEach = Node.AnyRole, StoresNothing = true)]
 internal sealed class MeasureHouse(HouseMeters meters, PlatformDb db, HouseLog log, BackupBook backups, Standbys standbys) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
         var oldest = await db
             .Evidence.Where(row => row.LogIndex == null)
             .OrderBy(row => row.Position)
             .Select(row => (DateTimeOffset?)row.At)
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         meters.Last = new(
-            await db.Outbox.CountAsync(row => row.ToldAt == null && (row.Attempts > 0 || row.NextAt == null || row.NextAt <= now), stop),
+            await db.Outbox.CountAsync(row => row.ToldAt == null && (row.Attempts > 0 || row.NextAt == null || row.NextAt <= now), ct),
             now - (oldest ?? now),
             log.SignedAt,
-            (await backups.LastGood(stop))?.At,
-            await db.Set<SystemAlarm>().CountAsync(alarm => alarm.EndedAt == null, stop),
-            await standbys.Read(stop)
+            (await backups.LastGood(ct))?.At,
+            await db.Set<SystemAlarm>().CountAsync(alarm => alarm.EndedAt == null, ct),
+            await standbys.Read(ct)
         );
     }
 }

@@ -64,21 +64,21 @@ internal static class JobEndpoints
         jobs.MapPost("/{key}/run", Run).Requires(Duty.ManageSettings).WithSummary("立即运行定时任务");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Run(string key, Jobs jobs, PlatformDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Run(string key, Jobs jobs, PlatformDb db, CancellationToken ct)
     {
         jobs.DemandTrustedClock();
         if (jobs.Kinds.FirstOrDefault(kind => kind.Key == key) is not { } job)
             return Problems.NotFound();
         if (jobs.Runs.Exists(run => run.Key == key && run.Running))
             return Refusal.Of("job-running", $"“{job.Title}”正在运行，请等它结束。").ToProblem();
-        await db.Commit(new Act("job.run", "job", key, $"立即运行：{job.Title}"), stop);
+        await db.Commit(new Act("job.run", "job", key, $"立即运行：{job.Title}"), ct);
         jobs.AskHouse(job);
         return TypedResults.NoContent();
     }
 
-    private static async Task<List<Row>> Found(ListQuery query, Jobs jobs, Pulse pulse, PlatformDb db, CancellationToken stop)
+    private static async Task<List<Row>> Found(ListQuery query, Jobs jobs, Pulse pulse, PlatformDb db, CancellationToken ct)
     {
-        var others = (await pulse.Others(db, stop)).FindAll(report => report.At >= db.Now - Pulse.Silent);
+        var others = (await pulse.Others(db, ct)).FindAll(report => report.At >= db.Now - Pulse.Silent);
         var runs = jobs
             .Runs.Select(run => (Run: run, Machine: pulse.Name))
             .Concat(others.SelectMany(report => report.Jobs.Select(run => (Run: run, report.Machine))))

@@ -10,7 +10,7 @@ internal sealed class KeyHealth(DataKeys keys, HouseLog log, HouseStore house) :
 {
     private const string Manual = "/manual/backup";
 
-    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) => Task.FromResult<IReadOnlyList<HealthPart>>([Sealing(), Signing()]);
+    public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) => Task.FromResult<IReadOnlyList<HealthPart>>([Sealing(), Signing()]);
 
     private HealthPart Sealing()
     {

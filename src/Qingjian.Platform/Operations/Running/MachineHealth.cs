@@ -12,12 +12,12 @@ internal sealed class MachineHealth(PlatformDb db, Pulse pulse, HouseLog log, Jo
     // A job that fails once is tried again, and mostly that is the end of it.
     private const int FailuresInRow = 3;
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) => [await Disk(stop), Log(), Schedule()];
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) => [await Disk(ct), Log(), Schedule()];
 
-    private async Task<HealthPart> Disk(CancellationToken stop)
+    private async Task<HealthPart> Disk(CancellationToken ct)
     {
         var (disk, id, since) = (pulse.Disk, pulse.Id, (db.Now - DiskRoom.Watched).ToUnixTimeMilliseconds());
-        var beats = await db.Set<Beat>().AsNoTracking().Where(beat => beat.Program == id && beat.At >= since).OrderBy(beat => beat.At).ToListAsync(stop);
+        var beats = await db.Set<Beat>().AsNoTracking().Where(beat => beat.Program == id && beat.At >= since).OrderBy(beat => beat.At).ToListAsync(ct);
         return DiskRoom.Part(disk.AvailableFreeSpace, disk.TotalSize - disk.TotalFreeSpace, beats, DiskReserve.Of(disk));
     }
 

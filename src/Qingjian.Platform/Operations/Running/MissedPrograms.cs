@@ -5,9 +5,9 @@ namespace Qingjian.Platform.Running;
 /// <summary>A program that has died says nothing: the others of its cluster miss it.</summary>
 internal sealed class MissedPrograms(Pulse pulse, PlatformDb db) : IHealthSource
 {
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
         [
-            .. from report in await pulse.Others(db, stop)
+            .. from report in await pulse.Others(db, ct)
             where report.Roles.Count > 0 && report.IsSilent(db.Now)
             select Part($"程序 {report.Machine}", Soundness.Faulty, report) with
             {

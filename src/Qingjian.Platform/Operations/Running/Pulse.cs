@@ -83,17 +83,17 @@ internal sealed class Pulse(
     /// <summary>What it said at the last beat; null before the first.</summary>
     public ProgramReport? Last { get; private set; }
 
-    public async Task<ProgramReport> Look(CancellationToken stop)
+    public async Task<ProgramReport> Look(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var (parts, broken) = (new List<HealthPart>(), 0);
         foreach (var source in scope.ServiceProvider.GetServices<IHealthSource>())
             try
             {
-                parts.AddRange(await source.Look(stop));
+                parts.AddRange(await source.Look(ct));
             }
             // One that breaks must not silence the others.
-            catch (Exception fault) when (!stop.IsCancellationRequested)
+            catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 log.LogError(fault, "{Source} could not say how it is.", source.GetType().Name);
                 broken++;
@@ -108,46 +108,46 @@ internal sealed class Pulse(
         return new(Id, Name, Version, startedAt, clock.GetUtcNow(), parts, jobs.Runs) { Roles = node.Roles };
     }
 
-    public async Task<List<ProgramReport>> Others(PlatformDb db, CancellationToken stop) => (await Stored(db, stop)).FindAll(report => report.Id != Id);
+    public async Task<List<ProgramReport>> Others(PlatformDb db, CancellationToken ct) => (await Stored(db, ct)).FindAll(report => report.Id != Id);
 
     /// <summary>The runs that this program last reported. Those from before an upgrade, a restore or a change of law do not count.</summary>
-    public async Task<List<JobRun>> EarlierRuns(CancellationToken stop)
+    public async Task<List<JobRun>> EarlierRuns(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        var since = await scope.ServiceProvider.GetRequiredService<CaughtUp>().EndedAt(stop);
-        var stored = await Stored(scope.ServiceProvider.GetRequiredService<PlatformDb>(), stop);
+        var since = await scope.ServiceProvider.GetRequiredService<CaughtUp>().EndedAt(ct);
+        var stored = await Stored(scope.ServiceProvider.GetRequiredService<PlatformDb>(), ct);
         return [.. stored.Where(report => report.Id == Id).SelectMany(report => report.Jobs).Where(run => run.StartedAt > since)];
     }
 
-    public async Task Tell(PlatformDb db, CancellationToken stop)
+    public async Task Tell(PlatformDb db, CancellationToken ct)
     {
-        var stored = await Stored(db, stop);
+        var stored = await Stored(db, ct);
         var earlier = Last ?? stored.Find(report => report.Id == Id);
         if (Last is null && earlier is not null)
             jobs.Recall(earlier.Jobs);
-        await (await Measure(db, stop)).Keep(db, stop);
-        var own = (await Look(stop)).After(earlier);
+        await (await Measure(db, ct)).Keep(db, ct);
+        var own = (await Look(ct)).After(earlier);
         foreach (var part in own.Lasting.Where(part => node.Clustered && Last?.Lasting.Any(before => before.Name == part.Name) != true))
             log.LogWarning("{Part}需处理：{Advice}", part.Name, part.Advice);
         var text = JsonSerializer.Serialize(own, JsonSerializerOptions.Web);
         await db.Database.ExecuteSqlAsync(
             $"INSERT INTO platform_program (id, report) VALUES ({Id}, {text}) ON CONFLICT (id) DO UPDATE SET report = excluded.report",
-            stop
+            ct
         );
         Last = own;
         foreach (var gone in stored.Where(report => report.Id != Id && report.At < own.At - Beat.Kept))
         {
-            await db.Set<Beat>().Where(beat => beat.Program == gone.Id).ExecuteDeleteAsync(stop);
-            await db.Set<ProgramRow>().Where(row => row.Id == gone.Id).ExecuteDeleteAsync(stop);
+            await db.Set<Beat>().Where(beat => beat.Program == gone.Id).ExecuteDeleteAsync(ct);
+            await db.Set<ProgramRow>().Where(row => row.Id == gone.Id).ExecuteDeleteAsync(ct);
         }
     }
 
-    private async Task<Beat> Measure(PlatformDb db, CancellationToken stop)
+    private async Task<Beat> Measure(PlatformDb db, CancellationToken ct)
     {
         var now = (At: Stopwatch.GetTimestamp(), Cpu: Environment.CpuUsage.TotalTime);
         var share = (now.Cpu - before.Cpu) / Stopwatch.GetElapsedTime(before.At, now.At) / Environment.ProcessorCount;
         before = now;
-        await db.Database.ExecuteSqlAsync($"SELECT count(*) FROM platform_program", stop);
+        await db.Database.ExecuteSqlAsync($"SELECT count(*) FROM platform_program", ct);
         var took = Stopwatch.GetElapsedTime(now.At).TotalMilliseconds.RoundTo(1);
         var traffic = lines.FirstOrDefault()?.Take();
         return new()
@@ -165,8 +165,8 @@ internal sealed class Pulse(
     }
 
     /// <summary>The last reports of all programs.</summary>
-    public static async Task<List<ProgramReport>> Stored(PlatformDb db, CancellationToken stop) =>
-        (await db.Set<ProgramRow>().OrderBy(row => row.Id).Select(row => row.Report).ToListAsync(stop)).ConvertAll(text =>
+    public static async Task<List<ProgramReport>> Stored(PlatformDb db, CancellationToken ct) =>
+        (await db.Set<ProgramRow>().OrderBy(row => row.Id).Select(row => row.Report).ToListAsync(ct)).ConvertAll(text =>
             JsonSerializer.Deserialize<ProgramReport>(text, JsonSerializerOptions.Web)!
         );
 }
@@ -175,5 +175,5 @@ internal sealed class Pulse(
 [Job("记录运行状况", InEach = Node.AnyRole)]
 internal sealed class TellPulse(Pulse pulse, PlatformDb db) : IRecurring
 {
-    public Task Run(CancellationToken stop) => pulse.Tell(db, stop);
+    public Task Run(CancellationToken ct) => pulse.Tell(db, ct);
 }

@@ -26,13 +26,13 @@ internal static class ReadCurves
     );
 
     /// <param name="hours">How far back, from 1 to 168.</param>
-    public static async Task<Ok<View>> Handle(int? hours, PlatformDb db, CancellationToken stop)
+    public static async Task<Ok<View>> Handle(int? hours, PlatformDb db, CancellationToken ct)
     {
         var (now, span) = (db.Now, TimeSpan.FromHours(Math.Clamp(hours ?? UsualHours, 1, (int)Beat.Kept.TotalHours)));
         var minutes = (int)Math.Ceiling(span.TotalMinutes / MostSteps);
         var (since, step) = ((now - span).ToUnixTimeMilliseconds(), minutes * 60_000L);
         List<Curve> curves = [];
-        foreach (var program in await Pulse.Stored(db, stop))
+        foreach (var program in await Pulse.Stored(db, ct))
         {
             var points = await db.Set<Beat>()
                 .Where(beat => beat.Program == program.Id && beat.At >= since)
@@ -48,7 +48,7 @@ internal static class ReadCurves
                     same.Average(beat => (double)beat.Cpu),
                     same.Max(beat => beat.StoreMillis)
                 ))
-                .ToListAsync(stop);
+                .ToListAsync(ct);
             curves.Add(new(program.Id, program.Machine, points));
         }
         return TypedResults.Ok(new View(now - span, now, minutes, curves));

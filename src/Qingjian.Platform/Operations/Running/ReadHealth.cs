@@ -30,12 +30,12 @@ internal static class ReadHealth
         IReadOnlyList<string> Roles
     );
 
-    public static async Task<Ok<View>> Handle(Pulse pulse, Standbys standbys, StandbyWatch watch, TellAlarm tell, PlatformDb db, CancellationToken stop)
+    public static async Task<Ok<View>> Handle(Pulse pulse, Standbys standbys, StandbyWatch watch, TellAlarm tell, PlatformDb db, CancellationToken ct)
     {
-        var own = await pulse.Look(stop);
+        var own = await pulse.Look(ct);
         List<Process> programs =
         [
-            .. (await pulse.Others(db, stop))
+            .. (await pulse.Others(db, ct))
                 .Prepend(own)
                 .Select(report => new Process(
                     report.Id,
@@ -50,7 +50,7 @@ internal static class ReadHealth
         ];
         var shared = Shown([.. own.Parts.Where(part => part.OfHouse)]);
         var worst = programs.SelectMany(each => each.Parts).Concat(shared).Max(part => part.State);
-        return TypedResults.Ok(new View(worst, own.At, shared, programs, await standbys.Read(stop), (await tell.Hearers(stop)).Count > 0));
+        return TypedResults.Ok(new View(worst, own.At, shared, programs, await standbys.Read(ct), (await tell.Hearers(ct)).Count > 0));
 
         List<HealthPart> Shown(List<HealthPart> parts) => watch.CannotCommit ? Standbys.CauseFirst(parts) : parts;
     }

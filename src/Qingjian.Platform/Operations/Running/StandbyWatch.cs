@@ -58,14 +58,14 @@ public sealed class StandbyWatch(HouseStore house, Node node, TimeProvider clock
     // The next look then goes to the server that is the primary by that time.
     private ValueTask Disconnect() => Interlocked.Exchange(ref session, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
 
-    private async Task<bool> Commits(CancellationToken stop)
+    private async Task<bool> Commits(CancellationToken ct)
     {
         try
         {
-            session ??= await house.OwnSession("qingjian standby watch", "", stop);
+            session ??= await house.OwnSession("qingjian standby watch", "", ct);
             await using var ask = new NpgsqlCommand(Question, session);
-            await using var row = await ask.ExecuteReaderAsync(stop);
-            await row.ReadAsync(stop);
+            await using var row = await ask.ExecuteReaderAsync(ct);
+            await row.ReadAsync(ct);
             Synchronous = row[0] as int?;
             return Synchronous != 0 || !row.GetBoolean(1);
         }

@@ -49,21 +49,21 @@ internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb d
             coalesce(current_setting('qingjian.server', true), current_setting('cluster_name'))
         """;
 
-    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken stop) =>
-        await Read(stop) is var all && (all.Count > 0 || node.Clustered) ? [Part(all, await Needed(stop))] : [];
+    public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
+        await Read(ct) is var all && (all.Count > 0 || node.Clustered) ? [Part(all, await Needed(ct))] : [];
 
     // One program on one database server is no cluster, even if it has roles.
-    private async Task<bool> Needed(CancellationToken stop) =>
-        house.Postgres.Several || (node.Clustered && await db.Set<ProgramRow>().CountAsync(row => row.Id.StartsWith("named "), stop) > 1);
+    private async Task<bool> Needed(CancellationToken ct) =>
+        house.Postgres.Several || (node.Clustered && await db.Set<ProgramRow>().CountAsync(row => row.Id.StartsWith("named "), ct) > 1);
 
-    public async Task<IReadOnlyList<Standby>> Read(CancellationToken stop)
+    public async Task<IReadOnlyList<Standby>> Read(CancellationToken ct)
     {
         if (house.Kind != StorageKind.Postgres)
             return [];
         await using var ask = house.Postgres.CreateCommand($"{Followers}; {Expected}");
-        await using var rows = await ask.ExecuteReaderAsync(stop);
+        await using var rows = await ask.ExecuteReaderAsync(ct);
         List<Standby> there = [];
-        while (await rows.ReadAsync(stop))
+        while (await rows.ReadAsync(ct))
         {
             var state =
                 rows[1] is DBNull ? StandbyState.Hidden
@@ -73,8 +73,8 @@ internal sealed partial class Standbys(HouseStore house, Node node, PlatformDb d
             var behind = rows[4] as long?;
             there.Add(new(rows.GetString(0), state, behind == 0 ? 0 : rows[3] as double?, behind));
         }
-        await rows.NextResultAsync(stop);
-        await rows.ReadAsync(stop);
+        await rows.NextResultAsync(ct);
+        await rows.ReadAsync(ct);
         return With(there, rows.GetString(0), rows.GetString(1));
     }
 

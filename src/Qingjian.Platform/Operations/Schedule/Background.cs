@@ -10,10 +10,10 @@ public static class Background
     public static bool Wanted { get; } = Assembly.GetEntryAssembly()?.GetName().Name != "GetDocument.Insider";
 
     /// <summary>Completes when the program has started and its ports are open.</summary>
-    internal static async Task Started(this IHostApplicationLifetime lifetime, CancellationToken stop)
+    internal static async Task Started(this IHostApplicationLifetime lifetime, CancellationToken ct)
     {
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using (lifetime.ApplicationStarted.Register(started.SetResult))
-            await started.Task.WaitAsync(stop);
+            await started.Task.WaitAsync(ct);
     }
 }

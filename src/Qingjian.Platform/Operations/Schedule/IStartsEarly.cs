@@ -6,9 +6,9 @@ namespace Qingjian.Platform;
 /// needs to open its port. Such work reads by <see cref="Storage.PlainRows"/> and judges nothing.</summary>
 public interface IStartsEarly : IHostedLifecycleService
 {
-    Task IHostedLifecycleService.StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    Task IHostedLifecycleService.StartedAsync(CancellationToken ct) => Task.CompletedTask;
 
-    Task IHostedLifecycleService.StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    Task IHostedLifecycleService.StoppingAsync(CancellationToken ct) => Task.CompletedTask;
 
-    Task IHostedLifecycleService.StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    Task IHostedLifecycleService.StoppedAsync(CancellationToken ct) => Task.CompletedTask;
 }

@@ -11,40 +11,40 @@ internal sealed class JobQueue(string name, ModuleDb db)
         public bool HasFailed() => DueAt < -1;
     }
 
-    public async Task<bool> HasBegun(string pass, CancellationToken stop) =>
-        (await db.Database.SqlQuery<string>($"""SELECT pass AS "Value" FROM platform_job_pass WHERE queue = {name}""").ToListAsync(stop)).Contains(pass);
+    public async Task<bool> HasBegun(string pass, CancellationToken ct) =>
+        (await db.Database.SqlQuery<string>($"""SELECT pass AS "Value" FROM platform_job_pass WHERE queue = {name}""").ToListAsync(ct)).Contains(pass);
 
     /// <summary>Queues a pass over everything, behind all changes and instead of what is left of the pass before.</summary>
-    public async Task Begin(string pass, IEnumerable<string> ids, CancellationToken stop)
+    public async Task Begin(string pass, IEnumerable<string> ids, CancellationToken ct)
     {
         string[] lastFirst = [.. ids.Reverse()];
-        await using var transaction = await db.Database.BeginTransactionAsync(stop);
-        await db.Database.ExecuteSqlAsync($"DELETE FROM platform_job_item WHERE queue = {name} AND due_at = -1", stop);
+        await using var transaction = await db.Database.BeginTransactionAsync(ct);
+        await db.Database.ExecuteSqlAsync($"DELETE FROM platform_job_item WHERE queue = {name} AND due_at = -1", ct);
         if (db.Database.IsSqlite())
             await db.Database.ExecuteSqlAsync(
                 $"INSERT INTO platform_job_item (queue, subject_id, due_at) SELECT {name}, value, -1 FROM json_each({JsonSerializer.Serialize(lastFirst)})",
-                stop
+                ct
             );
         else
-            await db.Database.ExecuteSqlAsync($"INSERT INTO platform_job_item (queue, subject_id, due_at) SELECT {name}, unnest({lastFirst}), -1", stop);
+            await db.Database.ExecuteSqlAsync($"INSERT INTO platform_job_item (queue, subject_id, due_at) SELECT {name}, unnest({lastFirst}), -1", ct);
         await db.Database.ExecuteSqlAsync(
             $"INSERT INTO platform_job_pass (queue, pass) VALUES ({name}, {pass}) ON CONFLICT (queue) DO UPDATE SET pass = excluded.pass",
-            stop
+            ct
         );
-        await transaction.CommitAsync(stop);
+        await transaction.CommitAsync(ct);
     }
 
-    public Task Add(string id, DateTimeOffset at, CancellationToken stop) =>
+    public Task Add(string id, DateTimeOffset at, CancellationToken ct) =>
         db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO platform_job_item (queue, subject_id, due_at) SELECT {name}, {id}, {at.ToUnixTimeMilliseconds()}
             WHERE NOT EXISTS (SELECT 1 FROM platform_job_item WHERE queue = {name} AND due_at = {at.ToUnixTimeMilliseconds()} AND subject_id = {id})
             """,
-            stop
+            ct
         );
 
     /// <summary>The newest first, so that today's work does not wait behind a large import.</summary>
-    public Task<List<Item>> Due(int most, CancellationToken stop) =>
+    public Task<List<Item>> Due(int most, CancellationToken ct) =>
         db
             .Database.SqlQuery<Item>(
                 $"""
@@ -52,19 +52,19 @@ internal sealed class JobQueue(string name, ModuleDb db)
                 WHERE queue = {name} AND due_at <= {db.Now.ToUnixTimeMilliseconds()} ORDER BY due_at DESC, position DESC LIMIT {most}
                 """
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     /// <summary>They stay due, but behind all others and behind earlier failures: their time is the present instant with a minus sign.</summary>
-    public Task Failed(IEnumerable<Item> items, CancellationToken stop)
+    public Task Failed(IEnumerable<Item> items, CancellationToken ct)
     {
         var update = $"UPDATE platform_job_item SET due_at = -{db.Now.ToUnixTimeMilliseconds()} WHERE {These(items)}";
-        return db.Database.ExecuteSqlRawAsync(update, stop);
+        return db.Database.ExecuteSqlRawAsync(update, ct);
     }
 
-    public Task Remove(IEnumerable<Item> items, CancellationToken stop)
+    public Task Remove(IEnumerable<Item> items, CancellationToken ct)
     {
         var delete = $"DELETE FROM platform_job_item WHERE {These(items)}";
-        return db.Database.ExecuteSqlRawAsync(delete, stop);
+        return db.Database.ExecuteSqlRawAsync(delete, ct);
     }
 
     private static string These(IEnumerable<Item> items) => $"position IN ({string.Join(',', items.Select(item => item.Position))})";

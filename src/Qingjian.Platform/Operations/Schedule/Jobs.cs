@@ -83,7 +83,7 @@ public sealed class Jobs : BackgroundService
     internal List<JobRun> Runs => [.. slots.Values.Select(slot => slot.Last)];
 
     /// <summary>Has a job run in this program as soon as it is free, whether the schedule is on or not.</summary>
-    public void Ask(Type job) => asked.Writer.TryWrite(stop => Run(job, null, stop));
+    public void Ask(Type job) => asked.Writer.TryWrite(ct => Run(job, null, ct));
 
     /// <summary>Refuses a person who asks for a job that would be left out.</summary>
     /// <exception cref="ClockHeldException">The clock is held.</exception>
@@ -105,7 +105,7 @@ public sealed class Jobs : BackgroundService
 
     /// <summary>Has jobs run one after the other, as far as they are this program's.</summary>
     internal void AskAll(IEnumerable<JobKind> jobs) =>
-        asked.Writer.TryWrite(async stop => await Task.WhenAll(await OneAfterAnother(jobs, job => Task.Run(() => RunDue(job.Type, null, stop), stop), stop)));
+        asked.Writer.TryWrite(async ct => await Task.WhenAll(await OneAfterAnother(jobs, job => Task.Run(() => RunDue(job.Type, null, ct), ct), ct)));
 
     /// <summary>Has the jobs run that were left out while the clock was held.</summary>
     internal void AskSkipped() => AskAll([.. slots.Values.Where(slot => slot.Skipped).Select(slot => slot.Kind)]);
@@ -113,13 +113,13 @@ public sealed class Jobs : BackgroundService
     /// <summary>Begins jobs, the most frequent first, each when the one before has ended. One that takes long goes on beside the next, so that a backup
     /// holds up no deadline.</summary>
     /// <returns>The runs that were begun; fewer after a stop.</returns>
-    internal static async Task<List<Task>> OneAfterAnother(IEnumerable<JobKind> jobs, Func<JobKind, Task> begin, CancellationToken stop)
+    internal static async Task<List<Task>> OneAfterAnother(IEnumerable<JobKind> jobs, Func<JobKind, Task> begin, CancellationToken ct)
     {
         List<Task> begun = [];
-        foreach (var job in jobs.OrderBy(job => job.InEach == 0).ThenBy(job => job.Every).TakeWhile(_ => !stop.IsCancellationRequested))
+        foreach (var job in jobs.OrderBy(job => job.InEach == 0).ThenBy(job => job.Every).TakeWhile(_ => !ct.IsCancellationRequested))
         {
             begun.Add(begin(job));
-            await begun[^1].WaitAsync(Patience, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await begun[^1].WaitAsync(Patience, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         return begun;
     }
@@ -137,14 +137,14 @@ public sealed class Jobs : BackgroundService
     }
 
     /// <summary>Runs a job if it is this program's; says whether it is.</summary>
-    internal async Task<bool> RunDue(Type job, DateTimeOffset? next, CancellationToken stop)
+    internal async Task<bool> RunDue(Type job, DateTimeOffset? next, CancellationToken ct)
     {
         var each = slots[job].Kind.InEach;
         if (node is null || node.Plays(each))
-            await Run(job, next, stop);
+            await Run(job, next, ct);
         else if (each == 0 && leading is { Value: var held })
         {
-            using var either = CancellationTokenSource.CreateLinkedTokenSource(stop, held);
+            using var either = CancellationTokenSource.CreateLinkedTokenSource(ct, held);
             await Run(job, next, either.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         else
@@ -152,10 +152,10 @@ public sealed class Jobs : BackgroundService
         return true;
     }
 
-    internal async Task Run(Type job, DateTimeOffset? next, CancellationToken stop)
+    internal async Task Run(Type job, DateTimeOffset? next, CancellationToken ct)
     {
         var slot = slots[job];
-        await slot.Turn.WaitAsync(stop);
+        await slot.Turn.WaitAsync(ct);
         var hold = slot.Kind.StoresNothing ? null : services.GetService<ClockHold>();
         slot.Skipped = hold is { IsHeld: true };
         if (slot.Skipped)
@@ -174,7 +174,7 @@ public sealed class Jobs : BackgroundService
             await using var scope = scopes.AsHouse();
             slot.EarlyRun?.Dispose();
             work = (IRecurring)scope.ServiceProvider.GetRequiredService(job);
-            await work.Run(stop);
+            await work.Run(ct);
 
             slot.Change(run => run with { Failing = 0 });
         }
@@ -182,7 +182,7 @@ public sealed class Jobs : BackgroundService
         {
             slot.Skipped = true;
         }
-        catch (Exception fault) when (fault is not OperationCanceledException || !stop.IsCancellationRequested)
+        catch (Exception fault) when (fault is not OperationCanceledException || !ct.IsCancellationRequested)
         {
             var away = fault.IsStoreAway();
             if (away && UntilRetry.TotalSeconds * Math.Pow(2, slot.Last.Failing) is var seconds && seconds < slot.Kind.Every.TotalSeconds)
@@ -212,14 +212,14 @@ public sealed class Jobs : BackgroundService
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(RunAsked(stoppingToken), node is null ? Task.CompletedTask : TakePart(node, stoppingToken));
 
-    private async Task TakePart(Node own, CancellationToken stop)
+    private async Task TakePart(Node own, CancellationToken ct)
     {
         services.GetRequiredService<NodeNews>().On(News, Hear);
         if (!own.Plays(NodeRoles.Worker) || !services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
             return;
         // Jobs rely on all that the start reads.
-        await services.GetRequiredService<IHostApplicationLifetime>().Started(stop);
-        await services.GetRequiredService<Leases>().Hold("schedule", Lead, stop);
+        await services.GetRequiredService<IHostApplicationLifetime>().Started(ct);
+        await services.GetRequiredService<Leases>().Hold("schedule", Lead, ct);
     }
 
     private async Task Lead(CancellationToken held)
@@ -242,17 +242,17 @@ public sealed class Jobs : BackgroundService
     private void Hear(string? key)
     {
         if (Kinds.FirstOrDefault(kind => kind.Key == key) is { } job)
-            asked.Writer.TryWrite(async stop =>
+            asked.Writer.TryWrite(async ct =>
             {
-                if (await RunDue(job.Type, null, stop) && services.GetService<JobsReport>() is { } report)
-                    await Run(report.Job, null, stop);
+                if (await RunDue(job.Type, null, ct) && services.GetService<JobsReport>() is { } report)
+                    await Run(report.Job, null, ct);
             });
     }
 
-    private Task RunAsked(CancellationToken stop) =>
+    private Task RunAsked(CancellationToken ct) =>
         Parallel.ForEachAsync(
-            asked.Reader.ReadAllAsync(stop),
-            new ParallelOptions { MaxDegreeOfParallelism = slots.Count, CancellationToken = stop },
+            asked.Reader.ReadAllAsync(ct),
+            new ParallelOptions { MaxDegreeOfParallelism = slots.Count, CancellationToken = ct },
             async (run, until) => await run(until)
         );
 

@@ -34,12 +34,12 @@ public abstract class QueuedJob(string queueName) : IRecurring
 
     /// <summary>For whoever reads what the job keeps: whether that follows every change so far. Where only changes wait, the job is started and
     /// given a moment. False during a pass over everything.</summary>
-    public async Task<bool> CatchUp(Jobs jobs, CancellationToken stop)
+    public async Task<bool> CatchUp(Jobs jobs, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(jobs);
-        if (!await Queue.HasBegun(Pass, stop))
+        if (!await Queue.HasBegun(Pass, ct))
             return false;
-        var waiting = await Queue.Due(AtOnce + 1, stop);
+        var waiting = await Queue.Due(AtOnce + 1, ct);
         if (waiting.Count > AtOnce || waiting.Exists(item => item.HasFailed()))
             return false;
         if (waiting.Count > 0)
@@ -47,20 +47,20 @@ public abstract class QueuedJob(string queueName) : IRecurring
         // What changes meanwhile is not waited for.
         for (var look = 0; waiting.Count > 0 && look < Looks; look++)
         {
-            await Task.Delay(BetweenLooks, stop);
-            waiting = [.. waiting.Intersect(await Queue.Due(MostRead, stop))];
+            await Task.Delay(BetweenLooks, ct);
+            waiting = [.. waiting.Intersect(await Queue.Due(MostRead, ct))];
         }
         return waiting.Count == 0;
     }
 
     /// <inheritdoc />
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         (HasBacklog, firstFault) = (false, null);
         var pass = Pass;
-        if (!await Queue.HasBegun(pass, stop))
-            await Queue.Begin(pass, await Find(null, stop), stop);
-        var due = await Queue.Due(MostRead, stop);
+        if (!await Queue.HasBegun(pass, ct))
+            await Queue.Begin(pass, await Find(null, ct), ct);
+        var due = await Queue.Due(MostRead, ct);
         var (worked, more) = (0, due.Count == MostRead && !due[^1].HasFailed());
         foreach (var batch in due.GroupBy(item => item.SubjectId).Chunk(Math.Min(AtOnce, Portion)))
         {
@@ -69,7 +69,7 @@ public abstract class QueuedJob(string queueName) : IRecurring
                 more = !batch[0].First().HasFailed();
                 break;
             }
-            worked += await WorkOff(batch, stop);
+            worked += await WorkOff(batch, ct);
         }
         HasBacklog = more;
         firstFault?.Throw();
@@ -77,41 +77,41 @@ public abstract class QueuedJob(string queueName) : IRecurring
 
     /// <summary>The ids that need work.</summary>
     /// <param name="changed">Ids out of the queue; null for a pass over everything, whose answer is then queued.</param>
-    /// <param name="stop">Cancels.</param>
-    protected abstract Task<List<string>> Find(string[]? changed, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    protected abstract Task<List<string>> Find(string[]? changed, CancellationToken ct);
 
     /// <summary>Does and commits the work on what <see cref="Find"/> has just answered.</summary>
-    protected abstract Task WorkOn(List<string> ids, CancellationToken stop);
+    protected abstract Task WorkOn(List<string> ids, CancellationToken ct);
 
     /// <summary>Queues an id for the moment at which time alone changes its result.</summary>
-    protected Task LookAgain(string id, DateTimeOffset at, CancellationToken stop) => Queue.Add(id, at, stop);
+    protected Task LookAgain(string id, DateTimeOffset at, CancellationToken ct) => Queue.Add(id, at, ct);
 
     /// <summary>The ids of a query that are among the changed ones; all of them for null.</summary>
-    protected static Task<List<string>> Among(IQueryable<string> ids, string[]? changed, CancellationToken stop) =>
-        (changed is null ? ids : ids.Where(id => changed.Contains(id))).ToListAsync(stop);
+    protected static Task<List<string>> Among(IQueryable<string> ids, string[]? changed, CancellationToken ct) =>
+        (changed is null ? ids : ids.Where(id => changed.Contains(id))).ToListAsync(ct);
 
     // A batch that fails is halved until the failing id stands alone. That one goes to the end of the queue.
-    private async Task<int> WorkOff(IGrouping<string, JobQueue.Item>[] batch, CancellationToken stop)
+    private async Task<int> WorkOff(IGrouping<string, JobQueue.Item>[] batch, CancellationToken ct)
     {
-        var ids = await Find([.. batch.Select(same => same.Key)], stop);
+        var ids = await Find([.. batch.Select(same => same.Key)], ct);
         try
         {
             if (ids.Count > 0)
-                await WorkOn(ids, stop);
+                await WorkOn(ids, ct);
         }
-        catch (Exception fault) when (!stop.IsCancellationRequested)
+        catch (Exception fault) when (!ct.IsCancellationRequested)
         {
             await Db.Forget();
             if (batch.Length > 1)
-                return await WorkOff(batch[..(batch.Length / 2)], stop) + await WorkOff(batch[(batch.Length / 2)..], stop);
+                return await WorkOff(batch[..(batch.Length / 2)], ct) + await WorkOff(batch[(batch.Length / 2)..], ct);
             // Somebody else wrote the row meanwhile, which is no fault.
             if (fault is not DbUpdateConcurrencyException)
                 firstFault ??= ExceptionDispatchInfo.Capture(fault);
-            await Queue.Failed(batch[0], stop);
+            await Queue.Failed(batch[0], ct);
             return ids.Count;
         }
         await Db.Forget();
-        await Queue.Remove(batch.SelectMany(same => same), stop);
+        await Queue.Remove(batch.SelectMany(same => same), ct);
         return ids.Count;
     }
 }

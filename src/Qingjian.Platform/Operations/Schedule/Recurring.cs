@@ -8,7 +8,7 @@ namespace Qingjian.Platform.Schedule;
 public interface IRecurring
 {
     /// <summary>One run, as the system, in a scope of its own.</summary>
-    Task Run(CancellationToken stop);
+    Task Run(CancellationToken ct);
 }
 
 /// <summary>Above an <see cref="IRecurring"/>: its name in the list of the system administrator.</summary>

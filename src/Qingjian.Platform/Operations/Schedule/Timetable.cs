@@ -26,18 +26,18 @@ internal sealed class Timetable(
         await Run(ending.Token);
     }
 
-    private async Task Run(CancellationToken stop)
+    private async Task Run(CancellationToken ct)
     {
-        await lifetime.Started(stop);
+        await lifetime.Started(ct);
         if (hold is not null)
-            await hold.Released.WaitAsync(stop);
-        await Task.Delay(Pause, clock, stop);
-        var runs = await Earlier(stop);
+            await hold.Released.WaitAsync(ct);
+        await Task.Delay(Pause, clock, ct);
+        var runs = await Earlier(ct);
         List<Task> repeating = [];
         List<JobKind> due = [];
         foreach (var job in jobs.Kinds)
             if (Rest(job, runs.Find(run => run.Key == job.Key)) is { } rest)
-                repeating.Add(Repeat(job, After(rest, job, stop), stop));
+                repeating.Add(Repeat(job, After(rest, job, ct), ct));
             else
                 due.Add(job);
         await Jobs.OneAfterAnother(
@@ -45,21 +45,21 @@ internal sealed class Timetable(
             job =>
             {
                 var first = Begin(job);
-                repeating.Add(Repeat(job, Task.FromResult<Task>(first), stop));
+                repeating.Add(Repeat(job, Task.FromResult<Task>(first), ct));
                 return first;
             },
-            stop
+            ct
         );
         await Task.WhenAll(repeating);
     }
 
-    private async Task<List<JobRun>> Earlier(CancellationToken stop)
+    private async Task<List<JobRun>> Earlier(CancellationToken ct)
     {
         try
         {
-            return earlier is null ? [] : await earlier.Read(stop);
+            return earlier is null ? [] : await earlier.Read(ct);
         }
-        catch (Exception fault) when (!stop.IsCancellationRequested)
+        catch (Exception fault) when (!ct.IsCancellationRequested)
         {
             log.LogWarning(fault, "The last runs of the jobs could not be read; all are due.");
             return [];
@@ -82,19 +82,19 @@ internal sealed class Timetable(
         return began + job.Every - now;
     }
 
-    private async Task<Task> After(TimeSpan rest, JobKind job, CancellationToken stop)
+    private async Task<Task> After(TimeSpan rest, JobKind job, CancellationToken ct)
     {
-        await Task.Delay(rest, clock, stop);
+        await Task.Delay(rest, clock, ct);
         return Begin(job);
     }
 
     // Intervals count from the beginning of the first run. A run that is late comes at once, and only once.
-    private async Task Repeat(JobKind job, Task<Task> begun, CancellationToken stop)
+    private async Task Repeat(JobKind job, Task<Task> begun, CancellationToken ct)
     {
         var first = await begun;
         using var beat = new PeriodicTimer(job.Every, clock);
         await first;
-        while (await beat.WaitForNextTickAsync(stop))
+        while (await beat.WaitForNextTickAsync(ct))
             await Begin(job);
     }
 

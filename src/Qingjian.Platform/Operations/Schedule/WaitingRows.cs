@@ -8,17 +8,17 @@ public static class WaitingRows
 {
     /// <summary>Works on each row that still waits when its turn comes; rows have a text <c>Id</c>. What a failing row left unsaved is dropped. The first
     /// fault is thrown after the last row, so that the administrator sees it.</summary>
-    public static async Task WorkOff<T>(this ModuleDb db, IOrderedQueryable<T> waiting, Func<T, CancellationToken, Task> work, CancellationToken stop)
+    public static async Task WorkOff<T>(this ModuleDb db, IOrderedQueryable<T> waiting, Func<T, CancellationToken, Task> work, CancellationToken ct)
         where T : class
     {
         ExceptionDispatchInfo? first = null;
-        foreach (var id in await waiting.Select(row => EF.Property<string>(row, "Id")).ToListAsync(stop))
+        foreach (var id in await waiting.Select(row => EF.Property<string>(row, "Id")).ToListAsync(ct))
             try
             {
-                if (await waiting.SingleOrDefaultAsync(row => EF.Property<string>(row, "Id") == id, stop) is { } found)
-                    await work(found, stop);
+                if (await waiting.SingleOrDefaultAsync(row => EF.Property<string>(row, "Id") == id, ct) is { } found)
+                    await work(found, ct);
             }
-            catch (Exception fault) when (!stop.IsCancellationRequested)
+            catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 first ??= ExceptionDispatchInfo.Capture(fault);
                 await db.Forget();

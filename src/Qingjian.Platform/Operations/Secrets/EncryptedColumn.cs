@@ -29,32 +29,32 @@ internal sealed class EncryptedColumn(IEntityType type, IProperty property)
         ];
 
     /// <summary>How many values do not lie under this key.</summary>
-    public async Task<long> CountOutside(DbConnection store, DataKey key, CancellationToken stop)
+    public async Task<long> CountOutside(DbConnection store, DataKey key, CancellationToken ct)
     {
         await using var count = Command(store, $"SELECT count(*) {Outside}", [HeadOf(key)]);
-        return Convert.ToInt64(await count.ExecuteScalarAsync(stop), CultureInfo.InvariantCulture);
+        return Convert.ToInt64(await count.ExecuteScalarAsync(ct), CultureInfo.InvariantCulture);
     }
 
     /// <summary>The next of them, in the order of their rows.</summary>
     /// <param name="after">Key of the last row that was seen; empty at the beginning.</param>
-    public async Task<List<(object[] Row, object Value)>> NextOutside(DbConnection store, DataKey key, object[] after, int most, CancellationToken stop)
+    public async Task<List<(object[] Row, object Value)>> NextOutside(DbConnection store, DataKey key, object[] after, int most, CancellationToken ct)
     {
         var row = string.Join(", ", keys);
         var behind = after.Length == 0 ? "" : $" AND ({row}) > ({Places(1)})";
         await using var select = Command(store, $"SELECT {row}, {column} {Outside}{behind} ORDER BY {row} LIMIT {most}", [HeadOf(key), .. after]);
-        await using var reader = await select.ExecuteReaderAsync(stop);
+        await using var reader = await select.ExecuteReaderAsync(ct);
         List<(object[], object)> found = [];
-        while (await reader.ReadAsync(stop))
+        while (await reader.ReadAsync(ct))
             found.Add(([.. Enumerable.Range(0, keys.Length).Select(reader.GetValue)], reader.GetValue(keys.Length)));
         return found;
     }
 
     /// <summary>Exchanges a value, unless somebody has written another meanwhile. The version of its row stays, for it says the same as before.</summary>
-    public async Task<bool> Exchange(DbConnection store, object[] row, object was, object now, CancellationToken stop)
+    public async Task<bool> Exchange(DbConnection store, object[] row, object was, object now, CancellationToken ct)
     {
         var text = $"UPDATE {table} SET {column} = @p0 WHERE {column} = @p1 AND ({string.Join(", ", keys)}) = ({Places(2)})";
         await using var update = Command(store, text, [now, was, .. row]);
-        return await update.ExecuteNonQueryAsync(stop) == 1;
+        return await update.ExecuteNonQueryAsync(ct) == 1;
     }
 
     private object HeadOf(DataKey key) => property.ClrType == typeof(byte[]) ? Encoding.ASCII.GetBytes(key.Head) : key.Head;

@@ -9,7 +9,7 @@ internal sealed class FollowRing(NodeNews news, SharedRing ring, IKeyManager key
 {
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => news.Follow(SharedRing.Topic, Look, stoppingToken);
 
-    private Task Look(CancellationToken stop)
+    private Task Look(CancellationToken ct)
     {
         if (!ring.HasGrown)
             return Task.CompletedTask;

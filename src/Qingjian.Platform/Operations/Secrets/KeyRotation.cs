@@ -28,7 +28,7 @@ public sealed class KeyRotation
     public sealed record Part(string Title, long Total, long Done, long Unreadable, bool Finished);
 
     /// <summary>At the start, after the migrations: makes a key where there is none that opens.</summary>
-    public static async Task Begin(IServiceProvider services, Action<string> say, CancellationToken stop)
+    public static async Task Begin(IServiceProvider services, Action<string> say, CancellationToken ct)
     {
         var keys = services.GetRequiredService<DataKeys>();
         var rows = keys.Read();
@@ -37,19 +37,19 @@ public sealed class KeyRotation
         if (rows is not [.., var newest] || !keys.Opens(newest))
         {
             await using var house = services.AsHouse();
-            await new KeyRotation(house.ServiceProvider).Add(rows.Count + 1, rows.LastOrDefault()?.Suite ?? CipherSuite.Aes, stop);
+            await new KeyRotation(house.ServiceProvider).Add(rows.Count + 1, rows.LastOrDefault()?.Suite ?? CipherSuite.Aes, ct);
         }
         // Keys that were missing may be back: what did not decrypt is tried again.
         else if (rows.TrueForAll(keys.Opens))
-            await services.GetRequiredService<HouseStore>().Execute("DELETE FROM platform_key_walk WHERE finished AND unreadable > 0", stop);
+            await services.GetRequiredService<HouseStore>().Execute("DELETE FROM platform_key_walk WHERE finished AND unreadable > 0", ct);
     }
 
     /// <summary>The keys without their secrets, and the progress.</summary>
-    public async Task<View> Show(CancellationToken stop)
+    public async Task<View> Show(CancellationToken ct)
     {
         var rows = keys.Read();
         var number = rows[^1].Number;
-        var walks = await db.Set<KeyWalk>().AsNoTracking().Where(walk => walk.KeyNumber == number).ToDictionaryAsync(walk => walk.Name, stop);
+        var walks = await db.Set<KeyWalk>().AsNoTracking().Where(walk => walk.KeyNumber == number).ToDictionaryAsync(walk => walk.Name, ct);
         return new(
             [.. rows.OrderByDescending(row => row.Number).Select(row => new Key(row.Number, row.Suite, row.MadeAt, row.MadeBy, keys.Opens(row)))],
             [
@@ -69,21 +69,21 @@ public sealed class KeyRotation
     /// <summary>Makes the next key. New values go under it at once, stored ones in the background.</summary>
     /// <param name="after">Number of the key that the caller takes for the newest.</param>
     /// <returns>False when that is another by now.</returns>
-    public async Task<bool> Rotate(int after, CipherSuite suite, CancellationToken stop)
+    public async Task<bool> Rotate(int after, CipherSuite suite, CancellationToken ct)
     {
         if (keys.Read()[^1].Number != after)
             return false;
-        await Add(after + 1, suite, stop);
+        await Add(after + 1, suite, ct);
         return true;
     }
 
-    private async Task Add(int number, CipherSuite suite, CancellationToken stop)
+    private async Task Add(int number, CipherSuite suite, CancellationToken ct)
     {
         var row = keys.Make(number, suite, db.Caller.Name);
         SealingFolder.Sync(scope.GetRequiredService<HouseStore>());
         db.Add(row);
         var act = new Act("data-key.make", "data-key", row.Id, $"生成第{number}把数据密钥（{(suite == CipherSuite.Sm4 ? "SM4" : "AES-256")}）");
-        await db.Commit(number == 1 ? act : act.Enter(EntryTypes.Config, new { row.Number, row.Head }), stop);
+        await db.Commit(number == 1 ? act : act.Enter(EntryTypes.Config, new { row.Number, row.Head }), ct);
         keys.Read();
     }
 }

@@ -31,18 +31,18 @@ internal sealed class Reencrypt(PlatformDb db, HouseStore store, DataKeys keys, 
 
     private List<EncryptedColumn>? columns;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var began = clock.GetTimestamp();
-        while (await Step(stop) && clock.GetElapsedTime(began) < Longest) { }
+        while (await Step(ct) && clock.GetElapsedTime(began) < Longest) { }
     }
 
     /// <summary>Takes the next values of one column; false when there was nothing to do.</summary>
-    public async Task<bool> Step(CancellationToken stop)
+    public async Task<bool> Step(CancellationToken ct)
     {
         if (keys.Read() is not [.., var newest] || !keys.Opens(newest) || (db.Now - newest.MadeAt).Duration() < Settled)
             return false;
-        var walks = await db.Set<KeyWalk>().AsNoTracking().Where(each => each.KeyNumber == newest.Number).ToDictionaryAsync(each => each.Name, stop);
+        var walks = await db.Set<KeyWalk>().AsNoTracking().Where(each => each.KeyNumber == newest.Number).ToDictionaryAsync(each => each.Name, ct);
         var open = (columns ??= EncryptedColumn.All(scope)).FindAll(each => walks.GetValueOrDefault(each.Name) is not { Finished: true });
         if (open.Count == 0)
             return false;
@@ -50,15 +50,15 @@ internal sealed class Reencrypt(PlatformDb db, HouseStore store, DataKeys keys, 
         // All are counted before the first is changed, so that the page can tell the share that is done.
         var column = open.Find(each => !walks.ContainsKey(each.Name)) ?? open[0];
         var key = keys.Of(newest.Head);
-        await using var connection = await store.Open(stop);
+        await using var connection = await store.Open(ct);
         var walk = walks[column.Name] = walks.TryGetValue(column.Name, out var begun)
-            ? await Advance(begun, column, key, connection, stop)
-            : Counted(new(newest.Number, column.Name, 0, 0, 0, Beginning, false), await column.CountOutside(connection, key, stop));
+            ? await Advance(begun, column, key, connection, ct)
+            : Counted(new(newest.Number, column.Name, 0, 0, 0, Beginning, false), await column.CountOutside(connection, key, ct));
         var (done, unreadable) = (walks.Values.Sum(each => each.Done), walks.Values.Sum(each => each.Unreadable));
         if (walk.Finished && open.Count == 1 && done + unreadable > 0)
         {
             var title = $"已换用第{newest.Number}把数据密钥：重新加密{done}项{(unreadable > 0 ? $"，{unreadable}项打不开" : "")}";
-            await db.Commit(new Act("data-key.done", "data-key", newest.Id, title), stop);
+            await db.Commit(new Act("data-key.done", "data-key", newest.Id, title), ct);
         }
         await db.Database.ExecuteSqlAsync(
             $"""
@@ -67,26 +67,26 @@ internal sealed class Reencrypt(PlatformDb db, HouseStore store, DataKeys keys, 
             ON CONFLICT (key_number, name) DO UPDATE SET total = excluded.total, done = excluded.done, unreadable = excluded.unreadable,
               last_row = excluded.last_row, finished = excluded.finished
             """,
-            stop
+            ct
         );
         return true;
     }
 
-    private async Task<KeyWalk> Advance(KeyWalk walk, EncryptedColumn column, DataKey key, DbConnection connection, CancellationToken stop)
+    private async Task<KeyWalk> Advance(KeyWalk walk, EncryptedColumn column, DataKey key, DbConnection connection, CancellationToken ct)
     {
         object[] after = [.. JsonElement.Parse(walk.LastRow).EnumerateArray().Select(Part)];
-        var found = await column.NextOutside(connection, key, after, AtOnce, stop);
+        var found = await column.NextOutside(connection, key, after, AtOnce, ct);
         foreach (var (row, value) in found)
             if (Anew(value, column, key) is not { } now)
                 walk = walk with { Unreadable = walk.Unreadable + 1 };
-            else if (await column.Exchange(connection, row, value, now, stop))
+            else if (await column.Exchange(connection, row, value, now, ct))
                 walk = walk with { Done = walk.Done + 1 };
         return found.Count == AtOnce
             ? walk with
             {
                 LastRow = JsonSerializer.Serialize(found[^1].Row),
             }
-            : Counted(walk, await column.CountOutside(connection, key, stop));
+            : Counted(walk, await column.CountOutside(connection, key, ct));
 
         static object Part(JsonElement part) => part.ValueKind == JsonValueKind.Number ? part.GetInt64() : part.GetString()!;
     }

@@ -8,14 +8,14 @@ public static class SealingFolder
 {
     /// <summary>Before the house is copied or carried elsewhere.</summary>
     /// <exception cref="DataFolderException">It has data keys, and the folder holds no key.</exception>
-    public static async Task Demand(HouseStore house, CancellationToken stop)
+    public static async Task Demand(HouseStore house, CancellationToken ct)
     {
-        if (house.Shared || Files(house).Length > 0 || !await house.HasTable("platform_data_key", stop))
+        if (house.Shared || Files(house).Length > 0 || !await house.HasTable("platform_data_key", ct))
             return;
-        await using var connection = await house.Open(stop);
+        await using var connection = await house.Open(ct);
         await using var ask = connection.CreateCommand();
         ask.CommandText = "SELECT count(*) FROM platform_data_key";
-        if (await ask.ExecuteScalarAsync(stop) is not 0L)
+        if (await ask.ExecuteScalarAsync(ct) is not 0L)
             throw new DataFolderException(
                 $"{house.SealingKeys} 里没有密封密钥，缺了它们，笔录和文书读不出来。请用 Storage:SealingKeys 指出系统原来使用的密钥目录。"
             );

@@ -46,10 +46,10 @@ internal static class FontSettings
             .WithSummary("下载字体样张");
     }
 
-    public static async Task<View> Look(SettingsDesk desk, PaperFaces faces, IOptions<FontOptions> options, CancellationToken stop)
+    public static async Task<View> Look(SettingsDesk desk, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct)
     {
-        var state = await desk.StateOf(Group, stop);
-        var (table, now) = (await faces.Look(stop), options.Value);
+        var state = await desk.StateOf(Group, ct);
+        var (table, now) = (await faces.Look(ct), options.Value);
         var files = now.Files.ConvertAll(file => new FileRow(file.Id, file.Name, file.Family()));
         return new(
             state,
@@ -58,22 +58,22 @@ internal static class FontSettings
                 : null,
             [.. table.Select(each => new FaceRow(each.Face.Name, each.Face.Use, now.Faces.GetValueOrDefault(each.Face.Name), each.By, each.Alike))],
             files,
-            [.. files.Select(file => file.Family).Union((await FontFiles.Chinese(stop)).Order(StringComparer.Ordinal))]
+            [.. files.Select(file => file.Family).Union((await FontFiles.Chinese(ct)).Order(StringComparer.Ordinal))]
         );
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, PaperFaces faces, IOptions<FontOptions> options, CancellationToken stop) =>
-        TypedResults.Ok(await Look(desk, faces, options, stop));
+    private static async Task<Ok<View>> Show(SettingsDesk desk, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct) =>
+        TypedResults.Ok(await Look(desk, faces, options, ct));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Choose(
         Choices request,
         SettingsDesk desk,
         PaperFaces faces,
         IOptions<FontOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var view = await Look(desk, faces, options, stop);
+        var view = await Look(desk, faces, options, ct);
         if (request.Faces.Any(pair => view.Faces.All(face => face.Name != pair.Key) || !view.Families.Contains(pair.Value)))
             return Refusal.OfField("font-unknown", "faces", "所选的字体已不在服务器上，请刷新后重新选择。").ToProblem();
         var removed = options.Value.Files.FindAll(file => request.Remove?.Contains(file.Id) == true);
@@ -81,8 +81,8 @@ internal static class FontSettings
         var gone = removed.Select(file => file.Family()).Except(kept.Select(file => file.Family())).ToList();
         var chosen = request.Faces.Where(pair => !gone.Contains(pair.Value)).ToDictionary();
         string[] said = [.. chosen.Select(pair => $"{pair.Key}用{pair.Value}"), .. removed.Select(file => $"移除{file.Name}")];
-        var saved = await desk.Save(Group, Change(request.Version, said.Length > 0 ? string.Join("，", said) : "自动选用", chosen, kept), stop);
-        await faces.Look(stop);
+        var saved = await desk.Save(Group, Change(request.Version, said.Length > 0 ? string.Join("，", said) : "自动选用", chosen, kept), ct);
+        await faces.Look(ct);
         return saved;
     }
 
@@ -93,11 +93,11 @@ internal static class FontSettings
         PaperFaces faces,
         CallerContext caller,
         IOptions<FontOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var version = (await desk.StateOf(Group, stop)).Version;
-        if (await desk.Barred(Group, version, stop) is { } barred)
+        var version = (await desk.StateOf(Group, ct)).Version;
+        if (await desk.Barred(Group, version, ct) is { } barred)
             return barred;
         var now = options.Value;
         if (file.Length > LargestFont)
@@ -105,16 +105,16 @@ internal static class FontSettings
         if (now.Files.Count >= MostFiles)
             return Refusal.OfField("font-too-many", "file", $"最多保存 {MostFiles} 个字体文件。请先移除不用的。").ToProblem();
         await using var content = file.OpenReadStream();
-        if (!(await FontFiles.Examine(content, stop)).Try(out var font, out var why))
+        if (!(await FontFiles.Examine(content, ct)).Try(out var font, out var why))
             return why.ToProblem();
         if (now.Files.Exists(each => each.Sha256 == font.Sha256))
             return Refusal.OfField("font-twice", "file", $"这个字体文件（{font.Family()}）已经上传过了。").ToProblem();
         content.Position = 0;
-        if (!(await store.Keep(content, file.FileName, caller.Current.DivisionCode, font.Sha256, stop)).Try(out var kept, out why))
+        if (!(await store.Keep(content, file.FileName, caller.Current.DivisionCode, font.Sha256, ct)).Try(out var kept, out why))
             return why.ToProblem();
         (font.Id, font.Name) = (kept.Id, kept.Name);
-        var saved = await desk.Save(Group, Change(version, $"上传{font.Name}", now.Faces, [.. now.Files, font]), stop);
-        await faces.Look(stop);
+        var saved = await desk.Save(Group, Change(version, $"上传{font.Name}", now.Faces, [.. now.Files, font]), ct);
+        await faces.Look(ct);
         return saved;
     }
 
@@ -122,12 +122,12 @@ internal static class FontSettings
         SettingsDesk desk,
         PaperFaces faces,
         PdfConverter converter,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // A PDF is kept by the digest of its text, so the text has to change with the fonts.
-        var version = (await desk.StateOf(Group, stop)).Version;
-        var lines = (await faces.Look(stop)).Select(each => new Paragraph($"{each.Face.Use}应为{each.Face.Name}，现用{each.By}。"));
+        var version = (await desk.StateOf(Group, ct)).Version;
+        var lines = (await faces.Look(ct)).Select(each => new Paragraph($"{each.Face.Use}应为{each.Face.Name}，现用{each.By}。"));
         var paper = new PaperContent(
             "SAMPLE",
             "生态环境局",
@@ -135,7 +135,7 @@ internal static class FontSettings
             null,
             [new Paragraph("一、字体对照", ParagraphKind.Heading), .. lines, new Paragraph($"本样张按第{version}次保存的设置生成，不是执法文书。")]
         );
-        return (await converter.Convert([PaperWriter.Write(paper, PaperLook.Official, DateTimeOffset.UnixEpoch)], stop)).Try(out var made, out var why)
+        return (await converter.Convert([PaperWriter.Write(paper, PaperLook.Official, DateTimeOffset.UnixEpoch)], ct)).Try(out var made, out var why)
             ? TypedResults.File(made[0], "application/pdf", "文书字体样张.pdf")
             : why.ToProblem();
     }

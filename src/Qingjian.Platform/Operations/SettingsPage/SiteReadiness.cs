@@ -16,13 +16,13 @@ public sealed class SiteReadiness(SettingsDesk desk, IConfiguration now, IServic
             ? null
             : Lack("没有对外地址", "文书上不印核验二维码，企业的口令条上没有网址。", "填写对外地址", "address");
 
-    public async Task<OpeningLack?> Messages(CancellationToken stop) =>
-        await SiteSettings.Messages(desk, scope.GetRequiredService<PlatformDb>(), now, stop) is { Channels: 0, NotUsed: false }
+    public async Task<OpeningLack?> Messages(CancellationToken ct) =>
+        await SiteSettings.Messages(desk, scope.GetRequiredService<PlatformDb>(), now, ct) is { Channels: 0, NotUsed: false }
             ? Lack("没有消息通道", "超标和逾期只在系统里提醒，不会发到手机或者邮箱。", "设置消息通道", "messages")
             : null;
 
-    public async Task<OpeningLack?> Fonts(CancellationToken stop) =>
-        await FontSettings.Look(desk, scope.GetRequiredService<PaperFaces>(), scope.GetRequiredService<IOptions<FontOptions>>(), stop) switch
+    public async Task<OpeningLack?> Fonts(CancellationToken ct) =>
+        await FontSettings.Look(desk, scope.GetRequiredService<PaperFaces>(), scope.GetRequiredService<IOptions<FontOptions>>(), ct) switch
         {
             var view when view.State.IsDecided() => null,
             { Fault: { } fault } => Lack("文书不能生成 PDF", fault, "查看文书字体", "fonts"),

@@ -19,18 +19,18 @@ public interface IExportKind : IUndoingKind
     void AddFacts(Dictionary<string, string> facts, SheetHints hints);
 
     /// <summary>What the rows that were checked since <see cref="IImportKind.Begin"/> would be judged as. Nothing is written.</summary>
-    Task<ImportVerdicts> Verdicts(CancellationToken stop);
+    Task<ImportVerdicts> Verdicts(CancellationToken ct);
 
     /// <summary>Has what an import stored judged, in the background.</summary>
-    Task Judge(string importId, CancellationToken stop);
+    Task Judge(string importId, CancellationToken ct);
 
     /// <summary>How far the judging of an import has come.</summary>
-    Task<ImportJudging> Judging(string importId, CancellationToken stop);
+    Task<ImportJudging> Judging(string importId, CancellationToken ct);
 
     /// <summary>What earlier versions may have stored wrongly.</summary>
     /// <param name="chosen">The headings that the bureau has assigned to columns, each with its column.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<IReadOnlyList<SuspectRows>> Suspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<IReadOnlyList<SuspectRows>> Suspects(IReadOnlyList<(string Heading, string Column)> chosen, CancellationToken ct);
 }
 
 /// <param name="Id">In the store of files; null for rows that were typed.</param>

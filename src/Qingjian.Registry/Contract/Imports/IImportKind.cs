@@ -120,7 +120,7 @@ public interface IImportKind
     int Order { get; }
 
     /// <summary>Columns of the template, drop-down lists included, for the caller.</summary>
-    Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop);
+    Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct);
 
     /// <summary>The context that good rows are committed in. What goes through its change tracker is traced, and can be taken back.</summary>
     ModuleDb Db { get; }
@@ -128,9 +128,9 @@ public interface IImportKind
     /// <summary>Begins with a file.</summary>
     /// <param name="columns">Columns of the template, as <see cref="Columns"/> gave them.</param>
     /// <param name="changes">Rows about what is stored already change it; otherwise they are faulty.</param>
-    /// <param name="stop">Cancels.</param>
-    Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct);
 
     /// <summary>Called once all rows of a file are in.</summary>
-    Task Taken(CancellationToken stop) => Task.CompletedTask;
+    Task Taken(CancellationToken ct) => Task.CompletedTask;
 }

@@ -12,12 +12,12 @@ public interface IUndoingKind : IImportKind
     void Reads(string fileName) { }
 
     /// <summary>Whether anything still stands as an import left it.</summary>
-    Task<bool> Holds(string importId, CancellationToken stop);
+    Task<bool> Holds(string importId, CancellationToken ct);
 
     /// <summary>Removes what the import made and restores what it changed; what somebody has worked with since is kept.</summary>
     /// <param name="importId">The import.</param>
     /// <param name="record">Makes the act of each commit; null for a preview, which changes nothing.</param>
     /// <param name="report">Gets what became of each row.</param>
-    /// <param name="stop">Cancels.</param>
-    Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken stop);
+    /// <param name="ct">Cancels.</param>
+    Task Undo(string importId, Func<Act>? record, UndoReport report, CancellationToken ct);
 }

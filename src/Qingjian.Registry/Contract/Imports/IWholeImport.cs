@@ -5,7 +5,7 @@ public interface IWholeImport : IImportKind
 {
     /// <summary>Stores what the rows say that were checked since <see cref="IImportKind.Begin"/>; all of them were good.</summary>
     /// <param name="fileName">As uploaded.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <returns>Console address of what was made.</returns>
-    Task<Outcome<string>> Take(string fileName, CancellationToken stop);
+    Task<Outcome<string>> Take(string fileName, CancellationToken ct);
 }

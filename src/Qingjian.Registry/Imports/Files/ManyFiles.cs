@@ -59,7 +59,7 @@ internal static class ManyFiles
         ImportKinds kinds,
         RegistryDb db,
         ReadFiles files,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (kinds.Named(kind) is not IExportKind export)
@@ -67,15 +67,15 @@ internal static class ManyFiles
         if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         var name = path is { Length: > 0 } ? path : file.FileName;
-        var batch = batchId is null ? await Begin(export, SentName.Kept(name.Split('/')[0]), db, stop) : await ImportBatch.Mine(batchId, db, stop);
-        if (batch is null || batch.Kind != kind || await db.Set<ImportFile>().AnyAsync(each => each.ImportId == batch.Id && each.Number == 0, stop))
+        var batch = batchId is null ? await Begin(export, SentName.Kept(name.Split('/')[0]), db, ct) : await ImportBatch.Mine(batchId, db, ct);
+        if (batch is null || batch.Kind != kind || await db.Set<ImportFile>().AnyAsync(each => each.ImportId == batch.Id && each.Number == 0, ct))
             return Problems.NotFound();
-        if (!await ImportBatch.Claim(batch.Id, db, stop))
+        if (!await ImportBatch.Claim(batch.Id, db, ct))
             return ImportBatch.Busy.ToProblem();
         try
         {
             await using var content = file.OpenReadStream();
-            if (await files.Add(batch.Id, content, name, FileStep.Check, stop) is { } refused)
+            if (await files.Add(batch.Id, content, name, FileStep.Check, ct) is { } refused)
                 return refused.ToProblem();
         }
         finally
@@ -83,20 +83,20 @@ internal static class ManyFiles
             await ImportBatch.Release(batch.Id, db);
         }
         // A page sends hundreds of files one after the other, and asks for the rest when it has.
-        var count = await ImportFile.Many(db, batch.Id).CountAsync(stop);
+        var count = await ImportFile.Many(db, batch.Id).CountAsync(ct);
         return TypedResults.Ok(new View(batch.Id, batch.FileName, false, batch.Taken, count, count, 0, new(), []));
     }
 
-    public static async Task<ImportBatch> Begin(IExportKind kind, string name, RegistryDb db, CancellationToken stop)
+    public static async Task<ImportBatch> Begin(IExportKind kind, string name, RegistryDb db, CancellationToken ct)
     {
-        var batch = await UploadImport.Begin(kind, name, changes: true, [], db, stop);
-        await db.Commit(new Act("import.upload", "import", batch.Id, $"开始上传一批{kind.Name}：{name}"), stop);
+        var batch = await UploadImport.Begin(kind, name, changes: true, [], db, ct);
+        await db.Commit(new Act("import.upload", "import", batch.Id, $"开始上传一批{kind.Name}：{name}"), ct);
         db.ChangeTracker.Clear();
         return batch;
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, ImportKinds kinds, RegistryDb db, CancellationToken stop) =>
-        await Find(id, kinds, db, stop) is null ? Problems.NotFound() : TypedResults.Ok(await ViewOf(id, db, stop));
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, ImportKinds kinds, RegistryDb db, CancellationToken ct) =>
+        await Find(id, kinds, db, ct) is null ? Problems.NotFound() : TypedResults.Ok(await ViewOf(id, db, ct));
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Download(
         string id,
@@ -105,12 +105,12 @@ internal static class ManyFiles
         RegistryDb db,
         FileStore store,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await PastImports.OfColleagues(db, kinds).AnyAsync(b => b.Id == id, stop)
-        && await db.Set<ImportFile>().Where(file => file.ImportId == id && file.Number == number).Select(file => file.FileId).SingleOrDefaultAsync(stop)
+        await PastImports.OfColleagues(db, kinds).AnyAsync(b => b.Id == id, ct)
+        && await db.Set<ImportFile>().Where(file => file.ImportId == id && file.Number == number).Select(file => file.FileId).SingleOrDefaultAsync(ct)
             is { } fileId
-            ? await store.ShowNamed(fileId, http, stop)
+            ? await store.ShowNamed(fileId, http, ct)
             : Problems.NotFound();
 
     /// <summary>Checks the files that are new, and again those that need a person or were not judged for a reason.</summary>
@@ -120,15 +120,15 @@ internal static class ManyFiles
         ImportKinds kinds,
         RegistryDb db,
         TakeImports line,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, kinds, db, stop) is not { } kind)
+        if (await Find(id, kinds, db, ct) is not { } kind)
             return Problems.NotFound();
         if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
-        var (columns, open) = (await kind.Columns(stop), (await ViewOf(id, db, stop)).Sum.Doubts);
-        var (titles, memory) = (columns.Select(column => column.Title).ToList(), await WordMemory.Of(db, kind.Key, columns, stop));
+        var (columns, open) = (await kind.Columns(ct), (await ViewOf(id, db, ct)).Sum.Doubts);
+        var (titles, memory) = (columns.Select(column => column.Title).ToList(), await WordMemory.Of(db, kind.Key, columns, ct));
         foreach (var answer in request.Answers.DistinctBy(each => (each?.Title, each?.Typed, ImportWord.Joined(each?.Options ?? []))))
             if (
                 answer is not null
@@ -140,8 +140,8 @@ internal static class ManyFiles
             else
                 return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。").ToProblem();
         if (db.ChangeTracker.HasChanges())
-            await db.Commit(new Act("import.remember", "import", id, $"记住导入{kind.Name}时选定的写法"), stop);
-        return await Start(id, kind, FileStep.Check, file => file.Waits || file.Check.Remarks.Count > 0 || file.Step != FileStep.None, false, db, line, stop);
+            await db.Commit(new Act("import.remember", "import", id, $"记住导入{kind.Name}时选定的写法"), ct);
+        return await Start(id, kind, FileStep.Check, file => file.Waits || file.Check.Remarks.Count > 0 || file.Step != FileStep.None, false, db, line, ct);
     }
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Take(
@@ -150,25 +150,25 @@ internal static class ManyFiles
         ImportKinds kinds,
         RegistryDb db,
         TakeImports line,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await Find(id, kinds, db, stop) is not { } kind ? Problems.NotFound()
+        await Find(id, kinds, db, ct) is not { } kind ? Problems.NotFound()
         : !kinds.Allowed(kind.Key)!.Value.Try(out _, out var why) ? why.ToProblem(403)
-        : await Start(id, kind, FileStep.Take, file => file.Check.Good > 0 || file.Step != FileStep.None, judge == true, db, line, stop);
+        : await Start(id, kind, FileStep.Take, file => file.Check.Good > 0 || file.Step != FileStep.None, judge == true, db, line, ct);
 
     /// <summary>What a file waits for is given up. Its good rows can still be taken.</summary>
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Leave(string id, int number, ImportKinds kinds, RegistryDb db, CancellationToken stop)
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Leave(string id, int number, ImportKinds kinds, RegistryDb db, CancellationToken ct)
     {
         if (
-            await Find(id, kinds, db, stop) is not { } kind
-            || await ImportFile.Many(db, id).SingleOrDefaultAsync(each => each.Number == number, stop) is not { } file
+            await Find(id, kinds, db, ct) is not { } kind
+            || await ImportFile.Many(db, id).SingleOrDefaultAsync(each => each.Number == number, ct) is not { } file
         )
             return Problems.NotFound();
         if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         (file.Waits, file.Check) = (false, file.Check with { Waiting = 0, Refused = 0, Doubts = [], Problem = "其余的行不再导入。" });
-        await db.Commit(new Act("import.file", "import", id, $"“{file.Name}”其余的行不再导入"), stop);
-        return TypedResults.Ok(await ViewOf(id, db, stop));
+        await db.Commit(new Act("import.file", "import", id, $"“{file.Name}”其余的行不再导入"), ct);
+        return TypedResults.Ok(await ViewOf(id, db, ct));
     }
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Start(
@@ -179,30 +179,30 @@ internal static class ManyFiles
         bool judge,
         RegistryDb db,
         TakeImports line,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!await ImportBatch.Claim(id, db, stop))
+        if (!await ImportBatch.Claim(id, db, ct))
             return ImportBatch.Busy.ToProblem();
         var kept = ImportFile.Many(db, id).Where(file => file.FileId != null);
-        var (numbers, key) = ((await kept.AsNoTracking().ToListAsync(stop)).Where(wanted).Select(file => file.Number).ToList(), kind.Key);
-        await kept.Where(file => numbers.Contains(file.Number)).ExecuteUpdateAsync(set => set.SetProperty(file => file.Step, step), stop);
+        var (numbers, key) = ((await kept.AsNoTracking().ToListAsync(ct)).Where(wanted).Select(file => file.Number).ToList(), kind.Key);
+        await kept.Where(file => numbers.Contains(file.Number)).ExecuteUpdateAsync(set => set.SetProperty(file => file.Step, step), ct);
         line.Add(id, db.Caller, (services, end) =>
             services.GetRequiredService<ReadFiles>().Run(id, (IExportKind)services.GetRequiredService<ImportKinds>().Named(key)!, judge, end)
         );
-        return TypedResults.Ok(await ViewOf(id, db, stop));
+        return TypedResults.Ok(await ViewOf(id, db, ct));
     }
 
     // What came in by itself in the night is finished by whoever is there in the morning.
-    private static async Task<IExportKind?> Find(string id, ImportKinds kinds, RegistryDb db, CancellationToken stop) =>
-        await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, stop) is { } batch && await ImportFile.Many(db, id).AnyAsync(stop)
+    private static async Task<IExportKind?> Find(string id, ImportKinds kinds, RegistryDb db, CancellationToken ct) =>
+        await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch && await ImportFile.Many(db, id).AnyAsync(ct)
             ? kinds.Named(batch.Kind) as IExportKind
             : null;
 
-    private static async Task<View> ViewOf(string id, RegistryDb db, CancellationToken stop)
+    private static async Task<View> ViewOf(string id, RegistryDb db, CancellationToken ct)
     {
-        var batch = await db.Imports.AsNoTracking().SingleAsync(b => b.Id == id, stop);
-        var files = await ImportFile.Many(db, id).AsNoTracking().OrderBy(file => file.Number).ToListAsync(stop);
+        var batch = await db.Imports.AsNoTracking().SingleAsync(b => b.Id == id, ct);
+        var files = await ImportFile.Many(db, id).AsNoTracking().OrderBy(file => file.Number).ToListAsync(ct);
         var checks = files.ConvertAll(file => file.Check);
         var sum = new FileCheck
         {

@@ -13,9 +13,9 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
     private const int MostRounds = 3;
 
     /// <summary>Keeps a file, or each table in a zip, as further files of a batch that has been claimed.</summary>
-    public async Task<Refusal?> Add(string id, Stream content, string name, FileStep step, CancellationToken stop)
+    public async Task<Refusal?> Add(string id, Stream content, string name, FileStep step, CancellationToken ct)
     {
-        var number = await ImportFile.Many(db, id).CountAsync(stop);
+        var number = await ImportFile.Many(db, id).CountAsync(ct);
         foreach (var one in SheetFiles.In(content, name))
         {
             if (++number > SheetFiles.Most)
@@ -24,7 +24,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
             StoredFile? kept = null;
             var read =
                 one.Content.Try(out var bytes, out var why)
-                && (await store.Keep(new MemoryStream(bytes), path.Replace('/', '_'), db.Caller.DivisionCode, null, stop)).Try(out kept, out why);
+                && (await store.Keep(new MemoryStream(bytes), path.Replace('/', '_'), db.Caller.DivisionCode, null, ct)).Try(out kept, out why);
             db.Add(
                 new ImportFile
                 {
@@ -37,21 +37,21 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                     Check = new() { Problem = why?.Message },
                 }
             );
-            await db.Commit(new Act("import.upload", "import", id, $"上传第{number}个文件：{path}"), stop);
+            await db.Commit(new Act("import.upload", "import", id, $"上传第{number}个文件：{path}"), ct);
             db.ChangeTracker.Clear();
-            await GoesOn(id, stop);
+            await GoesOn(id, ct);
         }
         return null;
     }
 
     /// <summary>Checks or takes each file of a claimed batch, as its step says, and gives the batch back.</summary>
     /// <param name="judge">What is taken is judged.</param>
-    public async Task Run(string id, IExportKind kind, bool judge, CancellationToken stop)
+    public async Task Run(string id, IExportKind kind, bool judge, CancellationToken ct)
     {
-        await using var turn = await take.WaitForTurn(kind, stop);
-        var columns = await kind.Columns(stop);
-        var sheets = await ImportSheets.For(kind, columns, db, sources, stop);
-        var memory = await WordMemory.Of(db, kind.Key, columns, stop);
+        await using var turn = await take.WaitForTurn(kind, ct);
+        var columns = await kind.Columns(ct);
+        var sheets = await ImportSheets.For(kind, columns, db, sources, ct);
+        var memory = await WordMemory.Of(db, kind.Key, columns, ct);
         var (taken, files) = (0, 0);
         kind.ImportId = id;
         foreach (
@@ -60,20 +60,20 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                 .Where(file => file.Step != FileStep.None)
                 .OrderBy(file => file.Number)
                 .Select(file => file.Number)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
         {
-            var file = await ImportFile.Many(db, id).SingleAsync(each => each.Number == number, stop);
+            var file = await ImportFile.Many(db, id).SingleAsync(each => each.Number == number, ct);
             var (takes, before) = (file.Step == FileStep.Take, taken);
             kind.File = new(file.FileId, file.Name);
             if (!(await Rows(file)).Try(out var table, out var why))
                 file.Check = new() { Problem = why.Message };
             else
             {
-                var (good, found) = await Checked(table.Rows, kind, columns, memory, stop);
+                var (good, found) = await Checked(table.Rows, kind, columns, memory, ct);
                 file.Check = Summary(found, table) with { Verdicts = file.Check.Verdicts };
                 if (!takes || file.Check.Verdicts == new VerdictCounts())
-                    file.Check = await kind.Verdicts(stop) is var verdicts
+                    file.Check = await kind.Verdicts(ct) is var verdicts
                         ? file.Check with
                         {
                             Verdicts = verdicts.Counts,
@@ -83,18 +83,18 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                 if (takes && file.Check.Good > 0)
                 {
                     // Rows that were good a moment ago and are left now met another import. They stay good, and are taken the next time.
-                    var lost = await Take(id, kind, columns, good, stop);
+                    var lost = await Take(id, kind, columns, good, ct);
                     taken += file.Check.Good - lost;
                     file.Check = file.Check with { Good = lost, Known = file.Check.Known + file.Check.Good - lost };
                 }
             }
             (file.Step, file.Waits, files) = (FileStep.None, file.Check.Problem is not null || file.Check.Waiting > 0, files + (takes ? 1 : 0));
-            await db.Commit(new Act("import.file", "import", id, takes ? $"导入“{file.Name}”：收下{taken - before}行" : $"检查“{file.Name}”"), stop);
+            await db.Commit(new Act("import.file", "import", id, takes ? $"导入“{file.Name}”：收下{taken - before}行" : $"检查“{file.Name}”"), ct);
             db.ChangeTracker.Clear();
-            await GoesOn(id, stop);
+            await GoesOn(id, ct);
         }
         if (files > 0)
-            await take.End(id, kind, judge, $"{files}个文件，收下{taken}行", stop);
+            await take.End(id, kind, judge, $"{files}个文件，收下{taken}行", ct);
         else
             await ImportBatch.Release(id, db);
         live.Raise("imports");
@@ -102,8 +102,8 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
         async Task<Outcome<ImportTable>> Rows(ImportFile file)
         {
             using var content = new MemoryStream();
-            await using (var stored = store.Open((await store.FindNamed([file.FileId!], stop))[0]))
-                await stored.CopyToAsync(content, stop);
+            await using (var stored = store.Open((await store.FindNamed([file.FileId!], ct))[0]))
+                await stored.CopyToAsync(content, ct);
             return !SheetReader.ReadAll(content).Try(out var tables, out var why) || !(await sheets.Choose(tables, file.Name, new())).Try(out var read, out why)
                 ? why
                 : ImportTable.Read(read, kind, columns, new Dictionary<string, string>());
@@ -115,12 +115,12 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
         IExportKind kind,
         IReadOnlyList<TemplateColumn> columns,
         WordMemory memory,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         for (var round = 0; ; round++)
         {
-            var (check, tally, settled) = ((await kind.Begin(columns, changes: true, stop)).WithUnread(), new ImportTally(), new List<ImportRow>());
+            var (check, tally, settled) = ((await kind.Begin(columns, changes: true, ct)).WithUnread(), new ImportTally(), new List<ImportRow>());
             var good = new List<CheckedRow>();
             foreach (var row in rows)
             {
@@ -170,22 +170,22 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
         };
 
     // Gives the number of rows that were not taken.
-    private async Task<int> Take(string id, IExportKind kind, IReadOnlyList<TemplateColumn> columns, List<CheckedRow> rows, CancellationToken stop)
+    private async Task<int> Take(string id, IExportKind kind, IReadOnlyList<TemplateColumn> columns, List<CheckedRow> rows, CancellationToken ct)
     {
         var left = 0;
         foreach (var (at, some) in rows.Chunk(ImportPart.Most).Index())
         {
-            left += (await TakeImport.Good(kind, columns, id, [.. some], stop)).Count;
+            left += (await TakeImport.Good(kind, columns, id, [.. some], ct)).Count;
             if (at % 25 == 24)
-                await GoesOn(id, stop);
+                await GoesOn(id, ct);
         }
         return left;
     }
 
-    private async Task GoesOn(string id, CancellationToken stop)
+    private async Task GoesOn(string id, CancellationToken ct)
     {
         var until = db.Now + TakeImport.Patience;
-        await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), stop);
+        await db.Imports.Where(b => b.Id == id).ExecuteUpdateAsync(set => set.SetProperty(b => b.WorkingUntil, until), ct);
         live.Raise("imports");
     }
 }

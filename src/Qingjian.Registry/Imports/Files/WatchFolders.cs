@@ -37,23 +37,23 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
         }
     }
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        foreach (var folder in await db.Set<WatchedFolder>().ToListAsync(stop))
+        foreach (var folder in await db.Set<WatchedFolder>().ToListAsync(ct))
         {
             var path = WatchedFolder.PathOf(folder.Division, options.Value, house);
-            var fault = Prepare(path) ?? await Import(folder, path, stop);
+            var fault = Prepare(path) ?? await Import(folder, path, ct);
             if (fault == folder.Fault)
                 continue;
             (folder.Fault, folder.At) = (fault, db.Now);
-            await db.Commit(new Act("import.watch", "import", $"{folder.Kind} {folder.Division}", fault ?? "自动导入恢复正常"), stop);
+            await db.Commit(new Act("import.watch", "import", $"{folder.Kind} {folder.Division}", fault ?? "自动导入恢复正常"), ct);
         }
     }
 
-    private async Task<string?> Import(WatchedFolder folder, string path, CancellationToken stop)
+    private async Task<string?> Import(WatchedFolder folder, string path, CancellationToken ct)
     {
         var gone = $"{folder.PersonName}已经不在可以导入的岗位上，自动导入停了。请由现在负责的人重新开启。";
-        if (await holders.Of(folder.PostId, stop) is not { } caller)
+        if (await holders.Of(folder.PostId, ct) is not { } caller)
             return gone;
         await using var scope = scopes.CreateAsyncScope();
         var services = scope.ServiceProvider;
@@ -84,8 +84,8 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
                 await using (var content = file.Open(FileMode.Open, FileAccess.ReadWrite, FileShare.None))
                 {
                     File.Create(Path.Combine(file.DirectoryName!, $".{NewId.Make()}"), 1, FileOptions.DeleteOnClose).Dispose();
-                    batch ??= await ManyFiles.Begin(kind, $"自动导入 {BeijingTime.ClockOf(db.Now):yyyy-MM-dd HH:mm}", own, stop);
-                    if (await read.Add(batch.Id, content, Path.GetRelativePath(path, file.FullName), FileStep.Take, stop) is not null)
+                    batch ??= await ManyFiles.Begin(kind, $"自动导入 {BeijingTime.ClockOf(db.Now):yyyy-MM-dd HH:mm}", own, ct);
+                    if (await read.Add(batch.Id, content, Path.GetRelativePath(path, file.FullName), FileStep.Take, ct) is not null)
                         break;
                 }
                 file.Delete();
@@ -95,7 +95,7 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
                 fault = $"“{SentName.Kept(file.Name)}”读不了或者移不走，请系统管理员让运行清鉴的用户可以读写文件夹 {path} 和其中的文件。";
             }
         if (batch is not null)
-            await read.Run(batch.Id, kind, folder.Judges, stop);
+            await read.Run(batch.Id, kind, folder.Judges, ct);
         return fault;
     }
 }
@@ -109,16 +109,16 @@ internal sealed class WaitingFilesInbox(RegistryDb db, IServiceProvider services
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var own = db.Caller.DivisionCode;
         if (
             box != InboxBox.Todo
             || !db.Caller.May(Duty.EditSources)
-            || await db.Set<WatchedFolder>().AsNoTracking().FirstOrDefaultAsync(each => each.Division == own, stop) is not { } folder
+            || await db.Set<WatchedFolder>().AsNoTracking().FirstOrDefaultAsync(each => each.Division == own, ct) is not { } folder
         )
             return InboxSlice.Empty;
-        var items = (await WatchedFolder.OpenBatches(db, services.GetRequiredService<ImportKinds>(), stop)).ConvertAll(batch => new InboxItem(
+        var items = (await WatchedFolder.OpenBatches(db, services.GetRequiredService<ImportKinds>(), ct)).ConvertAll(batch => new InboxItem(
             Kind,
             batch.Id,
             batch.Name,

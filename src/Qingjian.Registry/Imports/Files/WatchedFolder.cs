@@ -39,7 +39,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         Path.GetFullPath(Path.Combine(options.Folder ?? Path.Combine(house.Folder, "incoming"), division));
 
     /// <summary>Batches of the last week with files that need a person or were not taken.</summary>
-    public static Task<List<OpenBatch>> OpenBatches(RegistryDb db, ImportKinds kinds, CancellationToken stop)
+    public static Task<List<OpenBatch>> OpenBatches(RegistryDb db, ImportKinds kinds, CancellationToken ct)
     {
         var (since, own, files) = (db.Now.AddDays(-7), db.Caller.DivisionCode, db.Set<ImportFile>());
         return PastImports
@@ -49,7 +49,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
             .ThenBy(b => b.Id)
             .Take(20)
             .Select(b => new OpenBatch(b.Id, b.FileName, b.At, files.Count(file => file.ImportId == b.Id && (file.Waits || b.TakenAt == null))))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
     }
 
     public static void Map(RouteGroupBuilder imports)
@@ -64,7 +64,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         RegistryDb db,
         IOptions<ImportOptions> options,
         HouseStore house,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (kinds.Named(kind) is not IExportKind)
@@ -72,9 +72,9 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         var own = db.Caller.DivisionCode;
-        var folder = await db.Set<WatchedFolder>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, stop);
+        var folder = await db.Set<WatchedFolder>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, ct);
         return TypedResults.Ok(
-            new View(PathOf(own, options.Value, house), folder?.PersonName, folder?.Judges ?? true, folder?.Fault, await OpenBatches(db, kinds, stop))
+            new View(PathOf(own, options.Value, house), folder?.PersonName, folder?.Judges ?? true, folder?.Fault, await OpenBatches(db, kinds, ct))
         );
     }
 
@@ -85,7 +85,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         RegistryDb db,
         IOptions<ImportOptions> options,
         HouseStore house,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (kinds.Named(kind) is not IExportKind export)
@@ -93,7 +93,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
             return why.ToProblem(403);
         var (own, caller) = (db.Caller.DivisionCode, db.Caller);
-        var folder = await db.Set<WatchedFolder>().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, stop);
+        var folder = await db.Set<WatchedFolder>().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, ct);
         if (request.Watched)
         {
             folder ??= db.Add(
@@ -111,7 +111,7 @@ internal sealed class WatchedFolder : IScoped, IVersioned
         else if (folder is not null)
             db.Remove(folder);
         var title = request.Watched ? $"自动导入{export.Name}，{(request.Judges ? "导入后判定" : "不判定")}" : $"停止自动导入{export.Name}";
-        await db.Commit(new Act("import.watch", "import", $"{kind} {own}", title), stop);
-        return await Show(kind, kinds, db, options, house, stop);
+        await db.Commit(new Act("import.watch", "import", $"{kind} {own}", title), ct);
+        return await Show(kind, kinds, db, options, house, ct);
     }
 }

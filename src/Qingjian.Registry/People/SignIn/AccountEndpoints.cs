@@ -129,17 +129,17 @@ internal static class AccountEndpoints
     }
 
     // All registered people, and those who hold a post that needs one without being registered.
-    private static async Task<(HashSet<string> Registered, List<string> Loose)> Owners(SignInDb db, RegistryDb registry, CancellationToken stop)
+    private static async Task<(HashSet<string> Registered, List<string> Loose)> Owners(SignInDb db, RegistryDb registry, CancellationToken ct)
     {
-        var registered = await registry.People.IgnoreQueryFilters().Select(p => p.Id).ToHashSetAsync(stop);
+        var registered = await registry.People.IgnoreQueryFilters().Select(p => p.Id).ToHashSetAsync(ct);
         var (today, roles) = (db.Today, Accounts.OfPeople.ToList());
-        var working = await db.Posts.Where(p => roles.Contains(p.Role) && (p.Until == null || p.Until >= today)).Select(p => p.PersonId).ToListAsync(stop);
+        var working = await db.Posts.Where(p => roles.Contains(p.Role) && (p.Until == null || p.Until >= today)).Select(p => p.PersonId).ToListAsync(ct);
         return (registered, working.Except(registered).ToList());
     }
 
-    private static async Task<Tabbed<Account>> Found(ListQuery query, SignInDb db, RegistryDb registry, CancellationToken stop)
+    private static async Task<Tabbed<Account>> Found(ListQuery query, SignInDb db, RegistryDb registry, CancellationToken ct)
     {
-        var (_, loose) = await Owners(db, registry, stop);
+        var (_, loose) = await Owners(db, registry, ct);
         var tabs = new Tabs<Account>
         {
             ["all"] = a => true,
@@ -155,18 +155,18 @@ internal static class AccountEndpoints
         RegistryDb registry,
         CredentialChecker door,
         IOptions<IdentityServiceOptions> outside,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (registered, loose) = await Owners(db, registry, stop);
+        var (registered, loose) = await Owners(db, registry, ct);
         var people = accounts.Select(a => a.PersonId).ToList();
-        var posts = (await db.Posts.AsNoTracking().Where(p => people.Contains(p.PersonId)).ToListAsync(stop)).ToLookup(p => p.PersonId);
+        var posts = (await db.Posts.AsNoTracking().Where(p => people.Contains(p.PersonId)).ToListAsync(ct)).ToLookup(p => p.PersonId);
         var (ids, today) = (accounts.Select(a => a.Id).ToList(), db.Today);
-        var left = await db.Tenures.Where(p => people.Contains(p.Id) && p.LeftOn < today).Select(p => p.Id).ToHashSetAsync(stop);
+        var left = await db.Tenures.Where(p => people.Contains(p.Id) && p.LeftOn < today).Select(p => p.Id).ToHashSetAsync(ct);
         var provider = outside.Value.Service?.Key;
         var bindings = db.Bindings.AsNoTracking().Where(b => ids.Contains(b.UserId) && (provider == null || b.LoginProvider == provider));
-        var subjects = (await bindings.ToListAsync(stop)).ToLookup(b => b.UserId, b => b.ProviderKey);
-        var locked = await door.Locked([.. accounts.Select(a => Tallies.SubjectOf(a.UserName!))], stop);
+        var subjects = (await bindings.ToListAsync(ct)).ToLookup(b => b.UserId, b => b.ProviderKey);
+        var locked = await door.Locked([.. accounts.Select(a => Tallies.SubjectOf(a.UserName!))], ct);
         return
         [
             .. accounts.Select(a => new AccountView(
@@ -198,22 +198,22 @@ internal static class AccountEndpoints
         Accounts accounts,
         Policies policies,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var person = request.PersonId ?? NewId.Make();
         if (!(await accounts.Create(request.UserName, request.Password, person, request.Name.Trim())).Try(out var account, out var why))
             return why.ToProblem();
-        if (!(await accounts.Give(await PostOf(request.Post, person, registry, clock, stop), stop)).Try(out var post, out why))
+        if (!(await accounts.Give(await PostOf(request.Post, person, registry, clock, ct), ct)).Try(out var post, out why))
             return why.ToProblem();
         if (Bodiless(post) is { } bodiless)
             return bodiless.ToProblem();
         if (!post.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal))
             return Problems.NotFound();
-        if (PasswordRules.Faults(await policies.InForce(stop), account, [post], request.Password) is { } weak)
+        if (PasswordRules.Faults(await policies.InForce(ct), account, [post], request.Password) is { } weak)
             return Vocabulary.Refusal.OfField("weak-password", "password", weak).ToProblem();
         (account.MustChange, account.PasswordSince) = (true, clock.GetUtcNow());
-        await db.Commit(new Act("account.create", "account", account.Id, $"新建账号 {account.UserName}（{account.DisplayName}），岗位：{post.Said()}"), stop);
+        await db.Commit(new Act("account.create", "account", account.Id, $"新建账号 {account.UserName}（{account.DisplayName}），岗位：{post.Said()}"), ct);
         return TypedResults.Ok(account.Id);
     }
 
@@ -224,56 +224,56 @@ internal static class AccountEndpoints
         RegistryDb registry,
         Accounts accounts,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var account = await Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop);
+        var account = await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct);
         if (account is null || !request.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal))
             return Problems.NotFound();
-        if (!(await accounts.Give(await PostOf(request, account.PersonId, registry, clock, stop), stop)).Try(out var post, out var why))
+        if (!(await accounts.Give(await PostOf(request, account.PersonId, registry, clock, ct), ct)).Try(out var post, out var why))
             return why.ToProblem();
         if (Bodiless(post) is { } bodiless)
             return bodiless.ToProblem();
-        await db.Commit(new Act("post.give", "account", account.Id, $"授予岗位 {post.Said()}"), stop);
+        await db.Commit(new Act("post.give", "account", account.Id, $"授予岗位 {post.Said()}"), ct);
         return TypedResults.Ok(post.Id);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> EndPost(string id, string postId, SignInDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> EndPost(string id, string postId, SignInDb db, CancellationToken ct)
     {
-        var account = await Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop);
-        var post = account is null ? null : await db.Posts.FirstOrDefaultAsync(p => p.Id == postId && p.PersonId == account.PersonId, stop);
+        var account = await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct);
+        var post = account is null ? null : await db.Posts.FirstOrDefaultAsync(p => p.Id == postId && p.PersonId == account.PersonId, ct);
         if (post is null)
             return Problems.NotFound();
-        if (LastAdministrator.Refuse(await LastAdministrator.Lasting(db, stop), each => each.Id == postId) is { } why)
+        if (LastAdministrator.Refuse(await LastAdministrator.Lasting(db, ct), each => each.Id == postId) is { } why)
             return why.ToProblem();
-        await db.Commit(await End(post, id, db, stop), stop);
+        await db.Commit(await End(post, id, db, ct), ct);
         return TypedResults.NoContent();
     }
 
     /// <summary>Ends a post with its sessions and tokens; the caller commits.</summary>
-    internal static async Task<Act> End(Post post, string accountId, SignInDb db, CancellationToken stop)
+    internal static async Task<Act> End(Post post, string accountId, SignInDb db, CancellationToken ct)
     {
         post.Until = db.Today.AddDays(-1);
-        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.PostId == post.Id).ToListAsync(stop));
+        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.PostId == post.Id).ToListAsync(ct));
         return new("post.end", "account", accountId, $"结束岗位 {post.Title}");
     }
 
     /// <summary>Disables an account and ends its sessions and tokens, or enables it; the caller commits.</summary>
-    internal static async Task<Act> SetDisabled(Account account, bool disabled, SignInDb db, CancellationToken stop)
+    internal static async Task<Act> SetDisabled(Account account, bool disabled, SignInDb db, CancellationToken ct)
     {
         account.Disabled = disabled;
         if (disabled)
-            db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id).ToListAsync(stop));
+            db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id).ToListAsync(ct));
         return new(disabled ? "account.disable" : "account.enable", "account", account.Id, disabled ? "停用账号" : "启用账号");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Disable(string id, Disabling request, SignInDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Disable(string id, Disabling request, SignInDb db, CancellationToken ct)
     {
-        if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
+        if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Problems.NotFound();
         if (db.Caller.Is(account.PersonId))
             return Vocabulary.Refusal.Of("own-account", "不能停用或启用自己的账号，请由另一位安全管理员办理。").ToProblem();
-        await db.Commit(await SetDisabled(account, request.Disabled, db, stop) with { Reason = request.Reason }, stop);
+        await db.Commit(await SetDisabled(account, request.Disabled, db, ct) with { Reason = request.Reason }, ct);
         return TypedResults.NoContent();
     }
 
@@ -284,19 +284,19 @@ internal static class AccountEndpoints
         UserManager<Account> users,
         Policies policies,
         CredentialChecker door,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
+        if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Problems.NotFound();
         if (db.Caller.Is(account.PersonId))
             return Vocabulary.Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。").ToProblem();
-        var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == account.PersonId).ToListAsync(stop);
-        if (PasswordRules.Faults(await policies.InForce(stop), account, posts, request.Password) is { } why)
+        var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == account.PersonId).ToListAsync(ct);
+        if (PasswordRules.Faults(await policies.InForce(ct), account, posts, request.Password) is { } why)
             return Vocabulary.Refusal.OfField("weak-password", "password", why).ToProblem();
         ChangePassword.Set(account, request.Password, mustChange: true, db, users);
-        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(stop));
-        await db.Commit(new Act("account.password", "account", id, "重设口令"), stop);
+        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(ct));
+        await db.Commit(new Act("account.password", "account", id, "重设口令"), ct);
         await door.Unlock(account);
         return TypedResults.NoContent();
     }
@@ -307,7 +307,7 @@ internal static class AccountEndpoints
             : null;
 
     // Whoever names a registered organisation by its name means it: a post without one cannot act for its office.
-    private static async Task<Post> PostOf(NewPost request, string person, RegistryDb registry, TimeProvider clock, CancellationToken stop) =>
+    private static async Task<Post> PostOf(NewPost request, string person, RegistryDb registry, TimeProvider clock, CancellationToken ct) =>
         new()
         {
             Id = NewId.Make(),
@@ -316,13 +316,13 @@ internal static class AccountEndpoints
             Role = request.Role,
             OrganisationId =
                 request.Role == Role.ThirdParty
-                    ? await registry.ThirdParties.Where(body => body.Name == request.Organisation).Select(body => body.Id).FirstOrDefaultAsync(stop)
+                    ? await registry.ThirdParties.Where(body => body.Name == request.Organisation).Select(body => body.Id).FirstOrDefaultAsync(ct)
                     : request.OrganisationId
                         ?? await registry
                             .Organisations.Where(o => !o.Closed && (o.Name == request.Organisation || o.ShortName == request.Organisation))
                             .OrderBy(o => o.Id)
                             .Select(o => o.Id)
-                            .FirstOrDefaultAsync(stop),
+                            .FirstOrDefaultAsync(ct),
             OrganisationName = request.Organisation,
             Division = request.Division,
             DivisionName = request.DivisionName,

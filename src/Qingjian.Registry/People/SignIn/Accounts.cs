@@ -46,22 +46,22 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
 
     /// <summary>Adds a post to the pending changes. One that joins an administrator's role with another is refused, or in a small office
     /// waits for the head. So does one for somebody who bears the name of the administrator who gives it.</summary>
-    public async Task<Outcome<Post>> Give(Post post, CancellationToken stop)
+    public async Task<Outcome<Post>> Give(Post post, CancellationToken ct)
     {
         if (OfEnterprises.Contains(post.Role) == string.IsNullOrEmpty(post.EnterpriseId))
             return Refusal.OfField("post-enterprise", "enterpriseId", "企业岗位须指明所属企业，其他岗位不能指定企业。");
         if (post.Until < post.Since)
             return Refusal.OfField("post-days", "until", "代理的最后一天不能早于第一天，也不能早于今天。");
-        var held = await db.Posts.Where(p => p.PersonId == post.PersonId).ToListAsync(stop);
+        var held = await db.Posts.Where(p => p.PersonId == post.PersonId).ToListAsync(ct);
         var all = held.Concat(db.Posts.Local.Where(p => p.PersonId == post.PersonId))
             .Where(p => p.Until is null || p.Until >= post.Since)
             .Select(p => p.Role)
             .Append(post.Role)
             .ToList();
         var joined = AreJoined(all);
-        if (joined && Apart(all, await db.IsSmallOffice(stop)) is { } why)
+        if (joined && Apart(all, await db.IsSmallOffice(ct)) is { } why)
             return why;
-        if (joined || await IsForNamesake(post, stop))
+        if (joined || await IsForNamesake(post, ct))
             post.AwaitApproval();
         db.Posts.Add(post);
         return post;
@@ -92,13 +92,13 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
     public static Refusal OwnName(string field) =>
         Refusal.OfField("own-name", field, "这会使另一个账号与您同名。确是两个人的，请由另一位安全管理员办理；本人要兼任的，请给自己的账号申请岗位。");
 
-    private async Task<bool> IsForNamesake(Post post, CancellationToken stop)
+    private async Task<bool> IsForNamesake(Post post, CancellationToken ct)
     {
         if (db.Caller.Role != Role.SecurityAdministrator || !OfPeople.Contains(post.Role))
             return false;
         var person = post.PersonId;
-        var stored = await db.Accounts.Where(each => each.PersonId == person).Select(each => each.DisplayName).ToListAsync(stop);
-        var filed = await db.Tenures.Where(each => each.Id == person).Select(each => each.Name).ToListAsync(stop);
+        var stored = await db.Accounts.Where(each => each.PersonId == person).Select(each => each.DisplayName).ToListAsync(ct);
+        var filed = await db.Tenures.Where(each => each.Id == person).Select(each => each.Name).ToListAsync(ct);
         return db
             .Accounts.Local.Where(each => each.PersonId == person)
             .Select(each => each.DisplayName)
@@ -108,10 +108,10 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
     }
 
     /// <summary>Hands an account with its posts to somebody who has none. What it has done stays written under its former id, which it remembers.</summary>
-    public async Task Move(Account account, string personId, CancellationToken stop)
+    public async Task Move(Account account, string personId, CancellationToken ct)
     {
         var former = account.PersonId;
-        foreach (var post in await db.Posts.Where(p => p.PersonId == former).ToListAsync(stop))
+        foreach (var post in await db.Posts.Where(p => p.PersonId == former).ToListAsync(ct))
             post.PersonId = personId;
         (account.PersonId, account.FormerPersonId, account.ConcurrencyStamp) = (personId, former, NewId.Make());
     }

@@ -16,34 +16,34 @@ internal static class ChangePassword
         Policies policies,
         Sessions sessions,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        using var turn = await HashingLine.Enter(stop);
+        using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Problems.Make429();
         var me = db.Caller.PersonId;
-        var account = await sessions.Owner(stop);
+        var account = await sessions.Owner(ct);
         if (request.Current.Length == 0 && !sessions.InUse.CameWithSlip(account, db.Now))
             return Refusal.OfField("password-current", "current", "请填写原口令。").ToProblem();
         if ((request.Current.Length == 0 ? true : await door.Knows(account, request.Current)) is not { } right)
             return Refusal.OfField("password-locked", "current", "原口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。").ToProblem();
         if (!right)
         {
-            await db.Commit(new Act("account.password-fail", "account", account.Id, "修改口令时原口令不对"), stop);
+            await db.Commit(new Act("account.password-fail", "account", account.Id, "修改口令时原口令不对"), ct);
             return Refusal.OfField("password-current", "current", "原口令不对，请重新输入；连续输错会暂时锁定。").ToProblem();
         }
-        var policy = await policies.InForce(stop);
-        var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == me).ToListAsync(stop);
+        var policy = await policies.InForce(ct);
+        var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == me).ToListAsync(ct);
         if (PasswordRules.Faults(policy, account, posts, request.Password) is { } why)
             return Refusal.OfField("weak-password", "password", why).ToProblem();
-        if (await WasUsed(account, request.Password, policy.Remembered, db, users, stop))
+        if (await WasUsed(account, request.Password, policy.Remembered, db, users, ct))
             return Refusal.OfField("password-reused", "password", $"新口令不能与现在的或最近 {policy.Remembered} 次用过的口令相同。").ToProblem();
 
         Set(account, request.Password, mustChange: false, db, users);
         var mine = Sessions.HashOf(Sessions.SecretOf(http.Request)!);
-        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Hash != mine).ToListAsync(stop));
-        await db.Commit(new Act("account.own-password", "account", account.Id, "修改本人口令"), stop);
+        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Hash != mine).ToListAsync(ct));
+        await db.Commit(new Act("account.own-password", "account", account.Id, "修改本人口令"), ct);
         return TypedResults.NoContent();
     }
 
@@ -65,7 +65,7 @@ internal static class ChangePassword
         (account.MustChange, account.PasswordSince) = (mustChange, db.Now);
     }
 
-    private static async Task<bool> WasUsed(Account account, string password, int remembered, SignInDb db, UserManager<Account> users, CancellationToken stop)
+    private static async Task<bool> WasUsed(Account account, string password, int remembered, SignInDb db, UserManager<Account> users, CancellationToken ct)
     {
         var former = await db
             .OldPasswords.AsNoTracking()
@@ -73,7 +73,7 @@ internal static class ChangePassword
             .OrderByDescending(o => o.Until)
             .Take(remembered)
             .Select(o => o.Hash)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return former
             .Append(account.PasswordHash!)
             .Any(hash => users.PasswordHasher.VerifyHashedPassword(account, hash, password) != PasswordVerificationResult.Failed);

@@ -11,7 +11,7 @@ internal static class DemoAccounts
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapGet("/api/demo/accounts", List).Open().WithTags("session").WithSummary("演示账号，仅演示时提供");
 
-    private static async Task<Results<Ok<List<View>>, ProblemHttpResult>> List(IOptions<AccessOptions> options, SignInDb db, CancellationToken stop)
+    private static async Task<Results<Ok<List<View>>, ProblemHttpResult>> List(IOptions<AccessOptions> options, SignInDb db, CancellationToken ct)
     {
         if (!options.Value.Demo)
             return Problems.NotFound();
@@ -27,7 +27,7 @@ internal static class DemoAccounts
                 post.Role,
                 post.Since,
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         var firsts = rows.GroupBy(r => r.UserName).Select(g => g.OrderBy(r => r.Since).First()).OrderBy(r => r.Role).ThenBy(r => r.UserName);
         return TypedResults.Ok(firsts.Select(r => new View(r.UserName!, Password, r.Title, r.Role, r.DisplayName)).ToList());
     }

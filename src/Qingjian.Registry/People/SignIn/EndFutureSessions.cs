@@ -5,11 +5,11 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>Once the clock is trusted again, ends the browser sessions that were opened or used while it was ahead. Their limits lie in that future.</summary>
 internal sealed class EndFutureSessions(SignInDb db) : IClockHoldListener
 {
-    public async Task Changed(bool held, CancellationToken cancellationToken)
+    public async Task Changed(bool held, CancellationToken ct)
     {
         if (held)
             return;
         var future = db.Now + HouseClock.Limit;
-        await db.Sessions.Where(session => session.Kind == Sessions.Browser && session.SeenAt > future).ExecuteDeleteAsync(cancellationToken);
+        await db.Sessions.Where(session => session.Kind == Sessions.Browser && session.SeenAt > future).ExecuteDeleteAsync(ct);
     }
 }

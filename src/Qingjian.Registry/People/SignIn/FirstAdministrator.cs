@@ -17,7 +17,7 @@ internal static class FirstAdministrator
     ];
 
     /// <summary>The code of the link when the house has no account yet; null otherwise.</summary>
-    public static async Task<string?> Code(SignInDb db, SetupCode code, CancellationToken stop) => await db.Accounts.AnyAsync(stop) ? null : code.Value;
+    public static async Task<string?> Code(SignInDb db, SetupCode code, CancellationToken ct) => await db.Accounts.AnyAsync(ct) ? null : code.Value;
 
     public static void Map(IEndpointRouteBuilder app) => app.MapPost("/api/setup", Handle).Open().WithTags("session").WithSummary("创建首个管理员");
 
@@ -29,11 +29,11 @@ internal static class FirstAdministrator
         Policies policies,
         CallerContext caller,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var right = CryptographicOperations.FixedTimeEquals(System.Text.Encoding.UTF8.GetBytes(request.Code), System.Text.Encoding.UTF8.GetBytes(code.Value));
-        if (!right || await db.Accounts.AnyAsync(stop))
+        if (!right || await db.Accounts.AnyAsync(ct))
             return Refusal
                 .Of("setup-code", "链接无效或已经用过。清鉴每次启动都会换一个链接，请在服务器上执行 sudo qingjian address 查看；已有管理员时请直接登录。")
                 .ToProblem();
@@ -71,9 +71,9 @@ internal static class FirstAdministrator
                 account.Id,
                 request.SmallOffice ? "创建首个管理员，兼任三员；允许管理员经批准兼任其他岗位" : "创建首个安全管理员"
             ),
-            stop
+            ct
         );
-        await policies.Read(stop);
+        await policies.Read(ct);
         return TypedResults.NoContent();
     }
 }

@@ -18,10 +18,10 @@ internal sealed class FirstPasswords(SignInDb db, UserManager<Account> users, Po
     private const int Group = 4;
 
     /// <summary>Puts a new one in force; the caller commits.</summary>
-    public async Task<PasswordSlip> Draw(Account account, IReadOnlyList<Post> posts, CancellationToken stop)
+    public async Task<PasswordSlip> Draw(Account account, IReadOnlyList<Post> posts, CancellationToken ct)
     {
-        stop.ThrowIfCancellationRequested();
-        var policy = await policies.InForce(stop);
+        ct.ThrowIfCancellationRequested();
+        var policy = await policies.InForce(ct);
         // Three groups make 14 characters.
         var groups = Math.Max(3, (Math.Max(policy.LeastLength, policy.LeastLengthOfAdministrators) + Group + 1) / (Group + 1));
         string password;
@@ -51,13 +51,13 @@ internal static class ReissuePasswords
         SignInDb db,
         FirstPasswords passwords,
         CredentialChecker door,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var ids = request.AccountIds.Distinct().ToList();
         if (ids.Count is 0 or > FirstPasswords.Most)
             return Refusal.OfField("slips-count", "accountIds", $"请选择1至{FirstPasswords.Most}个账号。").ToProblem();
-        var accounts = await AccountEndpoints.Mine(db).Where(a => ids.Contains(a.Id)).OrderBy(a => a.UserName).ToListAsync(stop);
+        var accounts = await AccountEndpoints.Mine(db).Where(a => ids.Contains(a.Id)).OrderBy(a => a.UserName).ToListAsync(ct);
         if (accounts.Count < ids.Count)
             return Problems.NotFound();
         if (accounts.Exists(account => db.Caller.Is(account.PersonId)))
@@ -66,17 +66,17 @@ internal static class ReissuePasswords
             return Refusal
                 .Of("password-chosen", $"{used.DisplayName}已经设了自己的口令，不再重发。请刷新后重新选择；本人忘记口令的，打开其账号“重设口令”。")
                 .ToProblem();
-        using var turn = await HashingLine.Enter(stop);
+        using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Problems.Make429();
         var people = accounts.ConvertAll(account => account.PersonId);
-        var posts = (await db.HeldOn(db.Today).Where(post => people.Contains(post.PersonId)).ToListAsync(stop)).ToLookup(post => post.PersonId);
+        var posts = (await db.HeldOn(db.Today).Where(post => people.Contains(post.PersonId)).ToListAsync(ct)).ToLookup(post => post.PersonId);
         var slips = new List<PasswordSlip>();
         foreach (var account in accounts)
-            slips.Add(await passwords.Draw(account, [.. posts[account.PersonId]], stop));
-        db.Sessions.RemoveRange(await db.Sessions.Where(session => ids.Contains(session.AccountId)).ToListAsync(stop));
+            slips.Add(await passwords.Draw(account, [.. posts[account.PersonId]], ct));
+        db.Sessions.RemoveRange(await db.Sessions.Where(session => ids.Contains(session.AccountId)).ToListAsync(ct));
         var done = request.Forgotten ? "重设口令" : "重发初始口令";
-        await db.CommitAll([.. accounts.Select(account => new Act("account.password", "account", account.Id, $"{done} {account.UserName}"))], stop);
+        await db.CommitAll([.. accounts.Select(account => new Act("account.password", "account", account.Id, $"{done} {account.UserName}"))], ct);
         foreach (var account in accounts)
             await door.Unlock(account);
         return TypedResults.Ok(slips);

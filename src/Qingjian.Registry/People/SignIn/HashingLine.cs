@@ -8,7 +8,7 @@ internal static class HashingLine
     private static int standing;
 
     /// <summary>Waits for a turn, which ends when the answer is disposed; null when the line is full.</summary>
-    public static async Task<IDisposable?> Enter(CancellationToken stop)
+    public static async Task<IDisposable?> Enter(CancellationToken ct)
     {
         if (Interlocked.Increment(ref standing) > Longest)
         {
@@ -17,7 +17,7 @@ internal static class HashingLine
         }
         try
         {
-            await Turns.WaitAsync(stop);
+            await Turns.WaitAsync(ct);
         }
         catch
         {

@@ -4,12 +4,12 @@ namespace Qingjian.Registry.People.SignIn;
 internal static class LastAdministrator
 {
     /// <summary>The posts of security administrators who serve today, with no end of the post and no last day.</summary>
-    public static Task<List<Post>> Lasting(SignInDb db, CancellationToken stop) =>
+    public static Task<List<Post>> Lasting(SignInDb db, CancellationToken ct) =>
         db.Serving()
             .Where(post =>
                 post.Role == Role.SecurityAdministrator && post.Until == null && !db.Tenures.Any(person => person.Id == post.PersonId && person.LeftOn != null)
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     /// <summary>Why these posts may not end; null when another administrator stays for the area of each.</summary>
     public static Refusal? Refuse(IReadOnlyList<Post> lasting, Func<Post, bool> ends) =>

@@ -10,7 +10,7 @@ internal static class ListColleagues
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapGet("/api/menu/colleagues", Handle).WithTags("菜单").Requires(Duty.ReadSettings).WithSummary("本辖区各岗位可以找谁");
 
-    private static async Task<Ok<List<Colleague>>> Handle(SignInDb db, CancellationToken stop)
+    private static async Task<Ok<List<Colleague>>> Handle(SignInDb db, CancellationToken ct)
     {
         var (me, area) = (db.Caller.PersonId, db.Caller.Division);
         var posts = await (
@@ -24,7 +24,7 @@ internal static class ListColleagues
                 post.Role,
                 post.Division,
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return TypedResults.Ok(
             posts
                 .Where(post => area.StartsWith(DivisionScope.Prefix(post.Division), StringComparison.Ordinal))

@@ -14,13 +14,13 @@ internal static class OpenSession
         FailedSignIns failures,
         Policies policies,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // Before the line, in which those who guess would else take the places of the others.
         if (await door.TurnAway(request.Name, http) is { } away)
             return away;
-        using var turn = await HashingLine.Enter(stop);
+        using var turn = await HashingLine.Enter(ct);
         if (turn is null)
         {
             await failures.Sum(null);
@@ -34,8 +34,8 @@ internal static class OpenSession
         )
             return why.ToProblem(StatusCodes.Status401Unauthorized);
         // Only now can a password that was chosen under a laxer policy be judged. It still lets him in, to change it.
-        if (PasswordRules.Weakness(await policies.InForce(stop), request.Password) is not null)
+        if (PasswordRules.Weakness(await policies.InForce(ct), request.Password) is not null)
             admitted.Account.MustChange = true;
-        return TypedResults.Ok(await sessions.Open(admitted, outside: false, http, stop));
+        return TypedResults.Ok(await sessions.Open(admitted, outside: false, http, ct));
     }
 }

@@ -4,23 +4,23 @@ namespace Qingjian.Registry.People.SignIn;
 
 internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
 {
-    public async Task<IReadOnlyDictionary<string, string>> Holding(Duty duty, CancellationToken stop) =>
-        (await Posts(duty, stop)).DistinctBy(post => post.PersonId).ToDictionary(post => post.PersonId, post => post.Division);
+    public async Task<IReadOnlyDictionary<string, string>> Holding(Duty duty, CancellationToken ct) =>
+        (await Posts(duty, ct)).DistinctBy(post => post.PersonId).ToDictionary(post => post.PersonId, post => post.Division);
 
-    public async Task<IReadOnlyList<string>> Names(Duty duty, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> Names(Duty duty, CancellationToken ct)
     {
-        var people = (await Posts(duty, stop)).OrderBy(post => DivisionScope.Prefix(post.Division).Length).Select(post => post.PersonId).Distinct().ToList();
+        var people = (await Posts(duty, ct)).OrderBy(post => DivisionScope.Prefix(post.Division).Length).Select(post => post.PersonId).Distinct().ToList();
         var accounts = await db
             .Accounts.Where(each => people.Contains(each.PersonId))
             .Select(each => new { each.PersonId, each.DisplayName })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. accounts.DistinctBy(each => each.PersonId).OrderBy(each => people.IndexOf(each.PersonId)).Select(each => each.DisplayName)];
     }
 
-    public async Task<IReadOnlySet<string>> Staffed(Duty duty, CancellationToken stop) =>
-        (await Posts(duty, stop)).Select(post => post.OrganisationId).OfType<string>().ToHashSet();
+    public async Task<IReadOnlySet<string>> Staffed(Duty duty, CancellationToken ct) =>
+        (await Posts(duty, ct)).Select(post => post.OrganisationId).OfType<string>().ToHashSet();
 
-    public async Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken stop) =>
+    public async Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken ct) =>
         await db
             .Accounts.Where(each => each.FormerPersonId != null)
             .Select(each => new
@@ -29,9 +29,9 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
                 each.PersonId,
                 each.DisplayName,
             })
-            .ToDictionaryAsync(each => each.FormerPersonId!, each => (each.PersonId, each.DisplayName), stop);
+            .ToDictionaryAsync(each => each.FormerPersonId!, each => (each.PersonId, each.DisplayName), ct);
 
-    public async Task<IReadOnlyList<PostHolder>> Expected(Role role, CancellationToken stop)
+    public async Task<IReadOnlyList<PostHolder>> Expected(Role role, CancellationToken ct)
     {
         var today = db.Today;
         var holders =
@@ -40,30 +40,30 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
             where post.Role == role && post.AskedFrom == null && (post.Until == null || post.Until >= today) && !account.Disabled
             orderby account.DisplayName, post.Id
             select new PostHolder(post.PersonId, account.DisplayName, post.OrganisationName, post.Division);
-        return await holders.ToListAsync(stop);
+        return await holders.ToListAsync(ct);
     }
 
-    public async Task<Caller?> Of(string postId, CancellationToken stop) =>
-        await db.HeldOn(db.Today).FirstOrDefaultAsync(each => each.Id == postId, stop) is { } post
-        && await db.Accounts.AsNoTracking().FirstOrDefaultAsync(each => each.PersonId == post.PersonId && !each.Disabled, stop) is { } account
+    public async Task<Caller?> Of(string postId, CancellationToken ct) =>
+        await db.HeldOn(db.Today).FirstOrDefaultAsync(each => each.Id == postId, ct) is { } post
+        && await db.Accounts.AsNoTracking().FirstOrDefaultAsync(each => each.PersonId == post.PersonId && !each.Disabled, ct) is { } account
             ? Sessions.CallerOf(account, post, null)
             : null;
 
-    public async Task<IReadOnlySet<string>> HoldingIn(Duty duty, string division, CancellationToken stop) =>
-        (await Posts(duty, stop))
+    public async Task<IReadOnlySet<string>> HoldingIn(Duty duty, string division, CancellationToken ct) =>
+        (await Posts(duty, ct))
             .Where(post => division.StartsWith(DivisionScope.Prefix(post.Division), StringComparison.Ordinal))
             .Select(post => post.PersonId)
             .ToHashSet();
 
-    public async Task<IReadOnlySet<string>> Among(IReadOnlyList<string> postIds, CancellationToken stop)
+    public async Task<IReadOnlySet<string>> Among(IReadOnlyList<string> postIds, CancellationToken ct)
     {
         var serving = db.Serving();
-        return await db.Posts.Where(post => postIds.Contains(post.Id) && !serving.Any(held => held.Id == post.Id)).Select(post => post.Id).ToHashSetAsync(stop);
+        return await db.Posts.Where(post => postIds.Contains(post.Id) && !serving.Any(held => held.Id == post.Id)).Select(post => post.Id).ToHashSetAsync(ct);
     }
 
-    private Task<List<Post>> Posts(Duty duty, CancellationToken stop)
+    private Task<List<Post>> Posts(Duty duty, CancellationToken ct)
     {
         var roles = Enum.GetValues<Role>().Where(role => Duties.Of(role).Contains(duty)).ToList();
-        return db.Serving().Where(post => roles.Contains(post.Role)).OrderBy(post => post.Since).ToListAsync(stop);
+        return db.Serving().Where(post => roles.Contains(post.Role)).OrderBy(post => post.Since).ToListAsync(ct);
     }
 }

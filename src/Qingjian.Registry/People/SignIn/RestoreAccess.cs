@@ -17,40 +17,40 @@ internal static class RestoreAccess
         SignInDb db,
         SecondFactors factors,
         CredentialChecker door,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
+        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Problems.NotFound();
         if (Fault(account, request, db) is { } why)
             return why.ToProblem();
-        await ForgetFactor(account, db, factors, stop);
-        await db.Commit(new Act("factor.reset", "account", id, $"重置动态码 {account.UserName}") { Reason = request.Reason }, stop);
+        await ForgetFactor(account, db, factors, ct);
+        await db.Commit(new Act("factor.reset", "account", id, $"重置动态码 {account.UserName}") { Reason = request.Reason }, ct);
         await door.Unlock(account);
         return TypedResults.NoContent();
     }
 
     /// <summary>For the only security administrator, whom nobody can help on a page. It is the right of whoever runs the server.</summary>
-    public static async Task<Refusal?> ResetFactorOnServer(string userName, IServiceProvider scope, CancellationToken stop)
+    public static async Task<Refusal?> ResetFactorOnServer(string userName, IServiceProvider scope, CancellationToken ct)
     {
         var db = scope.GetRequiredService<SignInDb>();
         var account = await scope.GetRequiredService<Microsoft.AspNetCore.Identity.UserManager<Account>>().FindByNameAsync(userName);
-        if (account is null || !(await db.PostsOf(account, stop)).Exists(post => post.Role == Role.SecurityAdministrator))
+        if (account is null || !(await db.PostsOf(account, ct)).Exists(post => post.Role == Role.SecurityAdministrator))
             return Refusal.Of("no-security-administrator", $"“{userName}”不是安全管理员的账号。其他人的动态码请安全管理员在页面上重置。");
-        await ForgetFactor(account, db, scope.GetRequiredService<SecondFactors>(), stop);
-        await db.Commit(new Act("factor.reset", "account", account.Id, $"重置动态码 {account.UserName}") { Reason = "在服务器上执行命令" }, stop);
+        await ForgetFactor(account, db, scope.GetRequiredService<SecondFactors>(), ct);
+        await db.Commit(new Act("factor.reset", "account", account.Id, $"重置动态码 {account.UserName}") { Reason = "在服务器上执行命令" }, ct);
         await scope.GetRequiredService<CredentialChecker>().Unlock(account);
         return null;
     }
 
     /// <summary>Removes the second factor of an account with its sessions; the caller commits.</summary>
-    internal static async Task ForgetFactor(Account account, SignInDb db, SecondFactors factors, CancellationToken stop)
+    internal static async Task ForgetFactor(Account account, SignInDb db, SecondFactors factors, CancellationToken ct)
     {
         var id = account.Id;
-        await factors.Remove(account, stop);
+        await factors.Remove(account, ct);
         // Whoever got in may have bound an identity of his own.
-        db.Bindings.RemoveRange(await db.Bindings.Where(binding => binding.UserId == id).ToListAsync(stop));
-        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(stop));
+        db.Bindings.RemoveRange(await db.Bindings.Where(binding => binding.UserId == id).ToListAsync(ct));
+        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(ct));
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Unlock(
@@ -59,14 +59,14 @@ internal static class RestoreAccess
         SignInDb db,
         CredentialChecker door,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
+        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Problems.NotFound();
         if (Fault(account, request, db) is { } why)
             return why.ToProblem();
-        await db.Commit(new Act("account.unlock", "account", id, $"解除锁定 {account.UserName}") { Reason = request.Reason }, stop);
+        await db.Commit(new Act("account.unlock", "account", id, $"解除锁定 {account.UserName}") { Reason = request.Reason }, ct);
         await door.Unlock(account);
         live.Raise("inbox");
         return TypedResults.NoContent();

@@ -16,7 +16,7 @@ internal static class RoleMatrix
 
     internal sealed record Line(string Group, string Words, IReadOnlyList<Role> Roles);
 
-    public static async Task<Ok<View>> Handle(SignInDb db, CancellationToken stop)
+    public static async Task<Ok<View>> Handle(SignInDb db, CancellationToken ct)
     {
         var (today, scope, roles) = (db.Today, db.ScopeOfCaller, Enum.GetValues<Role>());
         var knows = db.Caller.May(Duty.ManagePeople) || db.Caller.May(Duty.ReadAudit);
@@ -31,7 +31,7 @@ internal static class RoleMatrix
         {
             var own = held.Where(each => each.post.Role == role);
             var named = own.Select(each => new Holder(each.DisplayName, each.post.Title, each.post.OrganisationName, each.post.DivisionName, each.post.Until));
-            columns.Add(knows ? new(role, await own.CountAsync(stop), await named.Take(MostNamed).ToListAsync(stop)) : new(role, null, []));
+            columns.Add(knows ? new(role, await own.CountAsync(ct), await named.Take(MostNamed).ToListAsync(ct)) : new(role, null, []));
         }
         var lines = DutyWords.All.Select(each => new Line(each.Group, each.Words, [.. roles.Where(role => Duties.Of(role).Contains(each.Duty))]));
         return TypedResults.Ok(new View(columns, [.. lines]));

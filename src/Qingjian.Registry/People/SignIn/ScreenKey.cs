@@ -45,11 +45,11 @@ internal static class ScreenKey
         SignInDb db,
         IOfficers officers,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (area, code) = (db.Caller.Division, db.Caller.DivisionCode);
-        var bureau = await officers.OrganisationFor(code, OrganisationKind.Branch, stop) ?? await officers.OrganisationFor(code, OrganisationKind.Bureau, stop);
+        var bureau = await officers.OrganisationFor(code, OrganisationKind.Branch, ct) ?? await officers.OrganisationFor(code, OrganisationKind.Bureau, ct);
         var parts = area.Length >= 6 ? [] : divisions.Below(area.Length == 0 ? null : code);
         return TypedResults.Ok(
             new Scene(
@@ -62,13 +62,13 @@ internal static class ScreenKey
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Hang(Request request, SignInDb db, HttpContext http, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Hang(Request request, SignInDb db, HttpContext http, CancellationToken ct)
     {
         if (request.Days is < 1 or > LongestDays)
             return Refusal.OfField("screen-days", "days", $"挂屏的天数应在1到{LongestDays}之间。").ToProblem();
         var (me, secret) = (db.Caller, Sessions.NewSecret());
-        var account = await db.Accounts.AsNoTracking().FirstAsync(each => each.PersonId == me.PersonId, stop);
-        await Forget(db, http, stop);
+        var account = await db.Accounts.AsNoTracking().FirstAsync(each => each.PersonId == me.PersonId, ct);
+        await Forget(db, http, ct);
         db.Sessions.Add(
             new Session
             {
@@ -83,7 +83,7 @@ internal static class ScreenKey
                 Address = me.Address,
             }
         );
-        await db.Commit(new Act("screen.hang", "account", account.Id, $"驾驶舱挂屏{request.Days}天"), stop);
+        await db.Commit(new Act("screen.hang", "account", account.Id, $"驾驶舱挂屏{request.Days}天"), ct);
         http.Response.Cookies.Append(
             Cookie,
             secret,
@@ -100,17 +100,17 @@ internal static class ScreenKey
         return TypedResults.NoContent();
     }
 
-    private static async Task<NoContent> TakeDown(SignInDb db, HttpContext http, CancellationToken stop)
+    private static async Task<NoContent> TakeDown(SignInDb db, HttpContext http, CancellationToken ct)
     {
-        await Forget(db, http, stop);
-        await db.Commit(new Act("screen.take-down", "account", db.Caller.PersonId, "结束驾驶舱挂屏"), stop);
+        await Forget(db, http, ct);
+        await db.Commit(new Act("screen.take-down", "account", db.Caller.PersonId, "结束驾驶舱挂屏"), ct);
         http.Response.Cookies.Delete(Cookie, new CookieOptions { Path = Address });
         return TypedResults.NoContent();
     }
 
-    private static async Task Forget(SignInDb db, HttpContext http, CancellationToken stop)
+    private static async Task Forget(SignInDb db, HttpContext http, CancellationToken ct)
     {
         var hash = Sessions.HashOf(http.Request.Cookies[Cookie] ?? "");
-        db.Sessions.RemoveRange(await db.Sessions.Where(each => each.Hash == hash && each.Kind == Kind).ToListAsync(stop));
+        db.Sessions.RemoveRange(await db.Sessions.Where(each => each.Hash == hash && each.Kind == Kind).ToListAsync(ct));
     }
 }

@@ -47,14 +47,14 @@ internal static class SessionEndpoints
         tokens.MapDelete("/{id}", End).Requires(Duty.SignedIn).WithSummary("撤销本人的会话或令牌");
     }
 
-    private static async Task<Results<Ok<SessionView>, ProblemHttpResult>> Get(SignInDb db, RegistryDb registry, Sessions sessions, CancellationToken stop)
+    private static async Task<Results<Ok<SessionView>, ProblemHttpResult>> Get(SignInDb db, RegistryDb registry, Sessions sessions, CancellationToken ct)
     {
-        var account = await sessions.Owner(stop);
-        var posts = await db.PostsOf(account, stop);
-        var view = await sessions.View(account, posts, stop);
+        var account = await sessions.Owner(ct);
+        var posts = await db.PostsOf(account, ct);
+        var view = await sessions.View(account, posts, ct);
         // One's own posts name their enterprises, also those that the post in force does not see.
         var firms = posts.Select(p => p.EnterpriseId).OfType<string>().ToList();
-        var names = await registry.Enterprises.IgnoreQueryFilters().Where(e => firms.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, stop);
+        var names = await registry.Enterprises.IgnoreQueryFilters().Where(e => firms.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
         return TypedResults.Ok(
             view with
             {
@@ -64,24 +64,24 @@ internal static class SessionEndpoints
     }
 
     // Posts for enterprises are looked at together instead, and what waits in a joined post is in his inbox.
-    private static async Task<Ok<List<WaitingPost>>> Waiting(SignInDb db, Sessions sessions, IServiceScopeFactory scopes, CancellationToken stop)
+    private static async Task<Ok<List<WaitingPost>>> Waiting(SignInDb db, Sessions sessions, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        var account = await sessions.Owner(stop);
+        var account = await sessions.Owner(ct);
         List<WaitingPost> waiting = [];
         var shown = db.Caller.InEachPost().Select(post => post.PostId).ToList();
-        foreach (var post in (await db.PostsOf(account, stop)).Where(post => !shown.Contains(post.Id) && post.EnterpriseId is null))
-            if (await scopes.CountTodo(Sessions.CallerOf(account, post, db.Caller.Address), stop) is > 0 and var todo)
+        foreach (var post in (await db.PostsOf(account, ct)).Where(post => !shown.Contains(post.Id) && post.EnterpriseId is null))
+            if (await scopes.CountTodo(Sessions.CallerOf(account, post, db.Caller.Address), ct) is > 0 and var todo)
                 waiting.Add(new(post.Id, todo));
         return TypedResults.Ok(waiting);
     }
 
-    private static async Task<NoContent> Close(SignInDb db, HttpContext http, CancellationToken stop)
+    private static async Task<NoContent> Close(SignInDb db, HttpContext http, CancellationToken ct)
     {
         if (Sessions.SecretOf(http.Request) is { } secret)
         {
             var hash = Sessions.HashOf(secret);
-            db.Sessions.RemoveRange(await db.Sessions.Where(s => s.Hash == hash && s.Kind == Sessions.Browser).ToListAsync(stop));
-            await db.Commit(new Act("session.close", "account", db.Caller.PersonId, "退出登录"), stop);
+            db.Sessions.RemoveRange(await db.Sessions.Where(s => s.Hash == hash && s.Kind == Sessions.Browser).ToListAsync(ct));
+            await db.Commit(new Act("session.close", "account", db.Caller.PersonId, "退出登录"), ct);
         }
         http.Response.Cookies.Delete(Sessions.Cookie);
         return TypedResults.NoContent();
@@ -96,29 +96,29 @@ internal static class SessionEndpoints
         HttpContext http,
         Sessions sessions,
         Policies policies,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var me = caller.Current;
         var today = BeijingTime.DayOf(clock.GetUtcNow());
-        var post = await db.HeldOn(today).FirstOrDefaultAsync(p => p.Id == request.PostId && p.PersonId == me.PersonId, stop);
+        var post = await db.HeldOn(today).FirstOrDefaultAsync(p => p.Id == request.PostId && p.PersonId == me.PersonId, ct);
         if (post is null)
             return Problems.NotFound();
         var hash = Sessions.HashOf(Sessions.SecretOf(http.Request)!);
-        var session = await db.Sessions.FirstAsync(s => s.Hash == hash, stop);
-        var guarded = session.Kind != Sessions.Browser && post.Id != session.PostId && (await policies.InForce(stop)).FactorRoles.Contains(post.Role);
-        if (guarded && !(await sessions.Owner(stop)).TwoFactorEnabled)
+        var session = await db.Sessions.FirstAsync(s => s.Hash == hash, ct);
+        var guarded = session.Kind != Sessions.Browser && post.Id != session.PostId && (await policies.InForce(ct)).FactorRoles.Contains(post.Role);
+        if (guarded && !(await sessions.Owner(ct)).TwoFactorEnabled)
             return Refusal.Of("factor-due", "按登录策略，这个岗位须先设置动态码。请登录后在页面上设置。").ToProblem(StatusCodes.Status403Forbidden);
-        var all = request.Together && post.EnterpriseId is not null ? await sessions.PostsOf(me.PersonId, stop) : [post];
+        var all = request.Together && post.EnterpriseId is not null ? await sessions.PostsOf(me.PersonId, ct) : [post];
         (session.PostId, session.Together) = (post.Id, all.Count > 1);
-        caller.Current = Sessions.CallerOf(await db.Accounts.AsNoTracking().FirstAsync(a => a.Id == session.AccountId, stop), all, me.Address);
-        await db.Commit(new Act("session.switch-post", "post", post.Id, $"切换岗位为{caller.Current.PostTitle}"), stop);
-        return await Get(db, registry, sessions, stop);
+        caller.Current = Sessions.CallerOf(await db.Accounts.AsNoTracking().FirstAsync(a => a.Id == session.AccountId, ct), all, me.Address);
+        await db.Commit(new Act("session.switch-post", "post", post.Id, $"切换岗位为{caller.Current.PostTitle}"), ct);
+        return await Get(db, registry, sessions, ct);
     }
 
-    private static async Task<Ok<List<TokenView>>> List(SignInDb db, HttpContext http, CancellationToken stop)
+    private static async Task<Ok<List<TokenView>>> List(SignInDb db, HttpContext http, CancellationToken ct)
     {
-        var rows = await Mine(db).OrderByDescending(s => s.CreatedAt).AsNoTracking().ToListAsync(stop);
+        var rows = await Mine(db).OrderByDescending(s => s.CreatedAt).AsNoTracking().ToListAsync(ct);
         var own = Sessions.HashOf(Sessions.SecretOf(http.Request)!);
         return TypedResults.Ok(rows.ConvertAll(s => new TokenView(s.Hash, s.Name, s.Kind, s.CreatedAt, s.SeenAt, s.EndsAt, s.Address, s.Hash == own)));
     }
@@ -128,13 +128,13 @@ internal static class SessionEndpoints
         SignInDb db,
         CallerContext caller,
         TimeProvider clock,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.Days is < 1 or > LongestTokenDays || string.IsNullOrWhiteSpace(request.Name) || request.Name.Length > 100)
             return Vocabulary.Refusal.Of("token-input", $"请填写令牌名称（100 字以内），有效期 1 到 {LongestTokenDays} 天。").ToProblem();
         var me = caller.Current;
-        var account = await db.Accounts.AsNoTracking().FirstAsync(a => a.PersonId == me.PersonId, stop);
+        var account = await db.Accounts.AsNoTracking().FirstAsync(a => a.PersonId == me.PersonId, ct);
         var secret = Sessions.NewSecret();
         var now = clock.GetUtcNow();
         var token = new Session
@@ -151,17 +151,17 @@ internal static class SessionEndpoints
             Address = me.Address,
         };
         db.Sessions.Add(token);
-        await db.Commit(new Act("token.make", "account", account.Id, $"新建个人令牌 {token.Name}"), stop);
+        await db.Commit(new Act("token.make", "account", account.Id, $"新建个人令牌 {token.Name}"), ct);
         return TypedResults.Ok(new TokenMade(secret, token.EndsAt));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, SignInDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, SignInDb db, CancellationToken ct)
     {
-        var session = await Mine(db).FirstOrDefaultAsync(s => s.Hash == id, stop);
+        var session = await Mine(db).FirstOrDefaultAsync(s => s.Hash == id, ct);
         if (session is null)
             return Problems.NotFound();
         db.Sessions.Remove(session);
-        await db.Commit(new Act("session.end", "account", session.AccountId, $"结束会话或令牌 {session.Name}"), stop);
+        await db.Commit(new Act("session.end", "account", session.AccountId, $"结束会话或令牌 {session.Name}"), ct);
         return TypedResults.NoContent();
     }
 

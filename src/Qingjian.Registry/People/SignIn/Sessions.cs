@@ -20,10 +20,10 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     public string? HashInUse { get; private set; }
 
     /// <summary>Its account, to be changed.</summary>
-    public Task<Account> Owner(CancellationToken stop)
+    public Task<Account> Owner(CancellationToken ct)
     {
         var id = InUse.AccountId;
-        return db.Accounts.SingleAsync(account => account.Id == id, stop);
+        return db.Accounts.SingleAsync(account => account.Id == id, ct);
     }
 
     public static string NewSecret() => TokenPrefix + Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(32));
@@ -46,12 +46,12 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     /// disabled, or its post has ended.</summary>
     /// <param name="secret">As the request carries it.</param>
     /// <param name="asked">Whether a person asks, which keeps the session from ending.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     /// <param name="ofScreen">The secret is a <see cref="ScreenKey"/>; such a one is found in no other way.</param>
     public async Task<(Session Session, Account Account, IReadOnlyList<Post> Posts)?> Find(
         string secret,
         bool asked,
-        CancellationToken stop,
+        CancellationToken ct,
         bool ofScreen = false
     )
     {
@@ -72,31 +72,31 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
                 Leaves = db.Tenures.Any(person => person.Id == post.PersonId && person.LeftOn != null),
                 Several = db.Posts.Any(other => other.PersonId == post.PersonId && other.Id != post.Id),
             }
-        ).FirstOrDefaultAsync(stop);
+        ).FirstOrDefaultAsync(ct);
         if (found is null || found.account.Disabled || found.session.EndsAt <= now || (found.session.Kind == ScreenKey.Kind) != ofScreen)
             return null;
         // Every request comes through here, so the longer question is asked only about those who have a last day.
-        if (found.Leaves && !await db.HeldOn(BeijingTime.DayOf(now)).AnyAsync(post => post.Id == found.post.Id, stop))
+        if (found.Leaves && !await db.HeldOn(BeijingTime.DayOf(now)).AnyAsync(post => post.Id == found.post.Id, ct))
             return null;
-        if (found.session.Kind == Browser && (await policies.InForce(stop)).HasEnded(found.session, found.post.Role, now))
+        if (found.session.Kind == Browser && (await policies.InForce(ct)).HasEnded(found.session, found.post.Role, now))
             return null;
         // A commit that waits for a standby would hold up a request that only reads.
         if (asked && !database.CannotCommit && now - found.session.SeenAt > TimeSpan.FromMinutes(1))
-            await KeepAlive(hash, found.session.SeenAt, now, stop);
+            await KeepAlive(hash, found.session.SeenAt, now, ct);
         mayHoldSeveral = found.Several;
-        return (found.session, found.account, found.session.Together ? await PostsOf(found.account.PersonId, stop) : [found.post]);
+        return (found.session, found.account, found.session.Together ? await PostsOf(found.account.PersonId, ct) : [found.post]);
     }
 
     /// <summary>The caller of the session in use with his other posts of the same area. A token stays in its post, and so does a post that the policy
     /// would not let him switch to.</summary>
-    public async Task<Caller> WithJoinedPosts(Caller me, Account account, CancellationToken stop)
+    public async Task<Caller> WithJoinedPosts(Caller me, Account account, CancellationToken ct)
     {
         if (!mayHoldSeveral || InUse.Kind != Browser || !JoinedPost.Joins(me.Role!.Value))
             return me;
-        var policy = await policies.InForce(stop);
+        var policy = await policies.InForce(ct);
         List<JoinedPost> posts =
         [
-            .. from post in await db.PostsOf(account, stop)
+            .. from post in await db.PostsOf(account, ct)
             where JoinedPost.Joins(post.Role) && post.EnterpriseId is null && DivisionScope.Prefix(post.Division) == me.Division
             where !InUse.FactorDue(account, policy, CallerOf(account, post, me.Address))
             select new JoinedPost(post.Id, post.Title, post.Role, post.OrganisationId),
@@ -104,12 +104,12 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
         return posts.Count > 1 && posts.Exists(post => post.Id == me.PostId) ? (me with { Posts = posts }).InAllPosts() : me;
     }
 
-    private async Task KeepAlive(string hash, DateTimeOffset seen, DateTimeOffset now, CancellationToken stop)
+    private async Task KeepAlive(string hash, DateTimeOffset seen, DateTimeOffset now, CancellationToken ct)
     {
         try
         {
             // Of the requests that a page sends together, only the first writes.
-            await db.Sessions.Where(s => s.Hash == hash && s.SeenAt == seen).ExecuteUpdateAsync(set => set.SetProperty(s => s.SeenAt, now), stop);
+            await db.Sessions.Where(s => s.Hash == hash && s.SeenAt == seen).ExecuteUpdateAsync(set => set.SetProperty(s => s.SeenAt, now), ct);
         }
         catch (Exception fault) when (fault.IsDiskFull() || fault.IsStoreAway())
         {
@@ -118,12 +118,12 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     }
 
     /// <summary>Opens a session in the first post of somebody who has proved himself, and gives the browser its cookie.</summary>
-    public async Task<SessionView> Open(CredentialChecker.Admitted admitted, bool outside, HttpContext http, CancellationToken stop)
+    public async Task<SessionView> Open(CredentialChecker.Admitted admitted, bool outside, HttpContext http, CancellationToken ct)
     {
         var (account, posts, by) = admitted;
         if (!options.Value.Demo)
-            await policies.BeginGrace(stop);
-        var (policy, secret, now, agent) = (await policies.InForce(stop), NewSecret(), clock.GetUtcNow(), http.Request.Headers.UserAgent.ToString());
+            await policies.BeginGrace(ct);
+        var (policy, secret, now, agent) = (await policies.InForce(ct), NewSecret(), clock.GetUtcNow(), http.Request.Headers.UserAgent.ToString());
         var session = new Session
         {
             Hash = HashOf(secret),
@@ -142,10 +142,10 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
         // The oldest give way. The accounts of a demo city belong to everybody who looks at it.
         var others = db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Browser).OrderByDescending(s => s.CreatedAt);
         if (!options.Value.Demo)
-            db.Sessions.RemoveRange(await others.Skip(policy.MostSessions - 1).ToListAsync(stop));
+            db.Sessions.RemoveRange(await others.Skip(policy.MostSessions - 1).ToListAsync(ct));
         db.Sessions.Add(session);
         caller.Current = CallerOf(account, posts[0], session.Address);
-        await db.Commit(new Act("session.open", "account", account.Id, by.Length == 0 ? "登录" : $"登录（{by}）"), stop);
+        await db.Commit(new Act("session.open", "account", account.Id, by.Length == 0 ? "登录" : $"登录（{by}）"), ct);
         http.Response.Cookies.Append(
             Cookie,
             secret,
@@ -159,13 +159,13 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
             }
         );
         InUse = session;
-        return await View(account, posts, stop);
+        return await View(account, posts, ct);
     }
 
     /// <summary>The session in use as its pages need it.</summary>
-    public async Task<SessionView> View(Account account, IReadOnlyList<Post> posts, CancellationToken stop)
+    public async Task<SessionView> View(Account account, IReadOnlyList<Post> posts, CancellationToken ct)
     {
-        var (policy, me) = (await policies.InForce(stop), caller.Current);
+        var (policy, me) = (await policies.InForce(ct), caller.Current);
         return new(
             account.DisplayName,
             [.. posts.Select(SessionView.Of)],
@@ -184,8 +184,8 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     }
 
     /// <summary>The posts of a person for enterprises, as they stand today.</summary>
-    public async Task<IReadOnlyList<Post>> PostsOf(string personId, CancellationToken stop) =>
-        await db.HeldOn(db.Today).Where(p => p.PersonId == personId && p.EnterpriseId != null).OrderBy(p => p.Title).ToListAsync(stop);
+    public async Task<IReadOnlyList<Post>> PostsOf(string personId, CancellationToken ct) =>
+        await db.HeldOn(db.Today).Where(p => p.PersonId == personId && p.EnterpriseId != null).OrderBy(p => p.Title).ToListAsync(ct);
 
     /// <summary>The caller that an account in some posts is.</summary>
     public static Caller CallerOf(Account account, IReadOnlyList<Post> posts, string? address) =>

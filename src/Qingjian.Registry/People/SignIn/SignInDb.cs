@@ -27,9 +27,9 @@ internal sealed class SignInDb(DbContextOptions<SignInDb> options, CallerContext
     public DbSet<Tenure> Tenures => Set<Tenure>();
     public DbSet<OfficeChoice> Office => Set<OfficeChoice>();
 
-    public Task<bool> IsSmallOffice(CancellationToken stop) => Office.AnyAsync(office => office.Small, stop);
+    public Task<bool> IsSmallOffice(CancellationToken ct) => Office.AnyAsync(office => office.Small, ct);
 
-    public async Task<OfficeChoice> OfficeToChange(CancellationToken stop) => await Office.SingleOrDefaultAsync(stop) ?? Office.Add(new()).Entity;
+    public async Task<OfficeChoice> OfficeToChange(CancellationToken ct) => await Office.SingleOrDefaultAsync(ct) ?? Office.Add(new()).Entity;
 
     /// <summary>The one rule of who holds a post on a day: the day lies within its term, and not after the last day of its holder. A security
     /// administrator keeps his post after that day while no other covers his area, because nobody else could correct the day.</summary>
@@ -56,12 +56,12 @@ internal sealed class SignInDb(DbContextOptions<SignInDb> options, CallerContext
     public IQueryable<Post> Serving() => HeldOn(Today).Where(post => Accounts.Any(account => account.PersonId == post.PersonId && !account.Disabled));
 
     /// <summary>The posts that an account holds today, the oldest first. Those of an administrator come last, so that he signs in for his daily work.</summary>
-    public async Task<List<Post>> PostsOf(Account account, CancellationToken stop)
+    public async Task<List<Post>> PostsOf(Account account, CancellationToken ct)
     {
         var his = HeldOn(Today).Where(post => post.PersonId == account.PersonId).OrderBy(post => post.Since).ThenBy(post => post.Title);
         return
         [
-            .. (await his.ToListAsync(stop)).OrderBy(post =>
+            .. (await his.ToListAsync(ct)).OrderBy(post =>
                 post.Role switch
                 {
                     Role.SecurityAdministrator => 1,

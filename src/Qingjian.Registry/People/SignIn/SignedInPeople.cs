@@ -5,29 +5,29 @@ internal sealed class SignedInPeople(SignInDb db, Sessions sessions, Policies po
 {
     public string? SessionName => sessions.HashInUse;
 
-    public async Task<IReadOnlySet<string>> Lasting(IReadOnlyList<string> sessionNames, CancellationToken stop)
+    public async Task<IReadOnlySet<string>> Lasting(IReadOnlyList<string> sessionNames, CancellationToken ct)
     {
-        var (now, policy) = (db.Now, await policies.InForce(stop));
+        var (now, policy) = (db.Now, await policies.InForce(ct));
         var found = await (
             from session in db.Sessions.AsNoTracking()
             join post in db.Posts on session.PostId equals post.Id
             where sessionNames.Contains(session.Hash) && session.EndsAt > now
             select new { session, post.Role }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return found
             .Where(each => each.session.Kind != Sessions.Browser || !policy.HasEnded(each.session, each.Role, now))
             .Select(each => each.session.Hash)
             .ToHashSet();
     }
 
-    public async Task<IReadOnlyList<Caller>> PostsOf(IReadOnlyList<string> personIds, CancellationToken stop)
+    public async Task<IReadOnlyList<Caller>> PostsOf(IReadOnlyList<string> personIds, CancellationToken ct)
     {
         var held = await (
             from post in db.HeldOn(db.Today)
             join account in db.Accounts on post.PersonId equals account.PersonId
             where personIds.Contains(post.PersonId) && !account.Disabled
             select new { account, post }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return held.ConvertAll(each => Sessions.CallerOf(each.account, each.post, null));
     }
 }

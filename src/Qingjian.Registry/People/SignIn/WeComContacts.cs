@@ -26,7 +26,7 @@ internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
         accounts.MapPost("/{id}/wecom", EnterFor).Requires(Duty.ManagePeople).WithSummary("登记账号的企业微信");
     }
 
-    public async Task<IReadOnlyList<EnterpriseContact>> Of(string enterpriseId, CancellationToken stop)
+    public async Task<IReadOnlyList<EnterpriseContact>> Of(string enterpriseId, CancellationToken ct)
     {
         var held = await db.HeldOn(db.Today)
             .Where(post => post.EnterpriseId == enterpriseId)
@@ -42,28 +42,28 @@ internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
                         account.WeCom,
                     }
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. held.Select(each => new EnterpriseContact($"{each.DisplayName}（{each.Title}）", each.WeCom!))];
     }
 
-    private static async Task<Ok<Own>> Show(SignInDb db, CancellationToken stop) =>
-        TypedResults.Ok(new Own(await db.Accounts.Where(account => account.PersonId == db.Caller.PersonId).Select(account => account.WeCom).FirstAsync(stop)));
+    private static async Task<Ok<Own>> Show(SignInDb db, CancellationToken ct) =>
+        TypedResults.Ok(new Own(await db.Accounts.Where(account => account.PersonId == db.Caller.PersonId).Select(account => account.WeCom).FirstAsync(ct)));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request request, SignInDb db, CancellationToken stop) =>
-        await Keep(await db.Accounts.FirstAsync(account => account.PersonId == db.Caller.PersonId, stop), request, db, stop);
+    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request request, SignInDb db, CancellationToken ct) =>
+        await Keep(await db.Accounts.FirstAsync(account => account.PersonId == db.Caller.PersonId, ct), request, db, ct);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> EnterFor(string id, Request request, SignInDb db, CancellationToken stop) =>
-        await AccountEndpoints.Mine(db).FirstOrDefaultAsync(account => account.Id == id, stop) is { } account
-            ? await Keep(account, request, db, stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> EnterFor(string id, Request request, SignInDb db, CancellationToken ct) =>
+        await AccountEndpoints.Mine(db).FirstOrDefaultAsync(account => account.Id == id, ct) is { } account
+            ? await Keep(account, request, db, ct)
             : Problems.NotFound();
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(Account account, Request request, SignInDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(Account account, Request request, SignInDb db, CancellationToken ct)
     {
         var empty = string.IsNullOrWhiteSpace(request.Account);
         if (!empty && WeComAccount.Read(request.Account) is null)
             return Refusal.OfField("wecom-account", "account", WeComAccount.Wanted).ToProblem();
         account.WeCom = empty ? null : WeComAccount.Read(request.Account);
-        await db.Commit(new Act("account.wecom", "account", account.Id, empty ? "清空企业微信账号" : "更改企业微信账号"), stop);
+        await db.Commit(new Act("account.wecom", "account", account.Id, empty ? "清空企业微信账号" : "更改企业微信账号"), ct);
         return TypedResults.NoContent();
     }
 }

@@ -8,14 +8,14 @@ internal static class ApplyAsModelUnit
     internal sealed record Applied(string Id);
 
     /// <summary>The caller's organisation, or why it cannot apply now.</summary>
-    public static async Task<Outcome<OrganisationCard>> Applicant(StaffDb db, IPersonnel personnel, CancellationToken stop)
+    public static async Task<Outcome<OrganisationCard>> Applicant(StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
-        var unit = (await personnel.Employers(stop)).FirstOrDefault(each => each.Card.Id == db.Caller.OrganisationId)?.Card;
+        var unit = (await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == db.Caller.OrganisationId)?.Card;
         if (unit is null || unit.Kind == OrganisationKind.Station)
             return Refusal.Of("model-unit-no-agency", "当前岗位不属于本辖区的执法机构，请切换到申报单位的岗位。");
         var standing = db.Set<ModelUnitReview>()
             .Where(each => each.State == ModelUnitState.Applied || each.State == ModelUnitState.Scored || each.State == ModelUnitState.Accepted);
-        return await standing.AnyAsync(each => each.OrganisationId == unit.Id, stop) ? Twice(unit) : unit;
+        return await standing.AnyAsync(each => each.OrganisationId == unit.Id, ct) ? Twice(unit) : unit;
     }
 
     public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(
@@ -25,18 +25,18 @@ internal static class ApplyAsModelUnit
         IPersonnel personnel,
         ModelUnitLaw law,
         IPostHolders holders,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var sheet = law.On(db.Today);
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (!(await Applicant(db, personnel, stop)).Try(out var unit, out var why))
+        if (!(await Applicant(db, personnel, ct)).Try(out var unit, out var why))
             return why.ToProblem();
         if (!ModelUnitMark.For(sheet.Body.Items, request.Marks, explained: false).Try(out var marks, out why))
             return why.ToProblem();
         if (
-            !(await holders.Holding(Duty.KeepStaffFiles, stop)).Values.Any(post => Above(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal))
+            !(await holders.Holding(Duty.KeepStaffFiles, ct)).Values.Any(post => Above(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal))
         )
             return Refusal.Of("model-unit-no-reviewer", "上一级机关在本系统里没有可以评审的岗位，请先请安全管理员为其设置岗位。").ToProblem();
         var review = new ModelUnitReview
@@ -56,13 +56,13 @@ internal static class ApplyAsModelUnit
         };
         try
         {
-            await desk.Commit(review, desk.Begin(review, "apply", $"申报，自评{review.OwnPoints}分", stop).Keep(new { Sheet = sheet.Sha256, marks }));
+            await desk.Commit(review, desk.Begin(review, "apply", $"申报，自评{review.OwnPoints}分", ct).Keep(new { Sheet = sheet.Sha256, marks }));
         }
         catch (DbUpdateException)
         {
             // Sent twice at once: the store lets one stand.
             await db.Forget();
-            if ((await Applicant(db, personnel, stop)).Try(out _, out why))
+            if ((await Applicant(db, personnel, ct)).Try(out _, out why))
                 throw;
             return why.ToProblem();
         }

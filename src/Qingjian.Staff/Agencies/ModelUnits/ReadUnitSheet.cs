@@ -14,21 +14,21 @@ internal static class ReadUnitSheet
         IPersonnel personnel,
         ModelUnitLaw law,
         UnitGauges gauges,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (!(await ApplyAsModelUnit.Applicant(db, personnel, stop)).Try(out var unit, out var why))
+        if (!(await ApplyAsModelUnit.Applicant(db, personnel, ct)).Try(out var unit, out var why))
             return why.ToProblem();
-        var (sheet, read) = (law.On(db.Today), await gauges.Of(unit.Id, stop));
+        var (sheet, read) = (law.On(db.Today), await gauges.Of(unit.Id, ct));
         var lines = sheet.Body.Items.Select(item => new Line(item, read(item), null, null, null, null, null));
         return TypedResults.Ok(new Sheet(unit.ShortName, sheet.Document, sheet.Sha256, sheet.Body.PassPoints, [.. lines]));
     }
 
-    public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Filled(string id, StaffDb db, ModelUnitLaw law, UnitGauges gauges, CancellationToken stop)
+    public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Filled(string id, StaffDb db, ModelUnitLaw law, UnitGauges gauges, CancellationToken ct)
     {
-        if (await db.Set<ModelUnitReview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is not { } review)
+        if (await db.Set<ModelUnitReview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } review)
             return Problems.NotFound();
-        var (sheet, read) = (law.On(BeijingTime.DayOf(review.AppliedAt)), await gauges.Of(review.OrganisationId, stop));
+        var (sheet, read) = (law.On(BeijingTime.DayOf(review.AppliedAt)), await gauges.Of(review.OrganisationId, ct));
         var lines = review.Lines.Select(line => new Line(line.Item, read(line.Item), line.Own, line.OwnNote, line.Points, line.Note, line.Seen));
         return TypedResults.Ok(new Sheet(review.OrganisationName, sheet.Document, sheet.Sha256, review.PassPoints, [.. lines]));
     }

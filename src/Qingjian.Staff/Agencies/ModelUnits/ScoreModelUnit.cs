@@ -11,7 +11,7 @@ internal sealed class ScoreModelUnit(UnitGauges gauges) : ActOn<ModelUnitReview,
     {
         if (!ModelUnitMark.For([.. thing.Lines.Select(line => line.Item)], ask.Marks, explained: true).Try(out var marks, out var why))
             return why;
-        var read = await gauges.Of(thing.OrganisationId, work.Stop);
+        var read = await gauges.Of(thing.OrganisationId, work.Cancellation);
         // The form offers the figure as the reason for points taken off; it is none for more points than it suggests.
         foreach (var (line, mark) in thing.Lines.Zip(marks))
             if (read(line.Item) is { } reading && mark.Points > reading.Suggested && (mark.Note is "" || mark.Note == reading.Words))

@@ -12,18 +12,18 @@ internal sealed record GaugeReading(int? Percent, int? Suggested, string Words, 
 /// <summary>Counts an agency from its posts, files and equipment: a county's with all below it, any other by itself.</summary>
 internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff staff, CountGaps gaps)
 {
-    public async Task<Func<ModelUnitItem, GaugeReading?>> Of(string organisationId, CancellationToken stop)
+    public async Task<Func<ModelUnitItem, GaugeReading?>> Of(string organisationId, CancellationToken ct)
     {
-        var employers = await personnel.Employers(stop);
+        var employers = await personnel.Employers(ct);
         if (employers.FirstOrDefault(each => each.Card.Id == organisationId)?.Card is not { } unit)
             return _ => null;
         var whole = AgencyTree.LevelOf(unit) >= AgencyLevel.County;
         List<string> units = whole ? [.. new AgencyTree(employers).Within(unit.Id)] : [unit.Id];
-        var people = (await staff.Rows(new ListQuery(Division: unit.Division), stop)).FindAll(row => units.Contains(row.OrganisationId));
+        var people = (await staff.Rows(new ListQuery(Division: unit.Division), ct)).FindAll(row => units.Contains(row.OrganisationId));
         var quotas = await db
             .Establishments.Where(plan => units.Contains(plan.Id) && plan.Quota != null)
-            .ToDictionaryAsync(plan => plan.Id, plan => plan.Quota!.Value, stop);
-        var lines = (await gaps.In(unit.Division, stop)).Where(each => units.Contains(each.Holder.Card.Id)).SelectMany(each => each.Lines).ToList();
+            .ToDictionaryAsync(plan => plan.Id, plan => plan.Quota!.Value, ct);
+        var lines = (await gaps.In(unit.Division, ct)).Where(each => units.Contains(each.Holder.Card.Id)).SelectMany(each => each.Lines).ToList();
         var (present, established) = (Under("onPost", people), Under("established", people));
         var enforcing = present.FindAll(row => row.Certified || row.Lapsed || row.Work == StaffWork.Enforcement);
         var (filed, list) = (people.TrueForAll(row => row.Tenure is not null), $"/staff-files?agency={unit.Id}{(whole ? "" : "&own=true")}&state=");

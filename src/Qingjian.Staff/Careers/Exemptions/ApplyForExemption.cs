@@ -11,7 +11,7 @@ internal static class ApplyForExemption
 
     internal sealed record Applied(string Id);
 
-    public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(Request request, StaffDb db, Desk<Exemption> desk, CancellationToken stop)
+    public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(Request request, StaffDb db, Desk<Exemption> desk, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
@@ -21,7 +21,7 @@ internal static class ApplyForExemption
             Id = NewId.Make(),
             Division = caller.DivisionCode,
             // A city reviews for its counties, so they count together.
-            Number = $"免责〔{year}〕{await db.NextNumber("exemption", caller.DivisionCode[..4], year, stop)}号",
+            Number = $"免责〔{year}〕{await db.NextNumber("exemption", caller.DivisionCode[..4], year, ct)}号",
             PersonId = caller.PersonId,
             PersonName = caller.Name,
             Matter = Typed.Text(request.Matter),
@@ -29,7 +29,7 @@ internal static class ApplyForExemption
             Diligence = Typed.Text(request.Diligence),
             AppliedAt = db.Now,
         };
-        await desk.Commit(exemption, desk.Begin(exemption, "apply", "申请", stop));
+        await desk.Commit(exemption, desk.Begin(exemption, "apply", "申请", ct));
         return TypedResults.Ok(new Applied(exemption.Id));
     }
 }

@@ -18,14 +18,14 @@ internal static class IssueUniform
         IPersonnel personnel,
         UniformLaw law,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
-        if (await personnel.Find(request.PersonId, stop) is not { Left: false } person)
+        if (await personnel.Find(request.PersonId, ct) is not { Left: false } person)
             return Refusal.OfField("uniform-person", "personId", "请选择管辖范围内没有离岗的人员。").ToProblem();
-        var before = (await db.UniformIssues.AsNoTracking().Where(each => each.PersonId == person.Id).ToListAsync(stop)).ToLookup(each => each.Garment);
+        var before = (await db.UniformIssues.AsNoTracking().Where(each => each.PersonId == person.Id).ToListAsync(ct)).ToLookup(each => each.Garment);
         if (!Chosen(request, law.On(request.IssuedOn), before).Try(out var garments, out var why))
             return why.ToProblem();
         foreach (var garment in garments)
@@ -50,7 +50,7 @@ internal static class IssueUniform
         var title = $"配发{person.Name}{(garments.Count == 1 ? garments[0].Name : $"制式服装{garments.Count}种")}";
         await db.Commit(
             new Act("uniform.issue", "person", person.Id, title) { Reason = Typed.Text(request.Reason) is { Length: > 0 } said ? said : null },
-            stop
+            ct
         );
         live.Raise("people");
         return TypedResults.NoContent();
@@ -61,16 +61,16 @@ internal static class IssueUniform
         StaffDb db,
         IPersonnel personnel,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var issue = await db.UniformIssues.SingleOrDefaultAsync(each => each.Id == id, stop);
-        if (issue is null || await personnel.Find(issue.PersonId, stop) is not { } person)
+        var issue = await db.UniformIssues.SingleOrDefaultAsync(each => each.Id == id, ct);
+        if (issue is null || await personnel.Find(issue.PersonId, ct) is not { } person)
             return Problems.NotFound();
         db.UniformIssues.Remove(issue);
         await db.Commit(
             new Act("uniform.remove", "person", person.Id, $"删除{person.Name}{BeijingTime.InChinese(issue.IssuedOn)}配发{issue.Name}的记录"),
-            stop
+            ct
         );
         live.Raise("people");
         return TypedResults.NoContent();

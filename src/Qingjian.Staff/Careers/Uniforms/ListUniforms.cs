@@ -46,11 +46,11 @@ internal static class ListUniforms
 
     public static void Map(RouteGroupBuilder uniforms) => Register.Map<Filter>(uniforms);
 
-    private static async Task<List<Computed<Row>>> Rows(ListQuery query, Filter filter, StaffDb db, IPersonnel personnel, CancellationToken stop)
+    private static async Task<List<Computed<Row>>> Rows(ListQuery query, Filter filter, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
-        var (today, people) = (db.Today, await personnel.Asked(filter.Person, query, stop));
+        var (today, people) = (db.Today, await personnel.Asked(filter.Person, query, ct));
         var ids = people.ConvertAll(person => person.Id);
-        var issues = (await db.UniformIssues.AsNoTracking().Where(each => EF.Parameter(ids).Contains(each.PersonId)).ToListAsync(stop)).ToLookup(each =>
+        var issues = (await db.UniformIssues.AsNoTracking().Where(each => EF.Parameter(ids).Contains(each.PersonId)).ToListAsync(ct)).ToLookup(each =>
             each.PersonId
         );
         return

@@ -10,23 +10,23 @@ internal sealed class CountGaps(StaffDb db, EquipmentLaw law, Holders holders)
 {
     private sealed record Bought(string Division, string KindCode, Money Price);
 
-    public async Task<IReadOnlyList<Equipped>> In(string? division, CancellationToken stop)
+    public async Task<IReadOnlyList<Equipped>> In(string? division, CancellationToken ct)
     {
-        var (all, kinds) = (await holders.All(stop), law.OfEnforcement.Equipment);
-        var premises = await db.Set<Premises>().AsNoTracking().ToDictionaryAsync(each => each.Id, stop);
+        var (all, kinds) = (await holders.All(ct), law.OfEnforcement.Equipment);
+        var premises = await db.Set<Premises>().AsNoTracking().ToDictionaryAsync(each => each.Id, ct);
         var have = await db.Set<Device>()
             .Where(Device.Serviceable)
             .GroupBy(d => new { d.OrganisationId, d.KindCode })
             .Select(same => new { same.Key, Count = same.Count() })
-            .ToDictionaryAsync(same => (same.Key.OrganisationId, same.Key.KindCode), same => same.Count, stop);
-        var typed = (await db.Set<KindPrice>().AsNoTracking().Where(price => price.Price != null).ToListAsync(stop)).ToLookup(price => price.KindCode);
+            .ToDictionaryAsync(same => (same.Key.OrganisationId, same.Key.KindCode), same => same.Count, ct);
+        var typed = (await db.Set<KindPrice>().AsNoTracking().Where(price => price.Price != null).ToListAsync(ct)).ToLookup(price => price.KindCode);
         // Of the whole city for a county too, so that both see one cost.
         var bought = (
             await db.Set<Device>()
                 .IgnoreQueryFilters()
                 .Where(d => d.Price != null)
                 .Select(d => new Bought(d.Division, d.KindCode, d.Price!.Value))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToLookup(each => (each.Division[..4], each.KindCode));
         var area = DivisionScope.Prefix(division ?? "");
         return [.. all.Where(holder => holder.Card.Division.StartsWith(area, StringComparison.Ordinal)).Select(Count)];

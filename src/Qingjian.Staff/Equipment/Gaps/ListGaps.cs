@@ -52,12 +52,12 @@ internal static class ListGaps
         return tabs;
     }
 
-    private static async Task<List<Computed<GapLine>>> Found(CountGaps gaps, IPersonnel personnel, ListQuery query, Filter filter, CancellationToken stop)
+    private static async Task<List<Computed<GapLine>>> Found(CountGaps gaps, IPersonnel personnel, ListQuery query, Filter filter, CancellationToken ct)
     {
-        var within = string.IsNullOrEmpty(filter.Agency) ? null : new AgencyTree(await personnel.Employers(stop)).Within(filter.Agency).ToHashSet();
+        var within = string.IsNullOrEmpty(filter.Agency) ? null : new AgencyTree(await personnel.Employers(ct)).Within(filter.Agency).ToHashSet();
         return
         [
-            .. from equipped in await gaps.In(query.Division, stop)
+            .. from equipped in await gaps.In(query.Division, ct)
             where string.IsNullOrEmpty(filter.OrganisationId) || equipped.Holder.Card.Id == filter.OrganisationId
             where within?.Contains(equipped.Holder.Card.Id) != false
             from line in equipped.Lines

@@ -37,9 +37,9 @@ internal sealed class NeedSet(CountGaps gaps) : IDataset
 
     public DatasetModel Model => Described;
 
-    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken stop) =>
+    public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, CancellationToken ct) =>
         [
-            .. from agency in await gaps.In(slice.Division, stop)
+            .. from agency in await gaps.In(slice.Division, ct)
             from line in agency.Lines
             where line is { Optional: false, Need: not null }
             select new Row(line, agency.Holder.Card.Division),

@@ -27,7 +27,7 @@ internal static class SetKindPrice
         StaffDb db,
         EquipmentLaw law,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (law.Now.Find(kind) is not { } found)
@@ -35,7 +35,7 @@ internal static class SetKindPrice
         if (Purchase.Fault(request.Price) is { } fault)
             return fault.ToProblem();
         var id = $"{db.Caller.DivisionCode}-{kind}";
-        var price = await db.FindAsync<KindPrice>([id], stop)
+        var price = await db.FindAsync<KindPrice>([id], ct)
             ?? db.Add(
                 new KindPrice
                 {
@@ -46,7 +46,7 @@ internal static class SetKindPrice
             ).Entity;
         price.Price = request.Price;
         var said = request.Price is { } yuan ? $"定为{yuan}元" : "取消";
-        await db.Commit(new Act("equipment-gap.price", ListGaps.Type, id, $"{found.Name}的参考单价{said}"), stop);
+        await db.Commit(new Act("equipment-gap.price", ListGaps.Type, id, $"{found.Name}的参考单价{said}"), ct);
         live.Raise(DeviceLife.Table.Topic);
         return TypedResults.NoContent();
     }

@@ -27,18 +27,18 @@ internal static class SetPremises
         StaffDb db,
         Holders holders,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if ((await holders.All(stop)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var card })
+        if ((await holders.All(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var card })
             return Problems.NotFound();
         if (request.Offices is { } offices && (offices is < 0 or > MostOffices || !decimal.IsInteger(offices)))
             return Refusal.OfField("premises-offices", "offices", $"办公室间数应为0到{MostOffices}的整数。").ToProblem();
-        var premises = await db.Set<Premises>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == id, stop)
+        var premises = await db.Set<Premises>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == id, ct)
             ?? db.Add(new Premises { Id = id, Division = card.Division }).Entity;
         (premises.Division, premises.Offices, premises.Applies) = (card.Division, (int?)request.Offices, request.Applies);
         var said = $"{(request.Applies ? "适用" : "不适用")}装备标准，办公室{(premises.Offices is { } count ? $"{count}间" : "间数未填")}";
-        await db.Commit(new Act("equipment-gap.premises", ListGaps.Type, id, $"{card.ShortName}{said}"), stop);
+        await db.Commit(new Act("equipment-gap.premises", ListGaps.Type, id, $"{card.ShortName}{said}"), ct);
         live.Raise(DeviceLife.Table.Topic);
         return TypedResults.NoContent();
     }

@@ -6,10 +6,10 @@ internal static class SumAgencyGaps
     /// <param name="Own">Null where the standard does not apply, as is <paramref name="Whole"/>.</param>
     internal sealed record OfAgency(string Id, SumGaps.Sum? Own, SumGaps.Sum? Whole);
 
-    public static async Task<Ok<List<OfAgency>>> Handle(CountGaps gaps, IPersonnel personnel, CancellationToken stop)
+    public static async Task<Ok<List<OfAgency>>> Handle(CountGaps gaps, IPersonnel personnel, CancellationToken ct)
     {
-        var employers = await personnel.Employers(stop);
-        var (tree, lines) = (new AgencyTree(employers), (await gaps.In(null, stop)).SelectMany(each => each.Lines).ToLookup(line => line.OrganisationId));
+        var employers = await personnel.Employers(ct);
+        var (tree, lines) = (new AgencyTree(employers), (await gaps.In(null, ct)).SelectMany(each => each.Lines).ToLookup(line => line.OrganisationId));
         return TypedResults.Ok(employers.Select(each => new OfAgency(each.Card.Id, Of([each.Card.Id]), Of(tree.Within(each.Card.Id)))).ToList());
 
         SumGaps.Sum? Of(IEnumerable<string> ids) => ids.SelectMany(id => lines[id]).ToList() is { Count: > 0 } some ? SumGaps.Of(some) : null;

@@ -18,9 +18,9 @@ internal static class SumGaps
 
     internal sealed record Sums(Sum All, IReadOnlyList<OfOrganisation> Organisations, IReadOnlyList<OfKind> Kinds);
 
-    public static async Task<Ok<Sums>> Handle(string? division, CountGaps gaps, CancellationToken stop)
+    public static async Task<Ok<Sums>> Handle(string? division, CountGaps gaps, CancellationToken ct)
     {
-        var all = await gaps.In(division, stop);
+        var all = await gaps.In(division, ct);
         var lines = all.SelectMany(each => each.Lines).Where(line => !line.Optional).ToList();
         return TypedResults.Ok(
             new Sums(

@@ -18,20 +18,20 @@ internal static class DescribeModel
         Request request,
         StaffDb db,
         GuideFiles guideFiles,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await ReadModel.Find(db, id, stop) is not { } model)
+        if (await ReadModel.Find(db, id, ct) is not { } model)
             return Problems.NotFound();
         if (!model.IsKeptBy(db.Caller))
             return Refusal.Of("model-of-others", "这个型号的资料由其他单位维护，请联系该单位或者上级修改。").ToProblem();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (!(await guideFiles.Take(request.VideoIds, model.Videos, "videoIds", stop)).Try(out var videos, out var why))
+        if (!(await guideFiles.Take(request.VideoIds, model.Videos, "videoIds", ct)).Try(out var videos, out var why))
             return why.ToProblem();
         if (videos.Find(file => !file.Type.StartsWith("video/", StringComparison.Ordinal)) is { } other)
             return Refusal.OfField("model-video", "videoIds", $"“{other.Name}”不是视频，请放到说明书里。").ToProblem();
-        if (!(await guideFiles.Take(request.ManualIds, model.Manuals, "manualIds", stop)).Try(out var manuals, out why))
+        if (!(await guideFiles.Take(request.ManualIds, model.Manuals, "manualIds", ct)).Try(out var manuals, out why))
             return why.ToProblem();
         db.Expect(model, request.Version);
         (model.Maker, model.Parameters, model.Troubleshooting) = (
@@ -42,7 +42,7 @@ internal static class DescribeModel
         (model.Videos, model.Manuals) = (videos, manuals);
         if (model.KeptBy.Length == 0)
             model.KeptBy = db.Caller.DivisionCode;
-        await db.Commit(new Act("equipment-model.describe", DeviceModel.Type, id, $"修改型号资料 {model.KindName} {model.Name}"), stop);
+        await db.Commit(new Act("equipment-model.describe", DeviceModel.Type, id, $"修改型号资料 {model.KindName} {model.Name}"), ct);
         return TypedResults.NoContent();
     }
 }

@@ -26,10 +26,10 @@ internal sealed class DeviceModel : IOfHouse, IVersioned
     public long Version { get; set; }
 
     /// <summary>The model of this name, added when it is new. Its id follows from the name, so blanks and capitals make no second one.</summary>
-    public static async Task<DeviceModel> Named(StaffDb db, EquipmentKind kind, string name, CancellationToken stop)
+    public static async Task<DeviceModel> Named(StaffDb db, EquipmentKind kind, string name, CancellationToken ct)
     {
         var id = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{kind.Code}:{Typed.NameKey(name)}")), 0, 16);
-        return await db.FindAsync<DeviceModel>([id], stop)
+        return await db.FindAsync<DeviceModel>([id], ct)
             ?? db.Add(
                 new DeviceModel
                 {

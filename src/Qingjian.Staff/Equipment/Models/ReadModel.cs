@@ -14,13 +14,13 @@ internal static class ReadModel
         models.MapGet("/{id}/files/{fileId}", File).Requires(Duty.ReadPeople).WithSummary("下载装备型号的文件");
     }
 
-    public static Task<DeviceModel?> Find(StaffDb db, string id, CancellationToken stop) =>
-        db.Set<DeviceModel>().FirstOrDefaultAsync(model => model.Id == id && db.Set<Device>().Any(device => device.ModelId == id), stop);
+    public static Task<DeviceModel?> Find(StaffDb db, string id, CancellationToken ct) =>
+        db.Set<DeviceModel>().FirstOrDefaultAsync(model => model.Id == id && db.Set<Device>().Any(device => device.ModelId == id), ct);
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken stop) =>
-        await Find(db, id, stop) is { } model
+    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is { } model
             ? TypedResults.Ok(
-                new View(model.Name, model.Guide(), await db.Set<Device>().CountAsync(d => d.ModelId == id, stop), model.IsKeptBy(db.Caller), model.Version)
+                new View(model.Name, model.Guide(), await db.Set<Device>().CountAsync(d => d.ModelId == id, ct), model.IsKeptBy(db.Caller), model.Version)
             )
             : Problems.NotFound();
 
@@ -30,6 +30,6 @@ internal static class ReadModel
         StaffDb db,
         GuideFiles guideFiles,
         HttpContext http,
-        CancellationToken stop
-    ) => await guideFiles.Show((await Find(db, id, stop))?.Files(), fileId, http, stop);
+        CancellationToken ct
+    ) => await guideFiles.Show((await Find(db, id, ct))?.Files(), fileId, http, ct);
 }

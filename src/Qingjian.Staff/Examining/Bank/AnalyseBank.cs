@@ -8,13 +8,13 @@ internal static class AnalyseBank
     /// <param name="Least">Attempts below which a question has no measures.</param>
     internal sealed record View(string Course, int Papers, int Least, IReadOnlyList<Item> Questions);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, Banks banks, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, Banks banks, CancellationToken ct)
     {
-        if (await (await banks.Courses(stop)).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } course)
+        if (await (await banks.Courses(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } course)
             return Problems.NotFound();
-        var bank = await db.ExamQuestions.AsNoTracking().Where(q => q.CourseId == id).OrderBy(q => q.EnteredAt).ThenBy(q => q.Id).ToListAsync(stop);
+        var bank = await db.ExamQuestions.AsNoTracking().Where(q => q.CourseId == id).OrderBy(q => q.EnteredAt).ThenBy(q => q.Id).ToListAsync(ct);
         var (tried, papers) = (bank.ToDictionary(q => q.Id, q => (Question: q, Attempts: new List<Attempt>())), 0);
-        await foreach (var sitting in db.Sittings.AsNoTracking().Where(s => s.CourseId == id && s.Score != null).AsAsyncEnumerable().WithCancellation(stop))
+        await foreach (var sitting in db.Sittings.AsNoTracking().Where(s => s.CourseId == id && s.Score != null).AsAsyncEnumerable().WithCancellation(ct))
         {
             papers++;
             foreach (var sat in sitting.Questions)

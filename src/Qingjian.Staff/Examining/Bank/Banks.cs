@@ -6,22 +6,22 @@ namespace Qingjian.Staff.Examining.Bank;
 /// <summary>The banks that the caller may read and keep: those of his centre, but for a course whose examination he is sitting in another post.</summary>
 internal sealed class Banks(StaffDb db, Candidacy candidacy)
 {
-    public async Task<IQueryable<Course>> Courses(CancellationToken stop)
+    public async Task<IQueryable<Course>> Courses(CancellationToken ct)
     {
-        var (area, barred) = (db.Caller.Division, await candidacy.Courses(stop));
+        var (area, barred) = (db.Caller.Division, await candidacy.Courses(ct));
         return db.Courses.AsNoTracking().Where(course => course.Division.StartsWith(area) && !barred.Contains(course.Id));
     }
 
-    public async Task<IQueryable<ExamQuestion>> Questions(CancellationToken stop)
+    public async Task<IQueryable<ExamQuestion>> Questions(CancellationToken ct)
     {
-        var barred = await candidacy.Courses(stop);
+        var barred = await candidacy.Courses(ct);
         return db.ExamQuestions.Where(question => !barred.Contains(question.CourseId));
     }
 
     /// <summary>Why a paper of these parts cannot be drawn from a course's bank; null when it can.</summary>
-    public async Task<Refusal?> Short(string courseId, IReadOnlyList<ExamPart> parts, CancellationToken stop)
+    public async Task<Refusal?> Short(string courseId, IReadOnlyList<ExamPart> parts, CancellationToken ct)
     {
-        var stock = await Stock(courseId, stop);
+        var stock = await Stock(courseId, ct);
         return parts.FirstOrDefault(part => part.Count > stock.GetValueOrDefault(part.Kind)) is { } wanting
             ? Refusal.OfField(
                 "exam-bank-short",
@@ -31,10 +31,10 @@ internal sealed class Banks(StaffDb db, Candidacy candidacy)
             : null;
     }
 
-    public Task<Dictionary<ExamQuestionKind, int>> Stock(string courseId, CancellationToken stop) =>
+    public Task<Dictionary<ExamQuestionKind, int>> Stock(string courseId, CancellationToken ct) =>
         db
             .ExamQuestions.Where(q => q.CourseId == courseId)
             .GroupBy(q => q.Kind)
             .Select(same => new { same.Key, Count = same.Count() })
-            .ToDictionaryAsync(same => same.Key, same => same.Count, stop);
+            .ToDictionaryAsync(same => same.Key, same => same.Count, ct);
 }

@@ -43,12 +43,12 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
     public int Order => 95;
     public ModuleDb Db => db;
 
-    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         [
             new(
                 Subject,
                 "已开设课程的名称。不填的与上一行相同，所以只写在第一行就可以。",
-                Example: (await Offered(stop)).FirstOrDefault()?.Title ?? "",
+                Example: (await Offered(ct)).FirstOrDefault()?.Title ?? "",
                 Width: 24
             )
             {
@@ -71,10 +71,10 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
             new(Explanation, "考试结束后给考生看。", Width: 40) { Also = ["答案解析", "试题解析", "依据"] },
         ];
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var courses = await Offered(stop);
-        var known = (await (await banks.Questions(stop)).AsNoTracking().ToListAsync(stop)).Select(question => question.Likeness()).ToHashSet();
+        var courses = await Offered(ct);
+        var known = (await (await banks.Questions(ct)).AsNoTracking().ToListAsync(ct)).Select(question => question.Likeness()).ToHashSet();
         var above = new HashSet<string>();
         var course = courses is [var only] ? only : null;
         return row =>
@@ -105,14 +105,14 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
         };
     }
 
-    public Task Taken(CancellationToken stop)
+    public Task Taken(CancellationToken ct)
     {
         live.Raise(KeepQuestions.Topic);
         return Task.CompletedTask;
     }
 
-    private async Task<List<Course>> Offered(CancellationToken stop) =>
-        await (await banks.Courses(stop)).Where(course => course.State == CourseState.Offered).OrderBy(course => course.Division).ToListAsync(stop);
+    private async Task<List<Course>> Offered(CancellationToken ct) =>
+        await (await banks.Courses(ct)).Where(course => course.State == CourseState.Offered).OrderBy(course => course.Division).ToListAsync(ct);
 
     private static Course? Named(List<Course> courses, string? title) =>
         title is null ? null : courses.Find(course => Typed.NameKey(course.Title) == Typed.NameKey(title));

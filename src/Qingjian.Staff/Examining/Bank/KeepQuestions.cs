@@ -21,17 +21,17 @@ internal static class KeepQuestions
 
     internal sealed record Entered(string Id);
 
-    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Enter(Entry request, StaffDb db, Banks banks, LiveSignals live, CancellationToken stop)
+    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Enter(Entry request, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
     {
-        if (await (await banks.Courses(stop)).FirstOrDefaultAsync(course => course.Id == request.CourseId, stop) is not { } course)
+        if (await (await banks.Courses(ct)).FirstOrDefaultAsync(course => course.Id == request.CourseId, ct) is not { } course)
             return Refusal.OfField("exam-course", "courseId", "请选择本单位开设的课程。").ToProblem();
         var question = ExamQuestion.Of(course, request.Kind, db.Now);
         List<Refusal> faults = [];
         QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, faults);
-        if (await Unfit(question, faults, db, stop) is { } why)
+        if (await Unfit(question, faults, db, ct) is { } why)
             return why.ToProblem();
         db.Add(question);
-        await db.Commit(new Act($"{Type}.enter", Type, question.Id, $"{course.Title} 录入{question.Kind.InChinese()}"), stop);
+        await db.Commit(new Act($"{Type}.enter", Type, question.Id, $"{course.Title} 录入{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
         return TypedResults.Ok(new Entered(question.Id));
     }
@@ -42,46 +42,46 @@ internal static class KeepQuestions
         StaffDb db,
         Banks banks,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await (await banks.Questions(stop)).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } question)
+        if (await (await banks.Questions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
             return Problems.NotFound();
         db.Expect(question, request.Version);
         List<Refusal> faults = [];
         QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, faults);
-        if (await Unfit(question, faults, db, stop) is { } why)
+        if (await Unfit(question, faults, db, ct) is { } why)
             return why.ToProblem();
-        await db.Commit(new Act($"{Type}.correct", Type, id, $"修改{question.Kind.InChinese()}"), stop);
+        await db.Commit(new Act($"{Type}.correct", Type, id, $"修改{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
         return TypedResults.NoContent();
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, StaffDb db, Banks banks, LiveSignals live, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
     {
-        if (await (await banks.Questions(stop)).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } question)
+        if (await (await banks.Questions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
             return Problems.NotFound();
-        var stock = (await banks.Stock(question.CourseId, stop))[question.Kind];
-        var open = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == question.CourseId && exam.State == ExamState.Open).ToListAsync(stop);
+        var stock = (await banks.Stock(question.CourseId, ct))[question.Kind];
+        var open = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == question.CourseId && exam.State == ExamState.Open).ToListAsync(ct);
         if (open.Find(exam => exam.Parts.Any(part => part.Kind == question.Kind && part.Count >= stock)) is { } needing)
             return Refusal
                 .Of("exam-question-needed", $"删除后，“{needing.Title}”就抽不够{question.Kind.InChinese()}了。请先补充一道，或者等考试结束。")
                 .ToProblem();
         db.Remove(question);
-        await db.Commit(new Act($"{Type}.remove", Type, id, $"删除{question.Kind.InChinese()}"), stop);
+        await db.Commit(new Act($"{Type}.remove", Type, id, $"删除{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Refusal?> Unfit(ExamQuestion question, List<Refusal> faults, StaffDb db, CancellationToken stop)
+    private static async Task<Refusal?> Unfit(ExamQuestion question, List<Refusal> faults, StaffDb db, CancellationToken ct)
     {
         if (faults.Join() is { } refusal)
             return refusal;
-        await db.ClaimUnique(["exam question", question.Likeness()], stop);
+        await db.ClaimUnique(["exam question", question.Likeness()], ct);
         var others = await db
             .ExamQuestions.AsNoTracking()
             .Where(q => q.CourseId == question.CourseId && q.Kind == question.Kind && q.Id != question.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return others.Select(other => other.Likeness()).Contains(question.Likeness())
             ? Refusal.OfField("exam-question-twice", "stem", "题库里已经有这道题。")
             : null;

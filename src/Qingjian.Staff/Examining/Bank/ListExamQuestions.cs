@@ -42,12 +42,12 @@ internal static class ListExamQuestions
 
     public static void Map(RouteGroupBuilder questions) => Register.Map<Filter>(questions);
 
-    private static async Task<IQueryable<ExamQuestion>> Found(Filter filter, Banks banks, CancellationToken stop) =>
-        (await banks.Questions(stop)).AsNoTracking().Being(q => q.CourseId, filter.CourseId);
+    private static async Task<IQueryable<ExamQuestion>> Found(Filter filter, Banks banks, CancellationToken ct) =>
+        (await banks.Questions(ct)).AsNoTracking().Being(q => q.CourseId, filter.CourseId);
 
-    private static async Task<List<Row>> Dress(List<ExamQuestion> questions, StaffDb db, CancellationToken stop)
+    private static async Task<List<Row>> Dress(List<ExamQuestion> questions, StaffDb db, CancellationToken ct)
     {
-        var courses = await db.Courses.Select(c => new { c.Id, c.Title }).ToDictionaryAsync(c => c.Id, c => c.Title, stop);
+        var courses = await db.Courses.Select(c => new { c.Id, c.Title }).ToDictionaryAsync(c => c.Id, c => c.Title, ct);
         return questions.ConvertAll(q => new Row(
             q.Id,
             q.CourseId,

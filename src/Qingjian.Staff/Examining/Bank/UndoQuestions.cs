@@ -16,17 +16,17 @@ internal sealed class UndoQuestions(StaffDb db, Banks banks) : UndoRule
 
     public override string PathOf(ImportedRecord record) => $"/exam-questions?courseId={record.As<ExamQuestion>().CourseId}";
 
-    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken stop)
+    public override async Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
-        var kept = await (await banks.Courses(stop)).Select(course => course.Id).ToListAsync(stop);
+        var kept = await (await banks.Courses(ct)).Select(course => course.Id).ToListAsync(ct);
         foreach (var ofCourse in records.GroupBy(each => each.As<ExamQuestion>().CourseId))
         {
-            var (course, stock) = (ofCourse.Key, await banks.Stock(ofCourse.Key, stop));
+            var (course, stock) = (ofCourse.Key, await banks.Stock(ofCourse.Key, ct));
             // A preview has marked the questions of later rows, which the store still counts.
             foreach (var going in db.ChangeTracker.Entries<ExamQuestion>().Where(each => each.State == EntityState.Deleted && each.Entity.CourseId == course))
                 stock[going.Entity.Kind]--;
-            var open = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == course && exam.State == ExamState.Open).ToListAsync(stop);
-            var sat = await Drawn(course, stop);
+            var open = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == course && exam.State == ExamState.Open).ToListAsync(ct);
+            var sat = await Drawn(course, ct);
             foreach (var (record, question) in ofCourse.Select(each => (each, each.As<ExamQuestion>())))
                 if (!kept.Contains(course))
                     record.Stays("您现在不能管理这门课程的题库，请其他人员撤销。");
@@ -39,13 +39,13 @@ internal sealed class UndoQuestions(StaffDb db, Banks banks) : UndoRule
         }
     }
 
-    private async Task<HashSet<string>> Drawn(string course, CancellationToken stop)
+    private async Task<HashSet<string>> Drawn(string course, CancellationToken ct)
     {
         if (drawn.TryGetValue(course, out var known))
             return known;
         HashSet<string> ids = [];
         var sittings = db.Set<Sitting>().IgnoreQueryFilters().AsNoTracking().Where(sitting => sitting.CourseId == course);
-        await foreach (var sitting in sittings.AsAsyncEnumerable().WithCancellation(stop))
+        await foreach (var sitting in sittings.AsAsyncEnumerable().WithCancellation(ct))
             ids.UnionWith(sitting.Questions.Select(question => question.QuestionId));
         return drawn[course] = ids;
     }

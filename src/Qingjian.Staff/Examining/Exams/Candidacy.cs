@@ -17,7 +17,7 @@ internal sealed class Candidacy(StaffDb db)
     }
 
     /// <summary>Why the examination is not for him, whatever the time; null when it is.</summary>
-    public async Task<Refusal?> Not(Exam exam, CancellationToken stop)
+    public async Task<Refusal?> Not(Exam exam, CancellationToken ct)
     {
         var (caller, person) = (db.Caller, db.Caller.PersonId);
         if (exam.SetById == person || Centre.IsOf(exam.Division, caller))
@@ -26,18 +26,18 @@ internal sealed class Candidacy(StaffDb db)
             return Refusal.Of("exam-area", "这次考试只面向组织单位辖区内的人员。");
         if (
             exam.SessionId is { } session
-            && !await db.Enrolments.AnyAsync(each => each.SessionId == session && each.PersonId == person && each.Present == true, stop)
+            && !await db.Enrolments.AnyAsync(each => each.SessionId == session && each.PersonId == person && each.Present == true, ct)
         )
             return Refusal.Of("exam-absent", "这是培训班的结业考试，报名并登记了出勤的学员才能参加。");
         return
             exam.FirstId != exam.Id
-            && await Sittings.AnyAsync(s => s.State == SittingState.Passed && db.Exams.Any(e => e.Id == s.ExamId && e.FirstId == exam.FirstId), stop)
+            && await Sittings.AnyAsync(s => s.State == SittingState.Passed && db.Exams.Any(e => e.Id == s.ExamId && e.FirstId == exam.FirstId), ct)
             ? Refusal.Of("exam-passed", "您已经合格，不用补考。")
             : null;
     }
 
     /// <summary>The examinations that have not closed, and that he has begun or may sit.</summary>
-    public async Task<List<(Exam Exam, bool Begun)>> Facing(CancellationToken stop)
+    public async Task<List<(Exam Exam, bool Begun)>> Facing(CancellationToken ct)
     {
         var (area, own) = (NameList.Of([db.Caller.DivisionCode]), Sittings);
         var open = await db
@@ -47,14 +47,14 @@ internal sealed class Candidacy(StaffDb db)
             .OrderBy(exam => exam.ClosesAt)
             .Select(exam => new { Exam = exam, Begun = own.Any(sitting => sitting.ExamId == exam.Id) })
             .Where(each => each.Begun || each.Exam.Guests.Contains(area))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         List<(Exam, bool)> facing = [];
         foreach (var each in open)
-            if (each.Begun || await Not(each.Exam, stop) is null)
+            if (each.Begun || await Not(each.Exam, ct) is null)
                 facing.Add((each.Exam, each.Begun));
         return facing;
     }
 
     /// <summary>Their courses: no solution of these may reach him, through whatever page.</summary>
-    public async Task<List<string>> Courses(CancellationToken stop) => (await Facing(stop)).ConvertAll(each => each.Exam.CourseId);
+    public async Task<List<string>> Courses(CancellationToken ct) => (await Facing(ct)).ConvertAll(each => each.Exam.CourseId);
 }

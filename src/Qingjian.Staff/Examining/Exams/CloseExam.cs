@@ -5,12 +5,12 @@ namespace Qingjian.Staff.Examining.Exams;
 /// <summary>提前结束. From its end on the examinees see the right answers, so it waits for the last paper.</summary>
 internal sealed class CloseExam(StaffDb db) : ActOn<Exam, Reasoned>
 {
-    public static async Task<Refusal?> StillWriting(Exam exam, StaffDb db, CancellationToken stop) =>
-        await db.Sittings.CountAsync(s => s.ExamId == exam.Id && s.State == SittingState.Writing, stop) is > 0 and var writing
+    public static async Task<Refusal?> StillWriting(Exam exam, StaffDb db, CancellationToken ct) =>
+        await db.Sittings.CountAsync(s => s.ExamId == exam.Id && s.State == SittingState.Writing, ct) is > 0 and var writing
             ? Refusal.Of("exam-writing", $"还有{writing}人正在答题，请等他们交卷或者时间用完。")
             : null;
 
-    public override Task<Refusal?> Not(Exam thing, Work work) => StillWriting(thing, db, work.Stop);
+    public override Task<Refusal?> Not(Exam thing, Work work) => StillWriting(thing, db, work.Cancellation);
 
     public override Task<Refusal?> Do(Exam thing, Reasoned ask, Work work)
     {

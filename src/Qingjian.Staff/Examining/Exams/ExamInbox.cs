@@ -8,11 +8,11 @@ internal sealed class ExamInbox(StaffDb db, Candidacy candidacy) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["考试"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ReadPeople))
             return InboxSlice.Empty;
-        var waiting = (await candidacy.Facing(stop)).Where(each => !each.Begun).Select(each => each.Exam).ToList();
+        var waiting = (await candidacy.Facing(ct)).Where(each => !each.Begun).Select(each => each.Exam).ToList();
         return new(
             [
                 .. waiting

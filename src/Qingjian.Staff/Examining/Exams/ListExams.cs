@@ -29,6 +29,6 @@ internal static class ListExams
         ["passScore"] = new("合格线"),
     };
 
-    public static async Task<Ok<List<Row>>> OfSession(string id, StaffDb db, CancellationToken stop) =>
-        TypedResults.Ok(await db.Exams.Where(e => e.SessionId == id).OrderBy(e => e.OpensAt).Select(Register.View).ToListAsync(stop));
+    public static async Task<Ok<List<Row>>> OfSession(string id, StaffDb db, CancellationToken ct) =>
+        TypedResults.Ok(await db.Exams.Where(e => e.SessionId == id).OrderBy(e => e.OpensAt).Select(Register.View).ToListAsync(ct));
 }

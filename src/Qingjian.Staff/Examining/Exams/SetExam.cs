@@ -29,14 +29,14 @@ internal static class SetExam
         StaffDb db,
         Banks banks,
         Desk<Exam> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await (await banks.Courses(stop)).FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, stop) is not { } course)
+        if (await (await banks.Courses(ct)).FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct) is not { } course)
             return Refusal.OfField("exam-course", "courseId", "请选择本单位正在开设的课程。").ToProblem();
         if (
             request.SessionId is { } session
-            && !await db.TrainingSessions.AnyAsync(s => s.Id == session && s.CourseId == course.Id && s.State != TrainingSessionState.Cancelled, stop)
+            && !await db.TrainingSessions.AnyAsync(s => s.Id == session && s.CourseId == course.Id && s.State != TrainingSessionState.Cancelled, ct)
         )
             return Refusal.Of("exam-session", "这个培训班已经取消，或者上的不是这门课程。").ToProblem();
         List<ExamPart> parts = [.. request.Parts.Where(part => part is { Count: not 0 }).OrderBy(part => part.Kind)];
@@ -45,7 +45,7 @@ internal static class SetExam
                 AskedFields.Fault(request)
                 ?? Unfit(request, parts)
                 ?? Exam.UnfitTimes(request.OpensAt, request.ClosesAt, request.Minutes, db.Now)
-                ?? await banks.Short(course.Id, parts, stop)
+                ?? await banks.Short(course.Id, parts, ct)
             ) is
             { } why
         )
@@ -71,7 +71,7 @@ internal static class SetExam
         };
         await desk.Commit(
             exam,
-            desk.Begin(exam, "set", "发布考试", stop)
+            desk.Begin(exam, "set", "发布考试", ct)
                 .Keep(
                     new
                     {

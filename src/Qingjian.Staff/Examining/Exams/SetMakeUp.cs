@@ -12,15 +12,15 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : ActOn<Exam, SetMakeUp
 
     public override async Task<Refusal?> Not(Exam thing, Work work) =>
         thing.MakeUpId is not null ? Refusal.Of("exam-made-up", "已经安排过补考；还要再考的，请在那次补考结束后安排。")
-        : await db.Sittings.CountAsync(s => s.ExamId == thing.Id && s.State == SittingState.Marking, work.Stop) is > 0 and var waiting
+        : await db.Sittings.CountAsync(s => s.ExamId == thing.Id && s.State == SittingState.Marking, work.Cancellation) is > 0 and var waiting
             ? Refusal.Of("exam-unmarked", $"还有{waiting}份答卷没有阅完，请先阅卷。")
         : null;
 
     public override async Task<Refusal?> Do(Exam thing, Request ask, Work work)
     {
-        if ((Exam.UnfitTimes(ask.OpensAt, ask.ClosesAt, thing.Minutes, work.Now) ?? await banks.Short(thing.CourseId, thing.Parts, work.Stop)) is { } why)
+        if ((Exam.UnfitTimes(ask.OpensAt, ask.ClosesAt, thing.Minutes, work.Now) ?? await banks.Short(thing.CourseId, thing.Parts, work.Cancellation)) is { } why)
             return why;
-        var earlier = await db.Exams.Where(each => each.FirstId == thing.FirstId).Select(each => new { each.Id, each.Title }).ToListAsync(work.Stop);
+        var earlier = await db.Exams.Where(each => each.FirstId == thing.FirstId).Select(each => new { each.Id, each.Title }).ToListAsync(work.Cancellation);
         var first = earlier.Single(each => each.Id == thing.FirstId).Title;
         var next = new Exam
         {

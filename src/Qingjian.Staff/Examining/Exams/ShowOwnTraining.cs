@@ -41,36 +41,36 @@ internal static class ShowOwnTraining
     );
     private static readonly Func<Exam, ListExams.Row> AsRow = ListExams.Register.View.Compile();
 
-    public static async Task<Ok<View>> Handle(StaffDb db, Candidacy candidacy, CancellationToken stop)
+    public static async Task<Ok<View>> Handle(StaffDb db, Candidacy candidacy, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
         var sessions = db.TrainingSessions.Where(s => s.TrainerId == person || db.Enrolments.Any(each => each.SessionId == s.Id && each.PersonId == person));
         return TypedResults.Ok(
             new View(
-                [.. (await candidacy.Facing(stop)).Where(each => !each.Begun).Select(each => AsRow(each.Exam))],
-                await sessions.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Register.View).ToListAsync(stop),
-                await candidacy.Sittings.OrderByDescending(s => s.BegunAt).Select(AsResult).ToListAsync(stop)
+                [.. (await candidacy.Facing(ct)).Where(each => !each.Begun).Select(each => AsRow(each.Exam))],
+                await sessions.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Register.View).ToListAsync(ct),
+                await candidacy.Sittings.OrderByDescending(s => s.BegunAt).Select(AsResult).ToListAsync(ct)
             )
         );
     }
 
     /// <summary>For the page of a person, in whichever post he sat them.</summary>
-    public static async Task<Results<Ok<Record>, ProblemHttpResult>> OfPerson(string id, StaffDb db, IPersonnel personnel, CancellationToken stop)
+    public static async Task<Results<Ok<Record>, ProblemHttpResult>> OfPerson(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
-        if (await personnel.Find(id, stop) is null)
+        if (await personnel.Find(id, ct) is null)
             return Problems.NotFound();
         var shown = db.Caller.Is(id) || db.Caller.May(Duty.KeepStaffFiles) || db.Caller.May(Duty.RunTraining);
         var sittings = db.Sittings.IgnoreQueryFilters().Where(s => s.PersonId == id).OrderByDescending(s => s.BegunAt);
-        return TypedResults.Ok(new Record(shown ? await sittings.Select(AsResult).ToListAsync(stop) : null));
+        return TypedResults.Ok(new Record(shown ? await sittings.Select(AsResult).ToListAsync(ct) : null));
     }
 
-    public static async Task<Results<Ok<Chance>, ProblemHttpResult>> InExam(string id, StaffDb db, Candidacy candidacy, CancellationToken stop)
+    public static async Task<Results<Ok<Chance>, ProblemHttpResult>> InExam(string id, StaffDb db, Candidacy candidacy, CancellationToken ct)
     {
-        if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } exam)
+        if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } exam)
             return Problems.NotFound();
-        if (await candidacy.Sittings.Where(s => s.ExamId == id).Select(AsResult).FirstOrDefaultAsync(stop) is { } sat)
+        if (await candidacy.Sittings.Where(s => s.ExamId == id).Select(AsResult).FirstOrDefaultAsync(ct) is { } sat)
             return TypedResults.Ok(new Chance(null, null, sat));
-        var (barred, now) = (await candidacy.Not(exam, stop), db.Now);
+        var (barred, now) = (await candidacy.Not(exam, ct), db.Now);
         var waits = barred is null && exam.State == ExamState.Open && now < exam.OpensAt;
         return TypedResults.Ok(new Chance((barred ?? BeginSitting.NotNow(exam, now))?.Message, waits ? (exam.OpensAt - now).TotalMilliseconds : null, null));
     }

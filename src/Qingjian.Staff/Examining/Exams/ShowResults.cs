@@ -11,11 +11,11 @@ internal static class ShowResults
     /// <param name="Mean">Null while no paper is marked.</param>
     internal sealed record View(IReadOnlyList<Figure> Figures, IReadOnlyList<Figure> Tenths, double? Mean, bool Own);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken ct)
     {
-        if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } exam)
+        if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } exam)
             return Problems.NotFound();
-        var sat = await db.Sittings.Where(s => s.ExamId == id).Select(s => new { s.State, s.Score }).ToListAsync(stop);
+        var sat = await db.Sittings.Where(s => s.ExamId == id).Select(s => new { s.State, s.Score }).ToListAsync(ct);
         var path = $"/sittings?examId={id}";
         return TypedResults.Ok(
             new View(

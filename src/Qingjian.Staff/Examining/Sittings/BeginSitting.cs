@@ -19,18 +19,18 @@ internal static class BeginSitting
         Candidacy candidacy,
         Units units,
         Desk<Sitting> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } exam)
+        if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } exam)
             return Problems.NotFound();
         var earlier = candidacy.Sittings.Where(s => s.ExamId == id).Select(s => new Begun(s.Id));
-        if (await earlier.FirstOrDefaultAsync(stop) is { } begun)
+        if (await earlier.FirstOrDefaultAsync(ct) is { } begun)
             return TypedResults.Ok(begun);
         var now = db.Now;
-        if ((await candidacy.Not(exam, stop) ?? NotNow(exam, now)) is { } why)
+        if ((await candidacy.Not(exam, ct) ?? NotNow(exam, now)) is { } why)
             return why.ToProblem();
-        var questions = await Draw(exam, db, stop);
+        var questions = await Draw(exam, db, ct);
         if (questions.Count < exam.Parts.Sum(part => part.Count))
             return Refusal.Of("exam-bank-short", "题库里的题不够组卷，请联系组织考试的单位补充。").ToProblem();
         var sitting = new Sitting
@@ -43,7 +43,7 @@ internal static class BeginSitting
             CourseId = exam.CourseId,
             PersonId = db.Caller.PersonId,
             Name = db.Caller.Name,
-            Unit = await units.Own(stop),
+            Unit = await units.Own(ct),
             Questions = questions,
             Length = questions.Count,
             BegunAt = now,
@@ -52,26 +52,26 @@ internal static class BeginSitting
         };
         try
         {
-            await desk.Commit(sitting, desk.Begin(sitting, "begin", "开始答题", stop).Quietly());
+            await desk.Commit(sitting, desk.Begin(sitting, "begin", "开始答题", ct).Quietly());
             return TypedResults.Ok(new Begun(sitting.Id));
         }
         catch (DbUpdateException)
         {
             // Two clicks at once: the table takes one sitting a person.
-            if (await earlier.FirstOrDefaultAsync(stop) is { } first)
+            if (await earlier.FirstOrDefaultAsync(ct) is { } first)
                 return TypedResults.Ok(first);
             throw;
         }
     }
 
-    private static async Task<List<SatQuestion>> Draw(Exam exam, StaffDb db, CancellationToken stop)
+    private static async Task<List<SatQuestion>> Draw(Exam exam, StaffDb db, CancellationToken ct)
     {
         var bank = db.ExamQuestions.IgnoreQueryFilters().AsNoTracking().Where(q => q.CourseId == exam.CourseId);
-        var all = await bank.Select(q => new { q.Id, q.Kind }).ToArrayAsync(stop);
+        var all = await bank.Select(q => new { q.Id, q.Kind }).ToArrayAsync(ct);
         RandomNumberGenerator.Shuffle(all.AsSpan());
         var drawn = exam.Parts.SelectMany(part => all.Where(q => q.Kind == part.Kind).Take(part.Count).Select(q => (q.Id, part.Points))).ToList();
         var ids = drawn.ConvertAll(each => each.Id);
-        var found = await bank.Where(q => EF.Parameter(ids).Contains(q.Id)).ToListAsync(stop);
+        var found = await bank.Where(q => EF.Parameter(ids).Contains(q.Id)).ToListAsync(ct);
         return
         [
             .. from each in drawn

@@ -12,7 +12,7 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
     public async Task Collect(Sitting sitting, Work work)
     {
         await writer.Flush();
-        var drafts = await db.DraftAnswers.Where(each => each.SittingId == sitting.Id).ToDictionaryAsync(each => each.Place, work.Stop);
+        var drafts = await db.DraftAnswers.Where(each => each.SittingId == sitting.Id).ToDictionaryAsync(each => each.Place, work.Cancellation);
         db.RemoveRange(drafts.Values);
         sitting.Questions = [.. sitting.Questions.Select((question, place) => question.Answered(drafts.GetValueOrDefault(place)?.Text ?? ""))];
         sitting.HandedAt = work.Now < sitting.EndsAt ? work.Now : sitting.EndsAt;
@@ -22,7 +22,7 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
 
     public async Task Settle(Sitting sitting, Work work)
     {
-        var exam = await db.Exams.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == sitting.ExamId, work.Stop);
+        var exam = await db.Exams.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == sitting.ExamId, work.Cancellation);
         sitting.Score = sitting.Questions.Sum(question => question.Earned);
         sitting.State = sitting.Score >= exam.PassScore ? SittingState.Passed : SittingState.Failed;
         if (sitting is { State: SittingState.Passed, PaperId: null })
@@ -34,18 +34,18 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
     private async Task Revoke(Sitting sitting, Work work)
     {
         const string why = "更正评分后不合格";
-        await db.Cancel(await db.Set<Paper>().IgnoreQueryFilters().SingleAsync(paper => paper.Id == sitting.PaperId, work.Stop), why, work.Stop);
+        await db.Cancel(await db.Set<Paper>().IgnoreQueryFilters().SingleAsync(paper => paper.Id == sitting.PaperId, work.Cancellation), why, work.Cancellation);
         var earned = db.Qualifications.IgnoreQueryFilters().Where(q => q.PersonId == sitting.PersonId && q.Number == sitting.Number && q.EarnedAt != null);
-        (await earned.SingleAsync(work.Stop)).WithdrawnFor ??= why;
+        (await earned.SingleAsync(work.Cancellation)).WithdrawnFor ??= why;
         (sitting.PaperId, sitting.Number) = (null, null);
     }
 
     private async Task Certify(Sitting sitting, ExamAward award, Work work)
     {
         var until = award.Kind == QualificationKind.PostTraining ? postTraining.LastDay(work.Today, work.Today) : award.LastDay(work.Today);
-        var person = await officers.Person(sitting.PersonId, work.Stop);
+        var person = await officers.Person(sitting.PersonId, work.Cancellation);
         // The centre counts its certificates, also in a house that has registered no bureau yet.
-        var agency = await agencies.For(sitting.CentreDivision, work.Stop) ?? new("", "生态环境局", "环境局", sitting.CentreDivision, "环", "", "");
+        var agency = await agencies.For(sitting.CentreDivision, work.Cancellation) ?? new("", "生态环境局", "环境局", sitting.CentreDivision, "环", "", "");
         var paper = await work.Issue(
             "STAFF-PASS",
             head =>

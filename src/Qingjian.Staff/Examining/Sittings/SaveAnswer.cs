@@ -16,7 +16,7 @@ internal static class SaveAnswer
         StaffDb db,
         AnswerWriter writer,
         Candidacy candidacy,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (request.Text.Length > MostSigns)
@@ -32,7 +32,7 @@ internal static class SaveAnswer
         };
         if (await writer.Save(answer, db.Caller.PersonId, db.Now))
             return TypedResults.NoContent();
-        return await candidacy.Sittings.AnyAsync(s => s.Id == id && s.Length > place, stop)
+        return await candidacy.Sittings.AnyAsync(s => s.Id == id && s.Length > place, ct)
             ? Refusal.Of("sitting-over", "已经交卷或者时间已到，这道题的改动没有保存；此前保存的作答都有效。").ToProblem()
             : Problems.NotFound();
     }

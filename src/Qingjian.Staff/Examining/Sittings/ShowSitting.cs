@@ -15,15 +15,15 @@ internal static class ShowSitting
     /// <param name="Now">The server's clock, by which the page counts down.</param>
     internal sealed record View(ListSittings.Row Sitting, long Version, bool Own, DateTimeOffset Now, DateTimeOffset EndsAt, IReadOnlyList<Question> Questions);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, Candidacy candidacy, CancellationToken stop)
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, Candidacy candidacy, CancellationToken ct)
     {
-        if (await db.Sittings.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } sitting)
+        if (await db.Sittings.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sitting)
             return Problems.NotFound();
         var (own, writing) = (db.Caller.Is(sitting.PersonId), sitting.State == SittingState.Writing);
-        var withheld = writing || (await candidacy.Courses(stop)).Contains(sitting.CourseId);
+        var withheld = writing || (await candidacy.Courses(ct)).Contains(sitting.CourseId);
         if (!own && (withheld || !Centre.IsOf(sitting.CentreDivision, db.Caller)))
             return Problems.NotFound();
-        var drafts = writing ? await db.DraftAnswers.AsNoTracking().Where(each => each.SittingId == id).ToDictionaryAsync(each => each.Place, stop) : [];
+        var drafts = writing ? await db.DraftAnswers.AsNoTracking().Where(each => each.SittingId == id).ToDictionaryAsync(each => each.Place, ct) : [];
         var questions = sitting.Questions.Select(
             (q, place) =>
                 new Question(

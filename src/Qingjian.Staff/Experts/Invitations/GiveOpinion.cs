@@ -18,14 +18,14 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
         if (thing.NotAnswering(work.Caller) is { } other)
             return other;
         foreach (var kind in matters)
-            if (await kind.IsArchived(thing.MatterId, work.Stop))
+            if (await kind.IsArchived(thing.MatterId, work.Cancellation))
                 return Refusal.Of("invitation-archived", "案卷已经归档，不能再增加材料。请邀请人撤回这次邀请。");
         return null;
     }
 
     public override async Task<Refusal?> Do(ExpertInvitation thing, Request ask, Work work)
     {
-        if (!(await guideFiles.Take(ask.FileIds, [], "fileIds", work.Stop)).Try(out var files, out var why))
+        if (!(await guideFiles.Take(ask.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
         if (thing.PersonId is null && files.Count == 0)
             return Refusal.OfField("opinion-unsigned", "fileIds", "代外聘专家录入意见，请上传其签名的意见原件。");

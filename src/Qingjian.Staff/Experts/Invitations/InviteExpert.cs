@@ -16,13 +16,13 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
 
     internal sealed record Invited(string Id);
 
-    public static Task<Results<Ok<Invited>, ProblemHttpResult>> Handle(Request request, InviteExpert inviting, CancellationToken stop) =>
-        inviting.Invite(request, stop);
+    public static Task<Results<Ok<Invited>, ProblemHttpResult>> Handle(Request request, InviteExpert inviting, CancellationToken ct) =>
+        inviting.Invite(request, ct);
 
-    public async Task<AdvisedMatter?> Matter(string id, CancellationToken stop)
+    public async Task<AdvisedMatter?> Matter(string id, CancellationToken ct)
     {
         foreach (var kind in matters)
-            if (await kind.Find(id, stop) is { } matter)
+            if (await kind.Find(id, ct) is { } matter)
                 return matter;
         return null;
     }
@@ -38,19 +38,19 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
             : Refusal.Of("invitation-ended", "该事项已经办结，不能再邀请专家。");
     }
 
-    private async Task<Results<Ok<Invited>, ProblemHttpResult>> Invite(Request request, CancellationToken stop)
+    private async Task<Results<Ok<Invited>, ProblemHttpResult>> Invite(Request request, CancellationToken ct)
     {
-        if (await Matter(request.MatterId, stop) is not { } matter)
+        if (await Matter(request.MatterId, ct) is not { } matter)
             return Problems.NotFound();
         if ((Not(matter) ?? AskedFields.Fault(request, db.Today)) is { } fault)
             return fault.ToProblem();
         var today = db.Today;
-        if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.ExpertId && e.State == ExpertState.Listed, stop) is not { } expert)
+        if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.ExpertId && e.State == ExpertState.Listed, ct) is not { } expert)
             return Refusal.OfField("invitation-unlisted", "expertId", "请选择在库的专家。").ToProblem();
-        var colleague = expert.PersonId is null ? null : (await officers.Colleagues(expert.Division, stop)).FirstOrDefault(c => c.PersonId == expert.PersonId);
-        if ((await Barred(expert, colleague, matter, stop) ?? await Asked(expert, matter, stop)) is { } barred)
+        var colleague = expert.PersonId is null ? null : (await officers.Colleagues(expert.Division, ct)).FirstOrDefault(c => c.PersonId == expert.PersonId);
+        if ((await Barred(expert, colleague, matter, ct) ?? await Asked(expert, matter, ct)) is { } barred)
             return barred.ToProblem();
-        if (!(await guideFiles.Take(request.FileIds, [], "fileIds", stop)).Try(out var material, out var why))
+        if (!(await guideFiles.Take(request.FileIds, [], "fileIds", ct)).Try(out var material, out var why))
             return why.ToProblem();
         var invitation = new ExpertInvitation
         {
@@ -72,26 +72,26 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
             InvitedAt = db.Now,
             DueAt = BeijingTime.EndOf(request.Until),
         };
-        await desk.Commit(invitation, desk.Begin(invitation, "invite", $"邀请专家{expert.Name}", stop));
+        await desk.Commit(invitation, desk.Begin(invitation, "invite", $"邀请专家{expert.Name}", ct));
         return TypedResults.Ok(new Invited(invitation.Id));
     }
 
-    private async Task<Refusal?> Barred(Expert expert, PersonCard? colleague, AdvisedMatter matter, CancellationToken stop) =>
+    private async Task<Refusal?> Barred(Expert expert, PersonCard? colleague, AdvisedMatter matter, CancellationToken ct) =>
         expert.PersonId is not { } person ? null
         : colleague is null ? Refusal.OfField("invitation-left", "expertId", $"{expert.Name}已不在本市任职，请另选专家，并请负责人更新专家库。")
         : db.Caller.Is(person) || matter.Handlers.Contains(person)
             ? Refusal.OfField("invitation-handler", "expertId", $"{expert.Name}参与办理该事项，不能再以专家身份出意见，请另选专家。")
         : matter.Interested.Contains(person) ? Refusal.OfField("invitation-interest", "expertId", $"{expert.Name}申报过与这家企业有利害关系，请另选专家。")
-        : await db.IsSealedFrom(matter.Id, person, stop) ? Refusal.OfField("invitation-sealed", "expertId", $"这是保密案件，请先把{expert.Name}加入专案组。")
+        : await db.IsSealedFrom(matter.Id, person, ct) ? Refusal.OfField("invitation-sealed", "expertId", $"这是保密案件，请先把{expert.Name}加入专案组。")
         : null;
 
     // A colleague may stand in the pools of several areas.
-    private async Task<Refusal?> Asked(Expert expert, AdvisedMatter matter, CancellationToken stop)
+    private async Task<Refusal?> Asked(Expert expert, AdvisedMatter matter, CancellationToken ct)
     {
         var earlier = await db.Set<ExpertInvitation>()
             .Where(each => each.MatterId == matter.Id && (each.ExpertId == expert.Id || (each.PersonId != null && each.PersonId == expert.PersonId)))
             .Select(each => each.State)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return earlier.Contains(InvitationState.Recused) ? Refusal.OfField("invitation-recused", "expertId", $"{expert.Name}已就该事项申明回避，请另选专家。")
             : earlier.Exists(state => state is InvitationState.Invited or InvitationState.Accepted)
                 ? Refusal.OfField("invitation-open", "expertId", $"对{expert.Name}的上一次邀请还没有结束，请等其答复，或者先撤回。")

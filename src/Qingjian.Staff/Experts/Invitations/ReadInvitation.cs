@@ -46,11 +46,11 @@ internal static class ReadInvitation
             i.State
         );
 
-    public static async Task<Results<Ok<OfMatter>, ProblemHttpResult>> OnMatter(string id, StaffDb db, InviteExpert inviting, CancellationToken stop)
+    public static async Task<Results<Ok<OfMatter>, ProblemHttpResult>> OnMatter(string id, StaffDb db, InviteExpert inviting, CancellationToken ct)
     {
-        if (await inviting.Matter(id, stop) is not { } matter)
+        if (await inviting.Matter(id, ct) is not { } matter)
             return Problems.NotFound();
-        var found = await db.Set<ExpertInvitation>().AsNoTracking().Where(each => each.MatterId == id).OrderBy(each => each.InvitedAt).ToListAsync(stop);
+        var found = await db.Set<ExpertInvitation>().AsNoTracking().Where(each => each.MatterId == id).OrderBy(each => each.InvitedAt).ToListAsync(ct);
         return TypedResults.Ok(new OfMatter(inviting.Not(matter) is null, found.ConvertAll(Of)));
     }
 
@@ -60,10 +60,10 @@ internal static class ReadInvitation
         StaffDb db,
         GuideFiles guideFiles,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var invitation = await db.Set<ExpertInvitation>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop);
-        return await guideFiles.Show(invitation?.Material.Concat(invitation.Enclosures), fileId, http, stop);
+        var invitation = await db.Set<ExpertInvitation>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
+        return await guideFiles.Show(invitation?.Material.Concat(invitation.Enclosures), fileId, http, ct);
     }
 }

@@ -13,7 +13,7 @@ internal sealed class AmendBase(StaffDb db) : ActOn<TrainingBase, AmendBase.Requ
     {
         if (TrainingBase.Unfit(ask.Seats) is { } unfit)
             return unfit;
-        var coming = await BaseBooking.Holding(db, work.Now).Where(each => each.BaseId == thing.Id).ToListAsync(work.Stop);
+        var coming = await BaseBooking.Holding(db, work.Now).Where(each => each.BaseId == thing.Id).ToListAsync(work.Cancellation);
         if (BaseBooking.Busiest(coming, work.Now) is var taken && taken > ask.Seats)
             return Refusal.OfField("base-overbooked", "seats", $"有一个半天已经预约了{taken}人，请先取消一些预约，再减少容量。");
         (thing.Address, thing.Seats, thing.About) = (Typed.Line(ask.Address), ask.Seats, Typed.Text(ask.About));

@@ -20,7 +20,7 @@ internal static class BookBase
         StaffDb db,
         Units units,
         Desk<BaseBooking> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var today = db.Today;
@@ -28,12 +28,12 @@ internal static class BookBase
             return fault.ToProblem();
         if (request.People < 1)
             return Refusal.OfField("booking-people", "people", "人数至少为1。").ToProblem();
-        var unit = await units.Own(stop);
+        var unit = await units.Own(ct);
         // Each lost race means that somebody else has booked; the seats are counted again.
         while (true)
             try
             {
-                return await Book(request, unit, db, desk, stop);
+                return await Book(request, unit, db, desk, ct);
             }
             catch (DbUpdateConcurrencyException)
             {
@@ -46,10 +46,10 @@ internal static class BookBase
         string unit,
         StaffDb db,
         Desk<BaseBooking> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<TrainingBase>().FirstOrDefaultAsync(each => each.Id == request.BaseId, stop) is not { } site)
+        if (await db.Set<TrainingBase>().FirstOrDefaultAsync(each => each.Id == request.BaseId, ct) is not { } site)
             return Problems.NotFound();
         if (!site.IsBookedBy(db.Caller))
             return Refusal.Of("booking-base", "这个基地已经停用，或者只接待其辖区内的单位，请另选基地。").ToProblem();
@@ -58,7 +58,7 @@ internal static class BookBase
         var ends = request.Part == BookedPart.Morning ? noon : noon + BaseBooking.HalfDay;
         if (ends <= db.Now)
             return Refusal.OfField("booking-past", "part", "今天上午已经过去，请另选时段。").ToProblem();
-        var others = await BaseBooking.Holding(db, starts).Where(each => each.BaseId == site.Id && each.StartsAt < ends).ToListAsync(stop);
+        var others = await BaseBooking.Holding(db, starts).Where(each => each.BaseId == site.Id && each.StartsAt < ends).ToListAsync(ct);
         if (others.Exists(each => each.Division == db.Caller.DivisionCode && each.Unit == unit))
             return Refusal.OfField("booking-twice", "part", "本单位已经预约了这个时段；要改人数，请先取消原来的预约。").ToProblem();
         if (site.Seats - BaseBooking.Busiest(others, starts) is var free && free < request.People)
@@ -79,7 +79,7 @@ internal static class BookBase
         };
         // Written with the booking, on the version read before the count: of two at once, in whichever process, one fails.
         db.Entry(site).Property(each => each.Seats).IsModified = true;
-        await desk.Commit(booking, desk.Begin(booking, "book", $"{unit}预约{request.People}人", stop));
+        await desk.Commit(booking, desk.Begin(booking, "book", $"{unit}预约{request.People}人", ct));
         return TypedResults.Ok(new Booked(booking.Id));
     }
 }

@@ -4,7 +4,7 @@ namespace Qingjian.Staff.Practice.Bases;
 internal sealed class CloseBase(StaffDb db) : ActOn<TrainingBase, Reasoned>
 {
     public override async Task<Refusal?> Not(TrainingBase thing, Work work) =>
-        await BaseBooking.Holding(db, work.Now).CountAsync(each => each.BaseId == thing.Id, work.Stop) is > 0 and var coming
+        await BaseBooking.Holding(db, work.Now).CountAsync(each => each.BaseId == thing.Id, work.Cancellation) is > 0 and var coming
             ? Refusal.Of("base-booked", $"还有{coming}个预约没有结束，请先取消。")
             : null;
 

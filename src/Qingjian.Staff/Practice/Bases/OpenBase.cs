@@ -20,13 +20,13 @@ internal static class OpenBase
         StaffDb db,
         IDivisions divisions,
         Desk<TrainingBase> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if ((AskedFields.Fault(request) ?? TrainingBase.Unfit(request.Seats)) is { } fault)
             return fault.ToProblem();
         var name = Typed.Line(request.Name);
-        if (await db.Set<TrainingBase>().AnyAsync(each => each.Name == name, stop))
+        if (await db.Set<TrainingBase>().AnyAsync(each => each.Name == name, ct))
             return Refusal.OfField("base-known", "name", "已经有同名的基地，请打开它修改，或者换一个名称。").ToProblem();
         var site = new TrainingBase
         {
@@ -39,7 +39,7 @@ internal static class OpenBase
             Seats = request.Seats,
             About = Typed.Text(request.About),
         };
-        await desk.Commit(site, desk.Begin(site, "open", "登记基地", stop));
+        await desk.Commit(site, desk.Begin(site, "open", "登记基地", ct));
         return TypedResults.Ok(new Opened(site.Id));
     }
 }

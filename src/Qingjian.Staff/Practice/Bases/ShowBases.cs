@@ -16,12 +16,12 @@ internal static class ShowBases
     public static View Of(TrainingBase site) => new(site.Id, site.Kind, site.Name, site.Address, site.Seats, site.About, site.State);
 
     /// <param name="later">0 for the fortnight that begins today, 1 for the next.</param>
-    public static async Task<Ok<List<Card>>> Handle(byte? later, StaffDb db, CancellationToken stop)
+    public static async Task<Ok<List<Card>>> Handle(byte? later, StaffDb db, CancellationToken ct)
     {
         var (now, first) = (db.Now, db.Today.AddDays((later ?? 0) * DaysShown));
         var (from, until) = (BeijingTime.StartOf(first), BeijingTime.StartOf(first.AddDays(DaysShown)));
-        var sites = await db.Set<TrainingBase>().AsNoTracking().OrderBy(each => each.Name).ToListAsync(stop);
-        var bookings = (await BaseBooking.Holding(db, from).Where(each => each.StartsAt < until).ToListAsync(stop)).ToLookup(each => each.BaseId);
+        var sites = await db.Set<TrainingBase>().AsNoTracking().OrderBy(each => each.Name).ToListAsync(ct);
+        var bookings = (await BaseBooking.Holding(db, from).Where(each => each.StartsAt < until).ToListAsync(ct)).ToLookup(each => each.BaseId);
         return TypedResults.Ok(
             sites.OrderBy(site => (site.State, site.Kind)).Select(site => new Card(Of(site), site.IsBookedBy(db.Caller), [.. Days(site)])).ToList()
         );

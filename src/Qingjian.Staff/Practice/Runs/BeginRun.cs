@@ -24,16 +24,16 @@ internal static class BeginRun
         StaffDb db,
         Units units,
         Desk<SceneRun> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await ReadScene.Find(db, request.SceneId, stop) is not { State: SceneState.Published } scene)
+        if (await ReadScene.Find(db, request.SceneId, ct) is not { State: SceneState.Published } scene)
             return Problems.NotFound();
-        var booking = await Present(db).FirstOrDefaultAsync(each => each.Id == request.BookingId, stop);
+        var booking = await Present(db).FirstOrDefaultAsync(each => each.Id == request.BookingId, ct);
         if (booking is null && !string.IsNullOrEmpty(request.BookingId))
             return Refusal.Of("run-booking", "现在不在这个预约的时段内，请刷新后重新选择地点。").ToProblem();
         var earlier = ShowRun.Own(db).Where(each => each.SceneId == scene.Id);
-        var last = await earlier.OrderByDescending(each => each.Attempt).FirstOrDefaultAsync(stop);
+        var last = await earlier.OrderByDescending(each => each.Attempt).FirstOrDefaultAsync(ct);
         if (last is { State: SceneRunState.Playing })
             return TypedResults.Ok(new Begun(last.Id));
         var run = new SceneRun
@@ -45,7 +45,7 @@ internal static class BeginRun
             Brief = scene.Brief,
             PersonId = db.Caller.PersonId,
             Name = db.Caller.Name,
-            Unit = await units.Own(stop),
+            Unit = await units.Own(ct),
             BaseId = booking?.BaseId,
             BaseName = booking?.BaseName,
             Attempt = (last?.Attempt ?? 0) + 1,
@@ -57,13 +57,13 @@ internal static class BeginRun
         };
         try
         {
-            await desk.Commit(run, desk.Begin(run, "begin", "开始实训", stop));
+            await desk.Commit(run, desk.Begin(run, "begin", "开始实训", ct));
             return TypedResults.Ok(new Begun(run.Id));
         }
         catch (DbUpdateException)
         {
             // Two clicks at once: the table takes each attempt once.
-            if (await earlier.FirstOrDefaultAsync(each => each.Attempt == run.Attempt, stop) is { } first)
+            if (await earlier.FirstOrDefaultAsync(each => each.Attempt == run.Attempt, ct) is { } first)
                 return TypedResults.Ok(new Begun(first.Id));
             throw;
         }

@@ -65,8 +65,8 @@ internal static class ShowRun
         }
     }
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken stop) =>
-        await Own(db).FirstOrDefaultAsync(each => each.Id == id, stop) is { } run ? TypedResults.Ok(Of(run, db.Now)) : Problems.NotFound();
+    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken ct) =>
+        await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is { } run ? TypedResults.Ok(Of(run, db.Now)) : Problems.NotFound();
 
     public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Picture(
         string id,
@@ -74,6 +74,6 @@ internal static class ShowRun
         StaffDb db,
         ScenePictures pictures,
         HttpContext http,
-        CancellationToken stop
-    ) => await pictures.Show(await Own(db).Where(each => each.Id == id).Select(each => each.Pictures).FirstOrDefaultAsync(stop), picture, http, stop);
+        CancellationToken ct
+    ) => await pictures.Show(await Own(db).Where(each => each.Id == id).Select(each => each.Pictures).FirstOrDefaultAsync(ct), picture, http, ct);
 }

@@ -14,10 +14,10 @@ internal static class ShowShelf
     /// <param name="Places">The bases at which he may be now.</param>
     internal sealed record Shelf(IReadOnlyList<Card> Cards, IReadOnlyList<Place> Places);
 
-    public static async Task<Ok<Shelf>> Handle(StaffDb db, CancellationToken stop)
+    public static async Task<Ok<Shelf>> Handle(StaffDb db, CancellationToken ct)
     {
-        var made = await db.Set<Scene>().AsNoTracking().OrderBy(each => each.Title).ToListAsync(stop);
-        var runs = (await ShowRun.Own(db).OrderBy(run => run.Attempt).Select(ListRuns.Register.View).ToListAsync(stop)).ToLookup(run => run.SceneId);
+        var made = await db.Set<Scene>().AsNoTracking().OrderBy(each => each.Title).ToListAsync(ct);
+        var runs = (await ShowRun.Own(db).OrderBy(run => run.Attempt).Select(ListRuns.Register.View).ToListAsync(ct)).ToLookup(run => run.SceneId);
         var cards =
             from scene in made.Concat(ShippedScenes.All)
             let kept = ReadScene.IsKept(scene, db)
@@ -32,7 +32,7 @@ internal static class ShowShelf
                 runs[scene.Id].Max(run => run.Score),
                 runs[scene.Id].Any(run => run.State == SceneRunState.Playing)
             );
-        var places = await BeginRun.Present(db).OrderBy(each => each.BaseName).Select(each => new Place(each.Id, each.BaseName, each.Unit)).ToListAsync(stop);
+        var places = await BeginRun.Present(db).OrderBy(each => each.BaseName).Select(each => new Place(each.Id, each.BaseName, each.Unit)).ToListAsync(ct);
         return TypedResults.Ok(new Shelf([.. cards], places));
     }
 }

@@ -9,7 +9,7 @@ internal static class SumScores
 
     internal sealed record Means(IReadOnlyList<Mean> People, IReadOnlyList<Mean> Bases, IReadOnlyList<Mean> Scenes);
 
-    public static async Task<Ok<Means>> Handle(string? division, StaffDb db, CancellationToken stop)
+    public static async Task<Ok<Means>> Handle(string? division, StaffDb db, CancellationToken ct)
     {
         var runs = await ListRuns
             .Found(new ListQuery(), new(), db)
@@ -17,7 +17,7 @@ internal static class SumScores
             .Where(ListRuns.Counted)
             .OrderByDescending(run => run.BegunAt)
             .Select(run => new Scored(run.PersonId, run.Name, run.BaseId, run.BaseName, run.SceneId, run.Title, run.Score))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var area = string.IsNullOrEmpty(division) ? "" : $"&division={Uri.EscapeDataString(division)}";
         return TypedResults.Ok(
             new Means(

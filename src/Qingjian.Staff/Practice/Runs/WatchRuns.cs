@@ -4,10 +4,10 @@ namespace Qingjian.Staff.Practice.Runs;
 [Job("结束到时的模拟实训")]
 internal sealed class WatchRuns(StaffDb db, Desk<SceneRun> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
-        var due = await db.Set<SceneRun>().Where(run => run.State == SceneRunState.Playing && run.EndsAt <= now).Select(run => run.Id).ToListAsync(stop);
-        await desk.Each<CollectRun, Plain>(due, run => new(run.Version), stop);
+        var due = await db.Set<SceneRun>().Where(run => run.State == SceneRunState.Playing && run.EndsAt <= now).Select(run => run.Id).ToListAsync(ct);
+        await desk.Each<CollectRun, Plain>(due, run => new(run.Version), ct);
     }
 }

@@ -14,6 +14,6 @@ internal sealed class AmendScene(ScenePictures pictures) : ActOn<Scene, AmendSce
     {
         (thing.Title, thing.Brief, thing.Minutes) = (Typed.Line(ask.Title), Typed.Text(ask.Brief), ask.Minutes);
         work.Say(ask.FileIds is { Count: > 0 } added ? $"添加{added.Count}张照片" : "修改");
-        return Scene.Unfit(ask.Minutes) ?? await pictures.Add(thing, ask.FileIds, work.Stop);
+        return Scene.Unfit(ask.Minutes) ?? await pictures.Add(thing, ask.FileIds, work.Cancellation);
     }
 }

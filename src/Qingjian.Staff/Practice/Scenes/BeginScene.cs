@@ -21,7 +21,7 @@ internal static class BeginScene
         IDivisions divisions,
         ScenePictures pictures,
         Desk<Scene> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var scene = new Scene
@@ -29,14 +29,14 @@ internal static class BeginScene
             Id = NewId.Make(),
             Division = db.Caller.DivisionCode,
             Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
-            Maker = await units.Own(stop),
+            Maker = await units.Own(ct),
             Title = Typed.Line(request.Title),
             Brief = Typed.Text(request.Brief),
             Minutes = request.Minutes,
         };
-        if ((AskedFields.Fault(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, stop)) is { } fault)
+        if ((AskedFields.Fault(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, ct)) is { } fault)
             return fault.ToProblem();
-        await desk.Commit(scene, desk.Begin(scene, "begin", "新建场景", stop));
+        await desk.Commit(scene, desk.Begin(scene, "begin", "新建场景", ct));
         return TypedResults.Ok(new Begun(scene.Id));
     }
 }

@@ -11,14 +11,14 @@ internal static class ReadScene
 
     public static View Of(Scene scene) => new(scene.Id, scene.Title, scene.Maker, scene.Brief, scene.Minutes, scene.Pictures, scene.State);
 
-    public static async Task<Scene?> Find(StaffDb db, string id, CancellationToken stop) =>
-        ShippedScenes.Find(id) ?? await db.Set<Scene>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop);
+    public static async Task<Scene?> Find(StaffDb db, string id, CancellationToken ct) =>
+        ShippedScenes.Find(id) ?? await db.Set<Scene>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
 
     /// <summary>Whether the caller can read its solutions.</summary>
     public static bool IsKept(Scene scene, StaffDb db) => ShippedScenes.Find(scene.Id) is null && Centre.IsOf(scene.Division, db.Caller);
 
-    public static async Task<Results<Ok<Drawn>, ProblemHttpResult>> Spots(string id, StaffDb db, CancellationToken stop) =>
-        await Find(db, id, stop) is { } scene && IsKept(scene, db)
+    public static async Task<Results<Ok<Drawn>, ProblemHttpResult>> Spots(string id, StaffDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is { } scene && IsKept(scene, db)
             ? TypedResults.Ok(new Drawn(scene.Version, scene.Pictures, scene.Spots))
             : Problems.NotFound();
 
@@ -28,9 +28,9 @@ internal static class ReadScene
         StaffDb db,
         ScenePictures pictures,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await Find(db, id, stop) is { } scene && (scene.State == SceneState.Published || IsKept(scene, db))
-            ? await pictures.Show(scene.Pictures, picture, http, stop)
+        await Find(db, id, ct) is { } scene && (scene.State == SceneState.Published || IsKept(scene, db))
+            ? await pictures.Show(scene.Pictures, picture, http, ct)
             : Problems.NotFound();
 }

@@ -7,17 +7,17 @@ internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, Mark
 {
     private const int Most = 8;
 
-    public async Task<Refusal?> Add(Scene scene, IReadOnlyList<string>? fileIds, CancellationToken stop)
+    public async Task<Refusal?> Add(Scene scene, IReadOnlyList<string>? fileIds, CancellationToken ct)
     {
-        if (!(await guideFiles.Take(fileIds, [], "fileIds", stop)).Try(out var own, out var why))
+        if (!(await guideFiles.Take(fileIds, [], "fileIds", ct)).Try(out var own, out var why))
             return why;
         if (scene.Pictures.Count + own.Count > Most)
             return Refusal.OfField("scene-pictures", "fileIds", $"一个场景最多{Most}张照片，请去掉一些。");
-        var originals = await store.Find(own.ConvertAll(file => file.Id), stop);
+        var originals = await store.Find(own.ConvertAll(file => file.Id), ct);
         foreach (var file in own)
         {
             var original = originals.Single(each => each.Id == file.Id);
-            if (!(await copies.Of(original, [], original.Division, stop)).Try(out var copy, out why))
+            if (!(await copies.Of(original, [], original.Division, ct)).Try(out var copy, out why))
                 return Refusal.OfField("scene-photo", "fileIds", $"{file.Name}：{why.Message}");
             scene.Pictures = [.. scene.Pictures, copy.Id];
         }
@@ -29,9 +29,9 @@ internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, Mark
         List<string>? pictures,
         string picture,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         pictures?.Contains(picture) != true ? Problems.NotFound()
         : ShippedScenes.Open(picture) is { } drawing ? TypedResults.File(drawing, "image/svg+xml")
-        : await store.ShowNamed(picture, http, stop);
+        : await store.ShowNamed(picture, http, ct);
 }

@@ -22,7 +22,7 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, PostTrainingLaw p
         MonthsHint = "考试合格后取得的资格管多久；不填为长期有效。岗位培训按规定计算，不用填。",
         FilesHint = "讲义、课件和教学视频；MP4 视频在页面上直接播放。";
 
-    public async Task<Refusal?> Fill(Course course, ICourseFacts facts, CancellationToken stop)
+    public async Task<Refusal?> Fill(Course course, ICourseFacts facts, CancellationToken ct)
     {
         var (title, forDevice) = (Typed.Line(facts.Title), facts.Kind == QualificationKind.Device);
         if (forDevice && law.Now.Find(facts.DeviceKind ?? "") is null)
@@ -35,10 +35,10 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, PostTrainingLaw p
         if (facts.ValidMonths is { } typed && typed != months)
             return Refusal.OfField("course-months", "validMonths", $"岗位培训按规定管{months}个月，这一项请不要填写。");
         // An imported question finds its course by the title.
-        if (await db.Courses.AnyAsync(other => other.Division == course.Division && other.Title == title && other.Id != course.Id, stop))
+        if (await db.Courses.AnyAsync(other => other.Division == course.Division && other.Title == title && other.Id != course.Id, ct))
             return Refusal.OfField("course-twice", "title", $"已有课程“{title}”，请换一个名称，例如加上等级。");
         List<string> ids = [.. (facts.FileIds ?? []).Distinct()];
-        var known = (await files.Find(ids, stop))
+        var known = (await files.Find(ids, ct))
             .Select(file => new CourseFile(file.Id, file.Name, file.Size, file.Sha256, file.Type))
             .UnionBy(course.Material, file => file.Id)
             .ToDictionary(file => file.Id);

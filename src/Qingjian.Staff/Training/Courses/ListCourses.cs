@@ -35,7 +35,7 @@ internal static class ListCourses
     };
 
     /// <summary>All that are offered, for the forms that ask for a course.</summary>
-    public static async Task<Ok<List<Choice>>> Choices(StaffDb db, CancellationToken stop)
+    public static async Task<Ok<List<Choice>>> Choices(StaffDb db, CancellationToken ct)
     {
         var offered = await db
             .Courses.Where(c => c.State == CourseState.Offered)
@@ -47,7 +47,7 @@ internal static class ListCourses
                 c.Provider,
                 c.Division,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             offered.ConvertAll(c => new Choice(c.Id, c.Title, c.Provider, Centre.IsOf(c.Division, db.Caller), Centre.Serves(c.Division, db.Caller)))
         );
@@ -60,9 +60,9 @@ internal static class ListCourses
         StaffDb db,
         FileStore files,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, stop) is { } course && course.Material.Any(each => each.Id == file)
-            ? await files.ShowNamed(file, http, stop)
+        await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is { } course && course.Material.Any(each => each.Id == file)
+            ? await files.ShowNamed(file, http, ct)
             : Problems.NotFound();
 }

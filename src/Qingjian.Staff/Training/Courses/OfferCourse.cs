@@ -25,7 +25,7 @@ internal static class OfferCourse
         Units units,
         IDivisions divisions,
         Desk<Course> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var division = db.Caller.DivisionCode;
@@ -34,12 +34,12 @@ internal static class OfferCourse
             Id = NewId.Make(),
             Division = division,
             Guests = Centre.Audience(division, divisions),
-            Provider = await units.Own(stop),
+            Provider = await units.Own(ct),
             OfferedAt = db.Now,
         };
-        if ((AskedFields.Fault(request) ?? await form.Fill(course, request, stop)) is { } fault)
+        if ((AskedFields.Fault(request) ?? await form.Fill(course, request, ct)) is { } fault)
             return fault.ToProblem();
-        await desk.Commit(course, desk.Begin(course, "offer", "开设课程", stop));
+        await desk.Commit(course, desk.Begin(course, "offer", "开设课程", ct));
         return TypedResults.Ok(new Offered(course.Id));
     }
 }

@@ -5,7 +5,7 @@ internal static class GatherDemand
 {
     internal sealed record Wanted(string CourseId, string Title, int People, IReadOnlyList<ListTrainingOrders.Row> Orders);
 
-    public static async Task<Ok<List<Wanted>>> Handle(StaffDb db, CancellationToken stop)
+    public static async Task<Ok<List<Wanted>>> Handle(StaffDb db, CancellationToken ct)
     {
         var area = db.Caller.Division;
         var waiting = await db
@@ -13,7 +13,7 @@ internal static class GatherDemand
             .OrderBy(o => o.WishedBy)
             .ThenBy(o => o.Division)
             .Select(ListTrainingOrders.Register.View)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return TypedResults.Ok(
             waiting
                 .GroupBy(o => o.CourseId)

@@ -20,21 +20,21 @@ internal static class OrderTraining
         StaffDb db,
         Units units,
         Desk<TrainingOrder> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, stop);
+        var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct);
         if (course is null || !Centre.Serves(course.Division, db.Caller))
             return Refusal.OfField("training-course", "courseId", "请选择本级或上级正在开设的课程。").ToProblem();
         if (request.WishedBy < db.Today || request.WishedBy.Year > db.Now.Year + 2)
             return Refusal.OfField("training-wished", "wishedBy", "请选择今天到后年年底之间的日期。").ToProblem();
-        var (division, unit) = (db.Caller.DivisionCode, await units.Own(stop));
+        var (division, unit) = (db.Caller.DivisionCode, await units.Own(ct));
         if (
             await db.TrainingOrders.AnyAsync(
                 o => o.CourseId == course.Id && o.Division == division && o.Unit == unit && o.State == TrainingOrderState.Ordered,
-                stop
+                ct
             )
         )
             return Refusal.OfField("training-ordered", "courseId", "本单位已经点过这门课，正在等待安排。要改人数，请先撤回原来的点单。").ToProblem();
@@ -53,7 +53,7 @@ internal static class OrderTraining
             OrderedByName = db.Caller.Name,
             OrderedAt = db.Now,
         };
-        await desk.Commit(order, desk.Begin(order, "order", $"点单{order.People}人", stop));
+        await desk.Commit(order, desk.Begin(order, "order", $"点单{order.People}人", ct));
         return TypedResults.Ok(new Ordered(order.Id));
     }
 }

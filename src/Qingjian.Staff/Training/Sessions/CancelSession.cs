@@ -7,7 +7,7 @@ internal sealed class CancelSession(StaffDb db) : ActOn<TrainingSession, Reasone
 {
     public override async Task<Refusal?> Do(TrainingSession thing, Reasoned ask, Work work)
     {
-        foreach (var order in await db.TrainingOrders.Where(o => o.SessionId == thing.Id).ToListAsync(work.Stop))
+        foreach (var order in await db.TrainingOrders.Where(o => o.SessionId == thing.Id).ToListAsync(work.Cancellation))
             if (await work.Along<TrainingOrder, ReopenOrder, TrainingSession>(order, thing) is { } why)
                 return why;
         return null;

@@ -6,7 +6,7 @@ internal sealed class EnrolInSession(StaffDb db, Units units) : ActOn<TrainingSe
     public override async Task<Refusal?> Not(TrainingSession thing, Work work) =>
         work.Caller.Is(thing.TrainerId) || !Centre.Serves(thing.Division, work.Caller)
             ? Refusal.OfCaller("training-not-for", "这个班面向本辖区的学员，讲师和辖区以外的人员不报名。")
-        : await Enrolment.Own(db, thing.Id, work.Stop) is not null ? Refusal.OfCaller("training-enrolled", "您已经报名了。")
+        : await Enrolment.Own(db, thing.Id, work.Cancellation) is not null ? Refusal.OfCaller("training-enrolled", "您已经报名了。")
         : thing.EndsAt <= work.Now ? Refusal.Of("training-over", "这个班已经结束，请报名下一期。")
         : thing.Enrolled >= thing.Seats ? Refusal.Of("training-full", $"{thing.Seats}个名额已经报满，请本单位负责人点单下一期。")
         : null;
@@ -19,7 +19,7 @@ internal sealed class EnrolInSession(StaffDb db, Units units) : ActOn<TrainingSe
                 SessionId = thing.Id,
                 PersonId = work.Caller.PersonId,
                 Name = work.Caller.Name,
-                Unit = await units.Own(work.Stop),
+                Unit = await units.Own(work.Cancellation),
                 Area = work.Caller.DivisionCode,
             }
         );

@@ -18,9 +18,9 @@ internal sealed class Enrolment
     public bool? Present { get; set; }
     public SessionFeedback? Feedback { get; set; }
 
-    public static Task<Enrolment?> Own(StaffDb db, string sessionId, CancellationToken stop)
+    public static Task<Enrolment?> Own(StaffDb db, string sessionId, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
-        return db.Enrolments.FirstOrDefaultAsync(each => each.SessionId == sessionId && each.PersonId == person, stop);
+        return db.Enrolments.FirstOrDefaultAsync(each => each.SessionId == sessionId && each.PersonId == person, ct);
     }
 }

@@ -11,7 +11,7 @@ internal sealed class InviteTrainer(Trainers trainers) : ActOn<TrainingSession, 
 
     public override async Task<Refusal?> Do(TrainingSession thing, Request ask, Work work)
     {
-        var why = await trainers.Invite(thing, ask.TrainerId, ask.Outsider, work.Stop);
+        var why = await trainers.Invite(thing, ask.TrainerId, ask.Outsider, work.Cancellation);
         work.Say($"改请{thing.TrainerName}授课");
         return why;
     }

@@ -4,11 +4,11 @@ namespace Qingjian.Staff.Training.Sessions;
 internal sealed class LeaveSession(StaffDb db) : ActOn<TrainingSession, Plain>
 {
     public override async Task<Refusal?> Not(TrainingSession thing, Work work) =>
-        await Enrolment.Own(db, thing.Id, work.Stop) is null ? Refusal.OfCaller("training-not-enrolled", "您没有报名这个班。") : null;
+        await Enrolment.Own(db, thing.Id, work.Cancellation) is null ? Refusal.OfCaller("training-not-enrolled", "您没有报名这个班。") : null;
 
     public override async Task<Refusal?> Do(TrainingSession thing, Plain ask, Work work)
     {
-        db.Remove((await Enrolment.Own(db, thing.Id, work.Stop))!);
+        db.Remove((await Enrolment.Own(db, thing.Id, work.Cancellation))!);
         thing.Enrolled--;
         return null;
     }

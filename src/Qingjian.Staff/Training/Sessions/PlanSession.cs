@@ -25,18 +25,18 @@ internal static class PlanSession
         StaffDb db,
         Trainers trainers,
         Desk<TrainingSession> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, stop);
+        var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct);
         if (course is null || !Centre.IsOf(course.Division, db.Caller))
             return Refusal.OfField("training-course", "courseId", "请选择本单位正在开设的课程；停开的课程须先恢复开设。").ToProblem();
         if (request.EndsAt <= request.StartsAt || request.EndsAt <= db.Now)
             return Refusal.OfField("training-time", "endsAt", "结束时间应晚于开始时间，也晚于现在。").ToProblem();
         List<string> ids = [.. (request.OrderIds ?? []).Distinct()];
-        var orders = await db.TrainingOrders.Where(o => ids.Contains(o.Id) && o.CourseId == course.Id).ToListAsync(stop);
+        var orders = await db.TrainingOrders.Where(o => ids.Contains(o.Id) && o.CourseId == course.Id).ToListAsync(ct);
         if (orders.Count != ids.Count)
             return Refusal.Of("training-orders", "一个培训班只能安排同一门课程的点单，请刷新后重新勾选。").ToProblem();
         if (orders.Sum(o => o.People) is var wanted && request.Seats < wanted)
@@ -54,9 +54,9 @@ internal static class PlanSession
             EndsAt = request.EndsAt,
             Seats = request.Seats,
         };
-        if (await trainers.Invite(session, request.TrainerId, request.Outsider, stop) is { } nobody)
+        if (await trainers.Invite(session, request.TrainerId, request.Outsider, ct) is { } nobody)
             return nobody.ToProblem();
-        var work = desk.Begin(session, "plan", $"安排培训，邀请{session.TrainerName}授课", stop);
+        var work = desk.Begin(session, "plan", $"安排培训，邀请{session.TrainerName}授课", ct);
         foreach (var order in orders)
             if (await work.Along<TrainingOrder, ServeOrder, TrainingSession>(order, session) is { } gone)
                 return gone.ToProblem();

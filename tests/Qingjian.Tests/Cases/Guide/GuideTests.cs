@@ -17,7 +17,7 @@ public abstract class GuideTests(HostFixture host)
 {
     private sealed class Brought(params string[] numbers) : IEarlierNumbers
     {
-        public Task<IReadOnlyList<string>> Of(int year, CancellationToken stop) => Task.FromResult<IReadOnlyList<string>>(numbers);
+        public Task<IReadOnlyList<string>> Of(int year, CancellationToken ct) => Task.FromResult<IReadOnlyList<string>>(numbers);
     }
 
     private static JsonElement Step(JsonElement guide, string step) => guide.GetProperty("steps").EnumerateArray().Single(each => each.Text("step") == step);

@@ -24,7 +24,7 @@ public sealed class ClockSetBackTests
 
     private sealed class Job(SemaphoreSlim ran) : IRecurring
     {
-        public Task Run(CancellationToken stop) => Task.FromResult(ran.Release());
+        public Task Run(CancellationToken ct) => Task.FromResult(ran.Release());
     }
 
     [Theory]

@@ -60,7 +60,7 @@ public sealed class DatabaseCutTests(DatabaseCutTests.BehindRelay host, ITestOut
             var lasts = Task.Delay(TimeSpan.FromSeconds(Campaign.Size(8, 60)));
             logger.Send(sent[^1]);
             host.Services.GetRequiredService<TakeImports>()
-                .Add("under-way", Caller.System, (services, stop) => services.GetRequiredService<TakeImport>().Run("under-way", false, stop));
+                .Add("under-way", Caller.System, (services, ct) => services.GetRequiredService<TakeImport>().Run("under-way", false, ct));
             await Feed.Until(() => Task.FromResult(host.Services.GetRequiredService<GatewayHealth>().IsDegraded), "the gateway notices");
             await Task.WhenAll(
                 Away(officer.GetAsync("/api/orders"), "请稍后刷新"),

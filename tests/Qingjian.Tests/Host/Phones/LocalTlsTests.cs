@@ -175,10 +175,10 @@ public sealed class LocalTlsTests(PhoneHost host, OfficeHost office) : IClassFix
             {
                 UseProxy = false,
                 SslOptions = { CertificateChainPolicy = Trusting(authority), AllowTlsResume = false },
-                ConnectCallback = async (asked, stop) =>
+                ConnectCallback = async (asked, ct) =>
                 {
                     var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-                    await socket.ConnectAsync(IPAddress.Loopback, asked.DnsEndPoint.Port, stop);
+                    await socket.ConnectAsync(IPAddress.Loopback, asked.DnsEndPoint.Port, ct);
                     return new NetworkStream(socket, ownsSocket: true);
                 },
             }

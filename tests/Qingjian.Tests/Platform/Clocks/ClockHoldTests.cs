@@ -121,10 +121,10 @@ public abstract class ClockHoldTests(HostFixture host) : IAsyncLifetime
 
     private sealed class JumpingJob(PlatformDb db, TimeProvider clock) : IRecurring
     {
-        public Task Run(CancellationToken stop)
+        public Task Run(CancellationToken ct)
         {
             ((SettableClock)clock).Advance(TimeSpan.FromDays(365));
-            return db.Commit(new Act("test.job", "clock", "clock", "测试"), stop);
+            return db.Commit(new Act("test.job", "clock", "clock", "测试"), ct);
         }
     }
 

@@ -17,7 +17,7 @@ internal sealed class BareProgram : IAsyncDisposable
 
     internal sealed class Count(BareProgram program) : IRecurring
     {
-        public Task Run(CancellationToken stop) => Task.FromResult(Interlocked.Increment(ref program.runs));
+        public Task Run(CancellationToken ct) => Task.FromResult(Interlocked.Increment(ref program.runs));
     }
 
     public BareProgram(string database, string folder, string name, string? roles, string? key)

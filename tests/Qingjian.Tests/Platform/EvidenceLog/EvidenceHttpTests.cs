@@ -98,10 +98,10 @@ public abstract class EvidenceHttpTests(HostFixture host)
         var file = await Upload(officer, Encoding.UTF8.GetBytes("时间,值\n10:00," + NewId.Make()));
         await MoveAll();
         // Each handing-out is itself an entry of the object.
-        await Parallel.ForAsync(0, 24, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (_, stop) =>
+        await Parallel.ForAsync(0, 24, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (_, ct) =>
         {
             var report = new VerificationReport();
-            BundleVerification.Run(new MemoryStream(await officer.GetByteArrayAsync($"/api/evidence/file/{file}/bundle", stop)), [], report);
+            BundleVerification.Run(new MemoryStream(await officer.GetByteArrayAsync($"/api/evidence/file/{file}/bundle", ct)), [], report);
             report.Faults.ShouldBeEmpty();
         });
     }

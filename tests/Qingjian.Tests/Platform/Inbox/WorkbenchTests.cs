@@ -21,7 +21,7 @@ public sealed class WorkbenchOnSqlite(SqliteHost host) : IClassFixture<SqliteHos
     {
         public IReadOnlyList<string> Kinds { get; } = ["许可", "证件"];
 
-        public Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop) =>
+        public Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct) =>
             Task.FromResult(box == InboxBox.Todo ? new InboxSlice([.. items.Take(most)], items.Length) : InboxSlice.Empty);
     }
 

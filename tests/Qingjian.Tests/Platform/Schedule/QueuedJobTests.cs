@@ -106,9 +106,9 @@ public abstract partial class QueuedJobTests(HostFixture host)
 
         protected override int Portion => 2;
 
-        protected override Task<List<string>> Find(string[]? changed, CancellationToken stop) => Task.FromResult(changed?.ToList() ?? notes.All);
+        protected override Task<List<string>> Find(string[]? changed, CancellationToken ct) => Task.FromResult(changed?.ToList() ?? notes.All);
 
-        protected override async Task WorkOn(List<string> ids, CancellationToken stop)
+        protected override async Task WorkOn(List<string> ids, CancellationToken ct)
         {
             await (notes.During?.Invoke(ids) ?? Task.CompletedTask);
             notes.Done.AddRange(ids);

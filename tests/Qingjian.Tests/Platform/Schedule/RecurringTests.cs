@@ -19,11 +19,11 @@ public sealed class RecurringTests
 
     private class Job(RecurringTests test) : IRecurring
     {
-        public async Task Run(CancellationToken stop)
+        public async Task Run(CancellationToken ct)
         {
             test.ran.Enqueue(GetType().Name);
             if (this is Slow)
-                await test.released.Task.WaitAsync(stop);
+                await test.released.Task.WaitAsync(ct);
         }
     }
 
@@ -33,7 +33,7 @@ public sealed class RecurringTests
 
     private sealed class CutOff(RecurringTests test) : IRecurring
     {
-        public Task Run(CancellationToken stop)
+        public Task Run(CancellationToken ct)
         {
             test.ran.Enqueue(nameof(CutOff));
             return test.ran.Count < 3 ? throw new Npgsql.NpgsqlException("No connection.") : Task.CompletedTask;

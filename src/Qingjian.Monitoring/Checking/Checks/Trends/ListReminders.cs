@@ -78,22 +78,22 @@ internal static class ListReminders
     }
 
     // The first look is the receipt.
-    private static async Task<Results<NoContent, ProblemHttpResult>> See(string id, MonitoringDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> See(string id, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Reminders.FirstOrDefaultAsync(reminder => reminder.Id == id, stop) is not { } reminder)
+        if (await db.Reminders.FirstOrDefaultAsync(reminder => reminder.Id == id, ct) is not { } reminder)
             return Problems.NotFound();
         if (reminder.SeenAt is { } seen)
             return Refusal.Of("reminder-seen", $"这条提醒已于{BeijingTime.ClockOf(seen):M月d日HH:mm}由{reminder.SeenBy}查看，不需要再次确认。").ToProblem();
         (reminder.SeenAt, reminder.SeenBy) = (db.Now, db.Caller.Name);
-        await db.Commit(new Act("trend.seen", "reminder", reminder.Id, $"查看苗头提醒 {reminder.EnterpriseName} {reminder.FactorName}"), stop);
+        await db.Commit(new Act("trend.seen", "reminder", reminder.Id, $"查看苗头提醒 {reminder.EnterpriseName} {reminder.FactorName}"), ct);
         live.RaiseFor(db, "reminders", "inbox");
         return TypedResults.NoContent();
     }
 
-    private static async Task<List<Row>> Views(IReadOnlyList<TrendReminder> reminders, MonitoringDb db, CancellationToken stop)
+    private static async Task<List<Row>> Views(IReadOnlyList<TrendReminder> reminders, MonitoringDb db, CancellationToken ct)
     {
         var ids = reminders.Select(reminder => reminder.Id).ToList();
-        var rows = await db.Reminders.Where(reminder => ids.Contains(reminder.Id)).Select(View(db)).ToDictionaryAsync(row => row.Id, stop);
+        var rows = await db.Reminders.Where(reminder => ids.Contains(reminder.Id)).Select(View(db)).ToDictionaryAsync(row => row.Id, ct);
         return ids.ConvertAll(id => rows[id]);
     }
 

@@ -31,17 +31,17 @@ internal sealed class RemindTrends(
     private const int LookBackDays = 2;
     private const int ChangesAtOnce = 20_000;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = BeijingTime.ClockOf(clock.GetUtcNow());
         var full = now.Date.AddHours(now.Hour);
-        var known = (await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == Cursor, stop))?.Value ?? 0;
+        var known = (await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == Cursor, ct))?.Value ?? 0;
         var (arrived, cursor) = Arrived(known, full.AddHours(-1));
         if (cursor == known)
             return;
         if (arrived.Count > 0)
-            await Look(full, arrived, stop);
-        await db.MoveTo(Cursor, cursor, stop);
+            await Look(full, arrived, ct);
+        await db.MoveTo(Cursor, cursor, ct);
     }
 
     // Only the hour that has just ended: what comes later is history, and judging speaks of it.
@@ -62,13 +62,13 @@ internal sealed class RemindTrends(
     }
 
     /// <summary>Looks at outlets as they stood at a full hour (Beijing clock).</summary>
-    internal async Task Look(DateTime now, IReadOnlyCollection<string> outlets, CancellationToken stop)
+    internal async Task Look(DateTime now, IReadOnlyCollection<string> outlets, CancellationToken ct)
     {
         var day = DateOnly.FromDateTime(now.AddTicks(-1));
         if (book.TrendsOn(day) is not { } rule)
             return;
-        var duties = await sources.DutiesOf(outlets, day, stop);
-        var stops = (await CheckHours.StopsOf(db, outlets, now, stop)).ToLookup(mark => mark.OutletId);
+        var duties = await sources.DutiesOf(outlets, day, ct);
+        var stops = (await CheckHours.StopsOf(db, outlets, now, ct)).ToLookup(mark => mark.OutletId);
         var told = (
             await db
                 .Reminders.AsNoTracking()
@@ -79,7 +79,7 @@ internal sealed class RemindTrends(
                     reminder.Factor,
                     reminder.Kind,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).Select(reminder => (reminder.OutletId, reminder.Factor, reminder.Kind)).ToHashSet();
         foreach (var id in outlets)
         {
@@ -94,12 +94,12 @@ internal sealed class RemindTrends(
                 var hours = series.Hours.Where(hour => hour.Value is not null).Select(hour => (hour.Start, hour.Value!.Value)).ToList();
                 foreach (var trend in Judgement.Trends.In(hours, now, hourly?.Range.High, daily?.Range.High, rule))
                     if (told.Add((id, series.Factor, trend.Kind)))
-                        await Tell(duty, series.Factor, trend, (trend.Kind == TrendKind.Rising ? hourly : daily)!, now, rule, stop);
+                        await Tell(duty, series.Factor, trend, (trend.Kind == TrendKind.Rising ? hourly : daily)!, now, rule, ct);
             }
         }
     }
 
-    private async Task Tell(OutletDuties duty, string factor, Trend trend, Limit limit, DateTime now, TrendRule rule, CancellationToken stop)
+    private async Task Tell(OutletDuties duty, string factor, Trend trend, Limit limit, DateTime now, TrendRule rule, CancellationToken ct)
     {
         var (outlet, name, day) = (duty.Outlet, GatherSeries.NameOf(factor), DateOnly.FromDateTime(now.AddTicks(-1)));
         var reminder = new TrendReminder
@@ -149,7 +149,7 @@ internal sealed class RemindTrends(
                 )
                 .Tell(new TrendReminded(reminder.Id, outlet.Id, outlet.EnterpriseId, outlet.Division, factor, name, summary, reminder.At))
                 .Tell(Warning(reminder, limit, now, summary, rule)),
-            stop
+            ct
         );
         db.ChangeTracker.Clear();
         live.RaiseFor(db, "reminders", "inbox");

@@ -7,13 +7,13 @@ internal sealed class ReminderInbox(MonitoringDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["苗头提醒"];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.AnswerOrders))
             return InboxSlice.Empty;
         var since = db.Now.AddDays(-1);
         var rows = db.Reminders.AsNoTracking().Where(reminder => reminder.SeenAt == null && reminder.At > since);
-        var some = await rows.OrderByDescending(reminder => reminder.At).Take(most).ToListAsync(stop);
+        var some = await rows.OrderByDescending(reminder => reminder.At).Take(most).ToListAsync(ct);
         return new(
             [
                 .. some.Select(r => new InboxItem(
@@ -31,7 +31,7 @@ internal sealed class ReminderInbox(MonitoringDb db) : IInboxSource
                     Group = WorkGroup.Monitoring,
                 }),
             ],
-            await rows.CountAsync(stop)
+            await rows.CountAsync(ct)
         );
     }
 }

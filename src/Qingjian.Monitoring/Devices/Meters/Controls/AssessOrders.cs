@@ -14,30 +14,30 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
     /// <summary>So long after its end a day is assessed: the last readings must be in.</summary>
     private static readonly TimeSpan Settle = TimeSpan.FromMinutes(30);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var now = db.Now;
         foreach (
             var order in await db.Set<ControlOrder>()
                 .AsNoTracking()
                 .Where(each => each.FromAt < now && (each.ToAt > now - Again || each.IssuedAt > now - Again))
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
         foreach (
             var id in await db.Set<ControlTarget>()
                 .Where(each => each.OrderId == order.Id)
                 .OrderBy(each => each.EnterpriseName)
                 .Select(each => each.Id)
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
         {
             // One by one: clearing the tracker lets go of the other targets too.
-            await Assess(order, await db.Set<ControlTarget>().SingleAsync(each => each.Id == id, stop), now, stop);
+            await Assess(order, await db.Set<ControlTarget>().SingleAsync(each => each.Id == id, ct), now, ct);
             db.ChangeTracker.Clear();
         }
     }
 
-    private async Task Assess(ControlOrder order, ControlTarget target, DateTimeOffset now, CancellationToken stop)
+    private async Task Assess(ControlOrder order, ControlTarget target, DateTimeOffset now, CancellationToken ct)
     {
         var first = BeijingTime.DayOf(order.FromAt);
         if (book.ElectricityOn(first) is not { } rule)
@@ -45,11 +45,11 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
         var meters = await db.Set<MeterPoint>()
             .AsNoTracking()
             .Where(meter => meter.EnterpriseId == target.EnterpriseId && meter.Kind == MeterKind.Production && meter.RetiredAt == null)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         if (meters.Count == 0)
             return;
-        var known = await db.Set<ControlDay>().Where(each => each.TargetId == target.Id).ToDictionaryAsync(each => each.Day, stop);
-        var changed = await Baseline(order, target, meters, first, rule, stop);
+        var known = await db.Set<ControlDay>().Where(each => each.TargetId == target.Id).ToDictionaryAsync(each => each.Day, ct);
+        var changed = await Baseline(order, target, meters, first, rule, ct);
         var earliest = BeijingTime.DayOf(now - Again);
         foreach (var (day, from, to) in Days(order, now))
         {
@@ -113,7 +113,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
                 )
             );
         }
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
         live.Raise("controls");
     }
 
@@ -147,12 +147,12 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
         List<MeterPoint> meters,
         DateOnly first,
         ElectricityRule rule,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var since = first.AddDays(-rule.LookBackDays);
         var ids = meters.ConvertAll(meter => meter.Id);
-        var rows = await db.Set<MeterDay>().AsNoTracking().Where(row => ids.Contains(row.MeterId) && row.Day >= since && row.Day < first).ToListAsync(stop);
+        var rows = await db.Set<MeterDay>().AsNoTracking().Where(row => ids.Contains(row.MeterId) && row.Day >= since && row.Day < first).ToListAsync(ct);
         var days = rows.GroupBy(row => row.Day)
             .Where(group => group.Count() == ids.Count)
             .Select(group => new DayEnergy(group.Key, group.Sum(row => row.Kwh), group.Min(row => row.Covered)));
@@ -163,7 +163,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
                 && each.FromAt < order.FromAt
                 && db.Set<ControlTarget>().Any(other => other.OrderId == each.Id && other.EnterpriseId == target.EnterpriseId)
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var controlled = others
             .SelectMany(each =>
                 Enumerable

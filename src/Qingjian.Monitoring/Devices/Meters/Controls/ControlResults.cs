@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Devices.Meters.Controls;
 
 internal sealed class ControlResults(MonitoringDb db) : IControlResults
 {
-    public async Task<IReadOnlyList<ControlKept>> Of(IReadOnlyCollection<string> stageIds, CancellationToken stop)
+    public async Task<IReadOnlyList<ControlKept>> Of(IReadOnlyCollection<string> stageIds, CancellationToken ct)
     {
         var producing = db.Set<MeterPoint>().Where(meter => meter.Kind == MeterKind.Production && meter.RetiredAt == null);
         var rows = await (
@@ -18,7 +18,7 @@ internal sealed class ControlResults(MonitoringDb db) : IControlResults
                 Target = target,
                 Metered = producing.Any(meter => meter.EnterpriseId == target.EnterpriseId),
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return rows.ConvertAll(row => new ControlKept(
             row.Order.Id,
             row.Order.Number,

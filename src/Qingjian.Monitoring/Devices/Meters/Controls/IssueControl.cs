@@ -33,8 +33,8 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
     public static void Map(RouteGroupBuilder controls)
     {
         controls
-            .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (Request request, IssueControl act, CancellationToken stop) =>
-                (await act.Enter(request, stop)).ToAnswer()
+            .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (Request request, IssueControl act, CancellationToken ct) =>
+                (await act.Enter(request, ct)).ToAnswer()
             )
             .Requires(Duty.CheckOrders)
             .WithSummary("下达停限产指令");
@@ -62,11 +62,11 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
     }
 
     /// <summary>A new order; its id.</summary>
-    public async Task<Outcome<string>> Enter(Request request, CancellationToken stop)
+    public async Task<Outcome<string>> Enter(Request request, CancellationToken ct)
     {
         if (Fault(request, book.ElectricityOn(db.Today)?.LongestOrderDays) is { } fault)
             return fault;
-        var named = await sources.Enterprises([.. request.EnterpriseIds.Distinct()], stop);
+        var named = await sources.Enterprises([.. request.EnterpriseIds.Distinct()], ct);
         if (named.Count != request.EnterpriseIds.Distinct().Count())
             return Refusal.OfField("enterprise-unknown", "enterpriseIds", "有企业不存在或者不在您的辖区，请从列表中选择。");
         var metered = await db.Set<MeterPoint>()
@@ -79,7 +79,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
                 meter.Division,
             })
             .Distinct()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var prefixes = request.Areas.Select(DivisionScope.Prefix).ToList();
         var bound = metered
             .Where(plant => prefixes.Exists(prefix => plant.Division.StartsWith(prefix, StringComparison.Ordinal)))
@@ -89,17 +89,17 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         if (bound.Count == 0)
             return Refusal.OfField("control-nobody", "areas", "所选区域内没有安装生产用电监控的企业，也没有点名企业；请选择企业，或者先登记用电监控点。");
 
-        return await Issue(request, null, bound, (db.Caller.Name, db.Caller.Division), stop);
+        return await Issue(request, null, bound, (db.Caller.Name, db.Caller.Division), ct);
     }
 
     /// <summary>Issues an order that was decided with a card.</summary>
-    public Task Issue(CardRestricted decided, CancellationToken stop) =>
+    public Task Issue(CardRestricted decided, CancellationToken ct) =>
         Issue(
             new(ControlKind.CardCorrection, null, decided.Measure, decided.LimitShare, decided.FromAt, decided.ToAt, [], [decided.EnterpriseId], decided.Basis),
             decided.CardId,
             new() { [decided.EnterpriseId] = (decided.EnterpriseName, decided.Division) },
             (decided.ByName, decided.ByDivision),
-            stop
+            ct
         );
 
     /// <summary>Adds the order that a stage of a warning gives to those who cut by the same percent; the caller commits.</summary>
@@ -108,7 +108,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         WarningStage stage,
         int percent,
         IEnumerable<OrderedCut> cuts,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
         Add(
             new(
@@ -125,7 +125,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             (null, stage.Id),
             cuts.ToDictionary(cut => cut.EnterpriseId, cut => (cut.EnterpriseName, cut.Division)),
             (warning.ByName, DivisionScope.Prefix(warning.Division)),
-            stop
+            ct
         );
 
     private async Task<string> Issue(
@@ -133,11 +133,11 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         string? cardId,
         Dictionary<string, (string Name, string Division)> bound,
         (string Name, string Division) by,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (_, act) = await Add(request, (cardId, null), bound, by, stop);
-        await db.Commit(act, stop);
+        var (_, act) = await Add(request, (cardId, null), bound, by, ct);
+        await db.Commit(act, ct);
         live.Raise("controls");
         live.Raise("inbox");
         return act.ObjectId;
@@ -148,14 +148,14 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         (string? CardId, string? StageId) source,
         Dictionary<string, (string Name, string Division)> bound,
         (string Name, string Division) by,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var year = db.Today.Year;
         var order = new ControlOrder
         {
             Id = NewId.Make(),
-            Number = $"管控〔{year}〕{await db.NextNumber("control", "", year, stop):D4}号",
+            Number = $"管控〔{year}〕{await db.NextNumber("control", "", year, ct):D4}号",
             Kind = request.Kind,
             Level = request.Level,
             Measure = request.Measure,
@@ -206,9 +206,9 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         return (order, act);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Lift(string id, Lifting request, MonitoringDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Lift(string id, Lifting request, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await ReadControl.Visible(db).FirstOrDefaultAsync(each => each.Id == id, stop) is not { } order)
+        if (await ReadControl.Visible(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return Problems.NotFound();
         if (!order.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.Of("control-foreign", "这道指令由上级下达，只能由下达机关解除。").ToProblem(StatusCodes.Status409Conflict);
@@ -217,19 +217,19 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             return Refusal.OfField("reason-missing", "reason", "请写明解除的依据，例如预警解除通知。").ToProblem();
         if (order.LiftedAt is not null || order.ToAt <= db.Now)
             return Refusal.Of("control-over", "指令已经结束，不需要解除。").ToProblem(StatusCodes.Status409Conflict);
-        await db.Commit(order.Lift(db.Now, db.Now, request.Reason.Trim()), stop);
+        await db.Commit(order.Lift(db.Now, db.Now, request.Reason.Trim()), ct);
         live.Raise("controls");
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Receive(string id, MonitoringDb db, LiveSignals live, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Receive(string id, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Set<ControlTarget>().FirstOrDefaultAsync(each => each.OrderId == id, stop) is not { } target)
+        if (await db.Set<ControlTarget>().FirstOrDefaultAsync(each => each.OrderId == id, ct) is not { } target)
             return Problems.NotFound();
         if (target.ReceivedAt is not null)
             return Refusal.Of("control-received", "本企业已经签收这道指令。").ToProblem(StatusCodes.Status409Conflict);
         (target.ReceivedAt, target.ReceivedBy) = (db.Now, db.Caller.Name);
-        await db.Commit(new Act("control.receive", "control", id, $"{target.EnterpriseName}签收停限产指令"), stop);
+        await db.Commit(new Act("control.receive", "control", id, $"{target.EnterpriseName}签收停限产指令"), ct);
         live.Raise("controls");
         live.Raise("inbox");
         return TypedResults.NoContent();

@@ -76,10 +76,10 @@ internal static class ListControls
 
     private static Tabbed<ControlOrder> WithTabs(MonitoringDb db, ListQuery query) => new(Rows(db, query), Tabs(db.Now));
 
-    private static async Task<List<Row>> Views(IReadOnlyList<ControlOrder> orders, MonitoringDb db, CancellationToken stop)
+    private static async Task<List<Row>> Views(IReadOnlyList<ControlOrder> orders, MonitoringDb db, CancellationToken ct)
     {
         var ids = orders.Select(order => order.Id).ToList();
-        var targets = (await db.Set<ControlTarget>().AsNoTracking().Where(target => ids.Contains(target.OrderId)).ToListAsync(stop)).ToLookup(target =>
+        var targets = (await db.Set<ControlTarget>().AsNoTracking().Where(target => ids.Contains(target.OrderId)).ToListAsync(ct)).ToLookup(target =>
             target.OrderId
         );
         return [.. orders.Select(order => View(order, [.. targets[order.Id]], db))];

@@ -63,11 +63,11 @@ internal static class ReadControl
         controls.MapGet("/{id}/curve", OfCurve).Requires(Duty.ReadOrders).WithSummary("停限产指令期间的用电曲线");
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, CancellationToken stop)
+    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, CancellationToken ct)
     {
-        if (await Visible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } order)
+        if (await Visible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return Problems.NotFound();
-        var (targets, days) = await Targets(id, db, stop);
+        var (targets, days) = await Targets(id, db, ct);
         var plants = targets.ConvertAll(target => target.EnterpriseId);
         var metered = (
             await db.Set<MeterPoint>()
@@ -75,7 +75,7 @@ internal static class ReadControl
                 .Where(meter => plants.Contains(meter.EnterpriseId) && meter.Kind == MeterKind.Production && meter.RetiredAt == null)
                 .Select(meter => meter.EnterpriseId)
                 .Distinct()
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         ).ToHashSet();
         return TypedResults.Ok(
             new File(
@@ -105,12 +105,12 @@ internal static class ReadControl
         string id,
         [AsParameters] SheetRequest sheet,
         MonitoringDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Visible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } order)
+        if (await Visible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
             return Problems.NotFound();
-        var (targets, days) = await Targets(id, db, stop);
+        var (targets, days) = await Targets(id, db, ct);
         var lines = targets.SelectMany(target => days[target.Id].OrderBy(day => day.Day).Select(day => new Line(target.EnterpriseName, View(day)))).ToList();
         return await sheet.Answer(
             $"停限产核查 {order.Number}",
@@ -118,7 +118,7 @@ internal static class ReadControl
             Columns,
             lines,
             new Act("control.export", "control", id, $"导出停限产核查 {order.Number} {lines.Count} 行"),
-            stop
+            ct
         );
     }
 
@@ -131,16 +131,16 @@ internal static class ReadControl
         MonitoringDb db,
         MeterPower power,
         Rulebook book,
-        CancellationToken stop,
+        CancellationToken ct,
         DateOnly? day = null
     )
     {
         if (
-            await db.Set<ControlTarget>().AsNoTracking().FirstOrDefaultAsync(each => each.OrderId == id && each.EnterpriseId == enterpriseId, stop)
+            await db.Set<ControlTarget>().AsNoTracking().FirstOrDefaultAsync(each => each.OrderId == id && each.EnterpriseId == enterpriseId, ct)
             is not { } target
         )
             return Problems.NotFound();
-        var order = await db.Set<ControlOrder>().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var order = await db.Set<ControlOrder>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         var first = BeijingTime.DayOf(order.FromAt);
         if (book.ElectricityOn(first) is not { } rule)
             return Refusal.Of("no-rule-on-day", $"{first:yyyy-MM-dd}没有施行中的用电监控设置，请另选日期。").ToProblem();
@@ -151,7 +151,7 @@ internal static class ReadControl
         var meters = await db.Set<MeterPoint>()
             .AsNoTracking()
             .Where(meter => meter.EnterpriseId == enterpriseId && meter.Kind == MeterKind.Production && meter.RetiredAt == null)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var points = new List<CurvePoint>();
         if (meters.Count > 0 && until > from)
         {
@@ -182,10 +182,10 @@ internal static class ReadControl
         );
     }
 
-    private static async Task<(List<ControlTarget> Targets, ILookup<string, ControlDay> Days)> Targets(string order, MonitoringDb db, CancellationToken stop) =>
+    private static async Task<(List<ControlTarget> Targets, ILookup<string, ControlDay> Days)> Targets(string order, MonitoringDb db, CancellationToken ct) =>
         (
-            await db.Set<ControlTarget>().AsNoTracking().Where(each => each.OrderId == order).OrderBy(each => each.EnterpriseName).ToListAsync(stop),
-            (await db.Set<ControlDay>().AsNoTracking().Where(each => each.OrderId == order).ToListAsync(stop)).ToLookup(each => each.TargetId)
+            await db.Set<ControlTarget>().AsNoTracking().Where(each => each.OrderId == order).OrderBy(each => each.EnterpriseName).ToListAsync(ct),
+            (await db.Set<ControlDay>().AsNoTracking().Where(each => each.OrderId == order).ToListAsync(ct)).ToLookup(each => each.TargetId)
         );
 
     private static DayView View(ControlDay day) => new(day.Day, day.Hours, day.Kwh, day.Covered, day.AllowedKwh, day.Result, day.Say);

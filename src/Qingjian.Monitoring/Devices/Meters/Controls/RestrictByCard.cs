@@ -7,16 +7,16 @@ namespace Qingjian.Monitoring.Devices.Meters.Controls;
 [StoredName("Qingjian.Monitoring.Meters.Controls.RestrictByCard", Title = "按红黄牌下达用电管控")]
 internal sealed class RestrictByCard(MonitoringDb db, IssueControl issue, LiveSignals live) : IHear<CardRestricted>, IHear<CardLifted>
 {
-    public Task Hear(CardRestricted fact, CancellationToken stop) => issue.Issue(fact, stop);
+    public Task Hear(CardRestricted fact, CancellationToken ct) => issue.Issue(fact, ct);
 
-    public async Task Hear(CardLifted fact, CancellationToken stop)
+    public async Task Hear(CardLifted fact, CancellationToken ct)
     {
         if (
-            await db.Set<ControlOrder>().FirstOrDefaultAsync(each => each.CardId == fact.CardId && each.LiftedAt == null && each.ToAt > fact.At, stop)
+            await db.Set<ControlOrder>().FirstOrDefaultAsync(each => each.CardId == fact.CardId && each.LiftedAt == null && each.ToAt > fact.At, ct)
             is not { } order
         )
             return;
-        await db.Commit(order.Lift(fact.At, fact.At, "核查认定已改正，黄红牌解除。"), stop);
+        await db.Commit(order.Lift(fact.At, fact.At, "核查认定已改正，黄红牌解除。"), ct);
         live.Raise("controls");
     }
 }

@@ -7,27 +7,27 @@ namespace Qingjian.Monitoring.Devices.Meters.Controls;
 [StoredName("RestrictByWarning", Title = "按重污染天气预警下达停限产指令")]
 internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, LiveSignals live) : IHear<PollutionWarningChanged>
 {
-    public async Task Hear(PollutionWarningChanged fact, CancellationToken stop)
+    public async Task Hear(PollutionWarningChanged fact, CancellationToken ct)
     {
         var ids = fact.Stages.Select(stage => stage.Id).ToList();
-        var given = (await db.Set<ControlOrder>().Where(order => ids.Contains(order.StageId!)).ToListAsync(stop)).ToLookup(order => order.StageId);
+        var given = (await db.Set<ControlOrder>().Where(order => ids.Contains(order.StageId!)).ToListAsync(ct)).ToLookup(order => order.StageId);
         var (acts, now) = (new List<Act>(), db.Now);
         foreach (var stage in fact.Stages)
         {
             // Whoever signed for the old end has to learn the new one.
             var longer = given[stage.Id].Where(order => stage.To > order.ToAt && order.LiftedAt is null).Select(order => order.Id).ToList();
-            foreach (var target in await db.Set<ControlTarget>().Where(each => longer.Contains(each.OrderId)).ToListAsync(stop))
+            foreach (var target in await db.Set<ControlTarget>().Where(each => longer.Contains(each.OrderId)).ToListAsync(ct))
                 (target.ReceivedAt, target.ReceivedBy) = (null, null);
             // One that was lifted by hand stays lifted.
             foreach (var order in given[stage.Id].Where(order => stage.To < order.ToAt || (stage.To > order.ToAt && order.LiftedAt is null)))
                 acts.Add(stage.To < order.ToAt ? order.Lift(stage.To, db.Now, fact.Why) : Extend(order, stage.To, fact.Why));
             if (given.Contains(stage.Id) || stage.To <= stage.From)
                 continue;
-            var earlier = fact.Recorded && stage == fact.Stages[0] ? await Earlier(stage, now, stop) : null;
+            var earlier = fact.Recorded && stage == fact.Stages[0] ? await Earlier(stage, now, ct) : null;
             var parts = from cut in stage.Cuts from part in Unbound(stage, cut, earlier, now) group cut by (cut.Percent, part.From, part.To);
             foreach (var same in parts.OrderByDescending(same => same.Key.Percent).ThenBy(same => same.Key.From))
             {
-                var (order, act) = await issue.Add(fact, stage with { From = same.Key.From, To = same.Key.To }, same.Key.Percent, same, stop);
+                var (order, act) = await issue.Add(fact, stage with { From = same.Key.From, To = same.Key.To }, same.Key.Percent, same, ct);
                 // It stays ended when the warning is extended.
                 if (order.ToAt < stage.To)
                     (order.LiftedAt, order.LiftedWhy) = (now, "此后的时段已有不低于它的停限产指令。");
@@ -36,13 +36,13 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
         }
         if (acts.Count == 0)
             return;
-        await db.CommitAll(acts, stop);
+        await db.CommitAll(acts, ct);
         live.Raise("controls");
         live.Raise("inbox");
     }
 
     // The orders for heavy pollution that each plant stood under in the past of a stage.
-    private async Task<ILookup<string, ControlOrder>> Earlier(WarningStage stage, DateTimeOffset now, CancellationToken stop)
+    private async Task<ILookup<string, ControlOrder>> Earlier(WarningStage stage, DateTimeOffset now, CancellationToken ct)
     {
         var (since, until) = (stage.From, stage.To < now ? stage.To : now);
         var bound = await (
@@ -51,7 +51,7 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
             join target in db.Set<ControlTarget>() on order.Id equals target.OrderId
             orderby order.FromAt
             select new { target.EnterpriseId, Order = order }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return bound.ToLookup(each => each.EnterpriseId!, each => each.Order);
     }
 

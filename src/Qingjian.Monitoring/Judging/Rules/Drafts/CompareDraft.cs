@@ -52,11 +52,11 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     /// <param name="drafted">The same with the draft.</param>
     /// <param name="rulesOf">The draft's first day.</param>
     /// <param name="day">Beijing day of the data.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task<Compared> Day(DraftTrial trial, Rulebook present, Rulebook drafted, DateOnly rulesOf, DateOnly day, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task<Compared> Day(DraftTrial trial, Rulebook present, Rulebook drafted, DateOnly rulesOf, DateOnly day, CancellationToken ct)
     {
         var prefix = DivisionScope.Prefix(trial.Division);
-        var duties = (await sources.MonitoredDuties(day, stop))
+        var duties = (await sources.MonitoredDuties(day, ct))
             .Values.Where(duty => duty.Outlet.Division.StartsWith(prefix, StringComparison.Ordinal))
             .ToList();
         var outlets = duties.ConvertAll(duty => duty.Outlet.Id);
@@ -64,10 +64,10 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
         var known = present.Rules.Select(rule => rule.Digest).ToHashSet();
         var changed = drafted.Rules.Where(rule => !known.Contains(rule.Digest)).ToList();
         var ofFurnaces = changed.Exists(rule => rule.Kind == "incineration");
-        var decided = await days.DecisionsOf(outlets, day, present, rulesOf, stop);
-        var anew = ofFurnaces ? await days.DecisionsOf(outlets, day, drafted, rulesOf, stop) : decided;
+        var decided = await days.DecisionsOf(outlets, day, present, rulesOf, ct);
+        var anew = ofFurnaces ? await days.DecisionsOf(outlets, day, drafted, rulesOf, ct) : decided;
         var first = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
-        var rows = (await new JudgedRows(db).Read(LimitPeriod.Hour, outlets, first, first + 23, stop)).Values.ToLookup(row => row.OutletId);
+        var rows = (await new JudgedRows(db).Read(LimitPeriod.Hour, outlets, first, first + 23, ct)).Values.ToLookup(row => row.OutletId);
 
         // A draft that speaks of spans only judges every hour and day as before.
         var ofDays = !changed.TrueForAll(rule => CompareSpans.OwnKinds.Contains(rule.Kind));
@@ -83,7 +83,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
                 decided(duty.Outlet.Id),
                 anew(duty.Outlet.Id),
                 ofFurnaces,
-                stop
+                ct
             );
             wasOver.AddRange(Exceeded(was, duty.Outlet));
             if (!ofDays)
@@ -131,7 +131,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
         Decisions decided,
         Decisions anew,
         bool ofFurnaces,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var (one, other) = (OutletLaw.Of(present, duty, rulesOf), OutletLaw.Of(drafted, duty, rulesOf));
@@ -159,7 +159,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
         }
 
         async Task<IReadOnlyList<Verdict>> Furnace(OutletLaw? law, Rulebook by) =>
-            law is null || !ofFurnaces ? [] : await furnaces.Of(law, JudgeFurnace.RuleOf(duty, by, rulesOf), stop);
+            law is null || !ofFurnaces ? [] : await furnaces.Of(law, JudgeFurnace.RuleOf(duty, by, rulesOf), ct);
     }
 
     private static Brief? Of(Dictionary<(LimitPeriod, DateTime, string), Brief> briefs, (LimitPeriod, DateTime, string) key) =>

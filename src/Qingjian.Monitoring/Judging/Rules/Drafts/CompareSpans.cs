@@ -23,20 +23,20 @@ internal sealed class CompareSpans(TotalSpans totals, StopSpans stops)
     /// <param name="drafted">The same with the draft.</param>
     /// <param name="rulesOf">The draft's first day.</param>
     /// <param name="days">The days of the trial and those before that spans look back to.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     public async Task<(int Count, List<DraftDifference> Differing)> Of(
         DraftTrial trial,
         Rulebook present,
         Rulebook drafted,
         DateOnly rulesOf,
         IReadOnlyList<CompareDraft.Compared> days,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var duties = days.SelectMany(day => day.Over).ToDictionary(duty => (duty.Outlet.Id, duty.Day));
         var outlets = duties.Values.Select(duty => duty.Outlet).DistinctBy(outlet => outlet.Id).ToDictionary(outlet => outlet.Id);
-        var was = await Side(trial, [.. days.SelectMany(day => day.Was)], duties, outlets, SpanLaw.As(present, rulesOf), stop);
-        var would = await Side(trial, [.. days.SelectMany(day => day.Would)], duties, outlets, SpanLaw.As(drafted, rulesOf), stop);
+        var was = await Side(trial, [.. days.SelectMany(day => day.Was)], duties, outlets, SpanLaw.As(present, rulesOf), ct);
+        var would = await Side(trial, [.. days.SelectMany(day => day.Would)], duties, outlets, SpanLaw.As(drafted, rulesOf), ct);
         var keys = was
             .Keys.Union(would.Keys)
             .OrderBy(key => key.Start)
@@ -61,7 +61,7 @@ internal sealed class CompareSpans(TotalSpans totals, StopSpans stops)
         Dictionary<(string, DateOnly), OutletDuties> duties,
         Dictionary<string, SourceOutlet> outlets,
         SpanLaw law,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         IReadOnlyCollection<string> Standards(string outlet, DateOnly day) =>
@@ -69,8 +69,8 @@ internal sealed class CompareSpans(TotalSpans totals, StopSpans stops)
         var prefix = DivisionScope.Prefix(trial.Division);
         var judged = PersistentSpans
             .Of(found, trial.From, trial.To, outlets, Standards, law)
-            .Concat(await totals.Of(trial.From, trial.To, null, law, stop))
-            .Concat(await stops.Of(trial.From, trial.To, null, law, stop));
+            .Concat(await totals.Of(trial.From, trial.To, null, law, ct))
+            .Concat(await stops.Of(trial.From, trial.To, null, law, ct));
         return judged
             .Where(each => each.Outlet.Division.StartsWith(prefix, StringComparison.Ordinal))
             .ToDictionary(each => (each.Verdict.Subject, each.Verdict.Pollutant, each.Verdict.Start));

@@ -7,9 +7,9 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 [StoredName("EnactConfirmed", Title = "启用已确认的规则文件")]
 internal sealed class EnactConfirmed(ILawInForce law, Desk<RuleDraft> desk, EnactedDrafts enacted, LiveSignals live) : IHear<LawFileConfirmed>
 {
-    public async Task Hear(LawFileConfirmed fact, CancellationToken stop)
+    public async Task Hear(LawFileConfirmed fact, CancellationToken ct)
     {
-        await enacted.Renew(stop);
+        await enacted.Renew(ct);
         // A faulty file among those in force would keep every program from starting.
         if (!law.With(new LawFile(fact.Path, Encoding.UTF8.GetBytes(fact.Text))).Try(out var book, out var why))
             throw new InvalidDataException(why.Message);
@@ -34,7 +34,7 @@ internal sealed class EnactConfirmed(ILawInForce law, Desk<RuleDraft> desk, Enac
             EndedAt = fact.Confirmed.At,
             EndReason = fact.Confirmed.Reason,
         };
-        var work = desk.Begin(draft, "enact", $"经{fact.Confirmed.Name}确认，施行", stop).Because(draft.EndReason).Fixed(draft.Sha256);
+        var work = desk.Begin(draft, "enact", $"经{fact.Confirmed.Name}确认，施行", ct).Because(draft.EndReason).Fixed(draft.Sha256);
         await desk.Commit(draft, work.Keep(new { draft.Path, draft.Text }));
         await enacted.Changed(CancellationToken.None);
         live.Raise("rules");

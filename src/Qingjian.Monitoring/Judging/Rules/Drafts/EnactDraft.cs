@@ -14,7 +14,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     {
         if (!RuleDraft.MayEnact(work.Caller))
             return Refusal.OfCaller("no-duty", "草案由法制审核人员或者局领导核对后施行。");
-        if (await area.NotCovered(work.Stop) is { } beyond)
+        if (await area.NotCovered(work.Cancellation) is { } beyond)
             return beyond;
         if (work.Caller.Is(thing.DraftedBy))
             return Refusal.OfCaller("own-draft", "起草人不能自己施行，请另一名法制审核人员或者局领导核对后施行。");
@@ -22,7 +22,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
             return law.Book.Rules.Any(rule => rule.Path == thing.Path)
                 ? Refusal.Of("draft-overtaken", "导入之后，这项规则已经另有一版施行。请撤回这一份，重新导入。")
                 : null;
-        if (!await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == thing.Id && trial.DoneAt != null, work.Stop))
+        if (!await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == thing.Id && trial.DoneAt != null, work.Cancellation))
             return Refusal.Of("not-tried", "草案还没有试算。请先选一段历史数据试算，看过差异后再施行。");
         return thing.InForceFrom > work.Today
             ? null
@@ -60,12 +60,12 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
         Desk<RuleDraft> desk,
         EnactedDrafts enacted,
         Leases leases,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        await using var turn = await leases.Await("monitoring.enacting", stop);
-        await enacted.Renew(stop);
-        if (!(await desk.Ask<EnactDraft, Reasoned>(id, request, stop)).Try(out _, out var problem))
+        await using var turn = await leases.Await("monitoring.enacting", ct);
+        await enacted.Renew(ct);
+        if (!(await desk.Ask<EnactDraft, Reasoned>(id, request, ct)).Try(out _, out var problem))
             return problem;
         await enacted.Changed(CancellationToken.None);
         return TypedResults.NoContent();

@@ -9,12 +9,12 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 internal sealed class EnactedDrafts(HouseStore house, LawInForce law, OwnLaw own, Node node, NodeNews news, ILogger<EnactedDrafts> log)
     : KeptInStep("drafts", node, news, log)
 {
-    protected override async Task Read(CancellationToken stop)
+    protected override async Task Read(CancellationToken ct)
     {
         var files = await house.Rows(
             "SELECT path, text FROM monitoring_rule_draft WHERE state = @p0",
             row => new LawFile(row.GetString(0), Encoding.UTF8.GetBytes(row.GetString(1))),
-            stop,
+            ct,
             nameof(DraftState.Enacted)
         );
         if (!files.TrueForAll(law.Holds))

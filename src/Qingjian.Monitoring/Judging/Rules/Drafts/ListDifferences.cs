@@ -76,12 +76,12 @@ internal static class ListDifferences
     public static void Map(RouteGroupBuilder drafts) => Register.Map<Filter>(drafts, "/{id}/trials/{trialId}");
 
     // A difference has no id, so its position keeps equal rows in one order from page to page.
-    private static async Task<Page<DraftDifference>> Found(MonitoringDb db, ListQuery query, Filter filter, CancellationToken stop)
+    private static async Task<Page<DraftDifference>> Found(MonitoringDb db, ListQuery query, Filter filter, CancellationToken ct)
     {
         var rows = Rows(db, filter.Id, filter.TrialId, query);
-        var counts = await rows.GroupBy(d => d.Change).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, stop);
+        var counts = await rows.GroupBy(d => d.Change).Select(g => new { g.Key, Count = g.Count() }).ToDictionaryAsync(g => g.Key, g => g.Count, ct);
         var sorted = (IOrderedQueryable<DraftDifference>)InState(rows, query).Sorted(query, Register.Orders);
-        return await sorted.ThenBy(d => d.Position).ToPage(query, new Orders<DraftDifference>(), d => d, stop, counts);
+        return await sorted.ThenBy(d => d.Position).ToPage(query, new Orders<DraftDifference>(), d => d, ct, counts);
     }
 
     private static IQueryable<DraftDifference> Rows(MonitoringDb db, string id, string trialId, ListQuery query) =>

@@ -66,21 +66,21 @@ internal static class ListDrafts
         MonitoringDb db,
         TrialProgress progress,
         Desk<RuleDraft> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<RuleDraft>().AsNoTracking().FirstOrDefaultAsync(d => d.Id == id, stop) is not { } draft)
+        if (await db.Set<RuleDraft>().AsNoTracking().FirstOrDefaultAsync(d => d.Id == id, ct) is not { } draft)
             return Problems.NotFound();
-        var trials = await db.Set<DraftTrial>().AsNoTracking().Where(trial => trial.DraftId == id).OrderByDescending(trial => trial.AskedAt).ToListAsync(stop);
-        var running = await progress.All(stop);
+        var trials = await db.Set<DraftTrial>().AsNoTracking().Where(trial => trial.DraftId == id).OrderByDescending(trial => trial.AskedAt).ToListAsync(ct);
+        var running = await progress.All(ct);
         return TypedResults.Ok(
             new File(
                 View(draft),
                 draft.Text,
                 [.. trials.Select(trial => View(trial, running.GetValueOrDefault(trial.Id)))],
                 db.Caller.Is(draft.DraftedBy),
-                await db.Steps.AsNoTracking().Of([id]).ToListAsync(stop),
-                await desk.Next(draft, stop)
+                await db.Steps.AsNoTracking().Of([id]).ToListAsync(ct),
+                await desk.Next(draft, ct)
             )
             {
                 Uploaded = draft.Uploaded,

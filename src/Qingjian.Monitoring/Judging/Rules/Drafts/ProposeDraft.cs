@@ -24,27 +24,27 @@ internal static class ProposeDraft
         ILawInForce law,
         RuleArea area,
         Desk<RuleDraft> desk,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await area.NotCovered(stop) is { } beyond)
+        if (await area.NotCovered(ct) is { } beyond)
             return beyond.ToProblem(StatusCodes.Status403Forbidden);
         if (string.IsNullOrWhiteSpace(request.Reason))
             return Refusal.OfField("reason-missing", "reason", "请写明为什么要改，例如：执行某地方标准的新限值。").ToProblem();
         if (!Read(request.Text ?? "", db.Today, law).Try(out var rule, out var why))
             return why.ToProblem();
         var sha256 = RuleDraft.DigestOf(request.Text!);
-        if (await db.Set<RuleDraft>().AnyAsync(each => each.Sha256 == sha256 && each.State == DraftState.Draft, stop))
+        if (await db.Set<RuleDraft>().AnyAsync(each => each.Sha256 == sha256 && each.State == DraftState.Draft, ct))
             return Refusal.OfField("draft-known", "text", "同样内容的草案已经在列表中，不需要再次起草。").ToProblem(StatusCodes.Status409Conflict);
-        return TypedResults.Ok(await Keep(rule, request.Text!, request.Reason.Trim(), db, desk, stop));
+        return TypedResults.Ok(await Keep(rule, request.Text!, request.Reason.Trim(), db, desk, ct));
     }
 
     /// <summary>Begins the draft of a file that <see cref="Read"/> has passed.</summary>
-    internal static async Task<Proposed> Keep(Rule rule, string text, string reason, MonitoringDb db, Desk<RuleDraft> desk, CancellationToken stop)
+    internal static async Task<Proposed> Keep(Rule rule, string text, string reason, MonitoringDb db, Desk<RuleDraft> desk, CancellationToken ct)
     {
         var draft = RuleDraft.Of(rule, text, reason, db);
         db.Add(draft);
-        await desk.Commit(draft, desk.Begin(draft, "propose", "起草", stop).Because(draft.Reason).Fixed(draft.Sha256).Keep(new { draft.Path, text }));
+        await desk.Commit(draft, desk.Begin(draft, "propose", "起草", ct).Because(draft.Reason).Fixed(draft.Sha256).Keep(new { draft.Path, text }));
         return new(draft.Id);
     }
 

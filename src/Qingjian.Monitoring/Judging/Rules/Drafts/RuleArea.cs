@@ -14,9 +14,9 @@ internal sealed class RuleArea(IHome home, IInstallationArea area)
     internal sealed record Answer(string? Refused);
 
     /// <summary>The installation's division; null while it has none.</summary>
-    public Task<string?> Division(CancellationToken stop) => home.Division(stop);
+    public Task<string?> Division(CancellationToken ct) => home.Division(ct);
 
     /// <summary>Why the caller's jurisdiction is too small, or null.</summary>
-    public async Task<Refusal?> NotCovered(CancellationToken stop) =>
-        await area.NotCovered("规则施行后", Who, stop) is { } beyond ? Refusal.OfCaller("rule-beyond-area", beyond.Message) : null;
+    public async Task<Refusal?> NotCovered(CancellationToken ct) =>
+        await area.NotCovered("规则施行后", Who, ct) is { } beyond ? Refusal.OfCaller("rule-beyond-area", beyond.Message) : null;
 }

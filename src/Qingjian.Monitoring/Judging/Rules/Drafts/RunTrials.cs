@@ -11,20 +11,20 @@ internal sealed class TrialProgress(MonitoringDb db)
     private (string Trial, int Done) last;
 
     /// <summary>Days done of those that run.</summary>
-    public async Task<IReadOnlyDictionary<string, int>> All(CancellationToken stop) =>
+    public async Task<IReadOnlyDictionary<string, int>> All(CancellationToken ct) =>
         await db
             .States.AsNoTracking()
             .Where(state => state.Key.StartsWith(Prefix))
-            .ToDictionaryAsync(state => state.Key[Prefix.Length..], state => (int)state.Value, stop);
+            .ToDictionaryAsync(state => state.Key[Prefix.Length..], state => (int)state.Value, ct);
 
-    public async Task Set(string trial, int done, CancellationToken stop)
+    public async Task Set(string trial, int done, CancellationToken ct)
     {
         if ((trial, done) != last)
-            await db.MoveTo(Prefix + trial, done, stop);
+            await db.MoveTo(Prefix + trial, done, ct);
         last = (trial, done);
     }
 
-    public Task Clear(string trial, CancellationToken stop) => db.States.Where(state => state.Key == Prefix + trial).ExecuteDeleteAsync(stop);
+    public Task Clear(string trial, CancellationToken ct) => db.States.Where(state => state.Key == Prefix + trial).ExecuteDeleteAsync(ct);
 }
 
 /// <summary>Carries out the trials that were asked for, one after the other, oldest first.</summary>
@@ -42,28 +42,28 @@ internal sealed class RunTrials(
     /// <summary>Differences listed one by one; beyond it they are only counted.</summary>
     internal const int MostListed = 50_000;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        while (await db.Set<DraftTrial>().Where(trial => trial.DoneAt == null).OrderBy(trial => trial.AskedAt).FirstOrDefaultAsync(stop) is { } trial)
+        while (await db.Set<DraftTrial>().Where(trial => trial.DoneAt == null).OrderBy(trial => trial.AskedAt).FirstOrDefaultAsync(ct) is { } trial)
         {
-            var draft = await db.Set<RuleDraft>().FirstAsync(each => each.Id == trial.DraftId, stop);
-            await Try(trial, draft, stop);
-            await progress.Clear(trial.Id, stop);
+            var draft = await db.Set<RuleDraft>().FirstAsync(each => each.Id == trial.DraftId, ct);
+            await Try(trial, draft, ct);
+            await progress.Clear(trial.Id, ct);
         }
     }
 
-    private async Task Try(DraftTrial trial, RuleDraft draft, CancellationToken stop)
+    private async Task Try(DraftTrial trial, RuleDraft draft, CancellationToken ct)
     {
         var present = law.Book;
         var drafted = law.With(draft.File).Try(out var book, out var why) ? book : throw new InvalidDataException(why.Message);
         if (draft.Kind == IClueTrial.Kind)
-            Count(trial, await clues.Of(trial, present.PatternsOn(draft.InForceFrom)!, drafted.PatternsOn(draft.InForceFrom)!, stop));
+            Count(trial, await clues.Of(trial, present.PatternsOn(draft.InForceFrom)!, drafted.PatternsOn(draft.InForceFrom)!, ct));
         else
-            await Judge(trial, draft, present, drafted, stop);
+            await Judge(trial, draft, present, drafted, ct);
         (trial.DoneAt, trial.Book) = (db.Now, present.Digest);
         await desk.Commit(
             draft,
-            desk.BeginChange(draft, "tried", $"试算完成：{trial.Compared}项判定中{trial.Differing}项不同", stop)
+            desk.BeginChange(draft, "tried", $"试算完成：{trial.Compared}项判定中{trial.Differing}项不同", ct)
                 .Fixed(draft.Sha256)
                 .Keep(
                     new
@@ -81,20 +81,20 @@ internal sealed class RunTrials(
         );
     }
 
-    private async Task Judge(DraftTrial trial, RuleDraft draft, Rulebook present, Rulebook drafted, CancellationToken stop)
+    private async Task Judge(DraftTrial trial, RuleDraft draft, Rulebook present, Rulebook drafted, CancellationToken ct)
     {
         // Days before the stretch are judged too, as far as spans that end in it look back; they are not listed.
         var first = CompareSpans.BackFrom(present, drafted, draft.InForceFrom, trial.From);
         var judged = new List<CompareDraft.Compared>();
         for (var day = first; day <= trial.To; day = day.AddDays(1))
         {
-            await progress.Set(trial.Id, day.DayNumber - first.DayNumber, stop);
-            var each = await compare.Day(trial, present, drafted, draft.InForceFrom, day, stop);
+            await progress.Set(trial.Id, day.DayNumber - first.DayNumber, ct);
+            var each = await compare.Day(trial, present, drafted, draft.InForceFrom, day, ct);
             judged.Add(each with { Differing = [] });
             if (day >= trial.From)
                 Count(trial, (each.Count, each.Differing));
         }
-        Count(trial, await spans.Of(trial, present, drafted, draft.InForceFrom, judged, stop));
+        Count(trial, await spans.Of(trial, present, drafted, draft.InForceFrom, judged, ct));
     }
 
     private void Count(DraftTrial trial, (int Compared, List<DraftDifference> Differing) more)

@@ -20,15 +20,15 @@ internal sealed class TryDraft(MonitoringDb db) : ActOn<RuleDraft, TryDraft.Requ
         Request request,
         MonitoringDb db,
         Desk<RuleDraft> desk,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        (await desk.Ask<TryDraft, Request>(id, request, stop)).Try(out _, out var problem)
+        (await desk.Ask<TryDraft, Request>(id, request, ct)).Try(out _, out var problem)
             ? TypedResults.Ok(new Asked(db.Set<DraftTrial>().Local.Single().Id))
             : problem;
 
     public override async Task<Refusal?> Not(RuleDraft thing, Work work) =>
         thing is { Uploaded: true, Kind: not "limits" } ? Refusal.OfCaller("nothing-to-try", "这种规则不影响超标判定，不需要试算。")
-        : await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == thing.Id && trial.DoneAt == null, work.Stop)
+        : await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == thing.Id && trial.DoneAt == null, work.Cancellation)
             ? Refusal.Of("trial-running", "该草案正在试算，请等它完成。")
         : null;
 

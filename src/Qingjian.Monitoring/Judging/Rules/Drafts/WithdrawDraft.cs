@@ -5,7 +5,7 @@ internal sealed class WithdrawDraft(RuleArea area) : ActOn<RuleDraft, Reasoned>
 {
     public override async Task<Refusal?> Not(RuleDraft thing, Work work) =>
         work.Caller.Is(thing.DraftedBy) ? null
-        : RuleDraft.MayEnact(work.Caller) ? await area.NotCovered(work.Stop)
+        : RuleDraft.MayEnact(work.Caller) ? await area.NotCovered(work.Cancellation)
         : Refusal.OfCaller("no-duty", "草案由起草人、法制审核人员或者局领导撤回。");
 
     public override Task<Refusal?> Do(RuleDraft thing, Reasoned ask, Work work)

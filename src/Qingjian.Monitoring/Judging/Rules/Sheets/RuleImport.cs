@@ -34,7 +34,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
     // A small bureau has one legal reviewer, who cannot be both the first and the second person.
     public bool IsFor(Caller caller) => caller.May(Duty.ConfirmRules) || caller.May(Duty.EditSources) || caller.May(Duty.DispatchTasks);
 
-    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken stop) =>
+    public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([
             new(sheet.Kind.DocumentColumn, "照原文填写。这一列到施行日期只须在第一行填写，以下各行留空就是同上。", Required: true, Width: 22),
             new(sheet.Kind.TitleColumn, "照原文填写。", Required: true, Width: 28),
@@ -47,12 +47,12 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
             new(Corrected, "一般不填。以前导入的版本填错了施行日期时，在这里写那个错的日期。", Width: 20),
         ]);
 
-    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken stop)
+    public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         rules.Clear();
         var kind = sheet.Kind.Law;
-        var waiting = await db.Set<RuleDraft>().Where(each => each.Kind == kind && each.State == DraftState.Draft).Select(each => each.Path).ToListAsync(stop);
-        var beyond = await area.NotCovered(stop);
+        var waiting = await db.Set<RuleDraft>().Where(each => each.Kind == kind && each.State == DraftState.Draft).Select(each => each.Path).ToListAsync(ct);
+        var beyond = await area.NotCovered(ct);
         Read? above = null;
         var count = 0;
         return row =>
@@ -68,9 +68,9 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
         };
     }
 
-    public async Task<Outcome<string>> Take(string fileName, CancellationToken stop)
+    public async Task<Outcome<string>> Take(string fileName, CancellationToken ct)
     {
-        var whole = await area.Division(stop);
+        var whole = await area.Division(ct);
         var files = rules.ConvertAll(rule => File(rule, fileName, whole));
         if (!law.With(files).Try(out var book, out var why))
             return why;
@@ -90,7 +90,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
                 },
                 draft.Reason
             );
-        await db.Commit(new Act("draft.import", "rule-draft", drafts[0].Id, $"导入{Name}{drafts.Count}项，待另一人核对"), stop);
+        await db.Commit(new Act("draft.import", "rule-draft", drafts[0].Id, $"导入{Name}{drafts.Count}项，待另一人核对"), ct);
         live.Raise("rules");
         return drafts.Count == 1 ? $"/rule-drafts/{drafts[0].Id}" : "/rule-drafts?state=draft";
     }

@@ -24,7 +24,7 @@ internal static class ConfirmAddress
         LoadAddresses known,
         CallerContext caller,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (stations.Find(id) is not { } station)
@@ -32,7 +32,7 @@ internal static class ConfirmAddress
         if (Read(request, out var address) is { } why)
             return why.ToProblem();
         var text = address.ToString();
-        if (await db.ConfirmedAddresses.AnyAsync(row => row.MonitorId == id && row.Address == text, stop))
+        if (await db.ConfirmedAddresses.AnyAsync(row => row.MonitorId == id && row.Address == text, ct))
             return TypedResults.NoContent();
         db.ConfirmedAddresses.Add(
             new ConfirmedAddress
@@ -48,8 +48,8 @@ internal static class ConfirmAddress
                 Note = request.Note.Trim(),
             }
         );
-        await db.Commit(new Act("monitor.address.confirm", "monitor", id, $"核实 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, stop);
-        await known.Changed(stop);
+        await db.Commit(new Act("monitor.address.confirm", "monitor", id, $"核实 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
+        await known.Changed(ct);
         live.Raise("links");
         return TypedResults.NoContent();
     }
@@ -61,7 +61,7 @@ internal static class ConfirmAddress
         GatewayDb db,
         LoadAddresses known,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (stations.Find(id) is not { } station)
@@ -69,11 +69,11 @@ internal static class ConfirmAddress
         if (Read(request, out var address) is { } why)
             return why.ToProblem();
         var text = address.ToString();
-        if (await db.ConfirmedAddresses.SingleOrDefaultAsync(row => row.MonitorId == id && row.Address == text, stop) is not { } row)
+        if (await db.ConfirmedAddresses.SingleOrDefaultAsync(row => row.MonitorId == id && row.Address == text, ct) is not { } row)
             return Problems.NotFound();
         db.ConfirmedAddresses.Remove(row);
-        await db.Commit(new Act("monitor.address.withdraw", "monitor", id, $"撤销 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, stop);
-        await known.Changed(stop);
+        await db.Commit(new Act("monitor.address.withdraw", "monitor", id, $"撤销 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
+        await known.Changed(ct);
         live.Raise("links");
         return TypedResults.NoContent();
     }

@@ -31,9 +31,9 @@ internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
     public bool MaySpeakTo(Station station, IPAddress peer) => Trusts(station.Mn, peer) || !station.AcceptWrongPassword && !confirmed.ContainsKey(station.Mn);
 
     /// <summary>Reads what has been confirmed.</summary>
-    public async Task Load(HouseStore house, CancellationToken stop)
+    public async Task Load(HouseStore house, CancellationToken ct)
     {
-        var rows = await house.Rows("SELECT mn, address FROM monitoring_confirmed_address", row => (Mn: row.GetString(0), Address: row.GetString(1)), stop);
+        var rows = await house.Rows("SELECT mn, address FROM monitoring_confirmed_address", row => (Mn: row.GetString(0), Address: row.GetString(1)), ct);
         confirmed = rows.GroupBy(row => row.Mn, StringComparer.OrdinalIgnoreCase)
             .ToFrozenDictionary(group => group.Key, group => group.Select(row => IPAddress.Parse(row.Address)).ToFrozenSet(), StringComparer.OrdinalIgnoreCase);
         Interlocked.Increment(ref generation);
@@ -45,7 +45,7 @@ internal sealed class LoadAddresses(HouseStore house, KnownAddresses addresses, 
     : KeptInStep("line.addresses", node, news, log),
         IStartsEarly
 {
-    public Task StartingAsync(CancellationToken cancellationToken) => Renew(cancellationToken);
+    public Task StartingAsync(CancellationToken ct) => Renew(ct);
 
-    protected override Task Read(CancellationToken stop) => addresses.Load(house, stop);
+    protected override Task Read(CancellationToken ct) => addresses.Load(house, ct);
 }

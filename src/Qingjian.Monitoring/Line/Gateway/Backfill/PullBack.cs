@@ -76,21 +76,21 @@ internal sealed class PullBack(
 
     /// <summary>Looks at every connected logger whose time has come, and asks for what is missing until all answers are in.</summary>
     /// <returns>Requests made.</returns>
-    public async Task<int> Look(CancellationToken stop)
+    public async Task<int> Look(CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var due = Due(now);
         if (due.Count == 0 || RuleOn(now) is not { } rule)
             return 0;
-        var stopped = await stops.Read(now - rule.Window, stop);
+        var stopped = await stops.Read(now - rule.Window, ct);
         using var places = new SemaphoreSlim(options.Value.AtOnce);
         var asks = await Task.WhenAll(
             due.Select(async station =>
             {
-                await places.WaitAsync(stop);
+                await places.WaitAsync(ct);
                 try
                 {
-                    return await Pull(station, rule, stopped, stop);
+                    return await Pull(station, rule, stopped, ct);
                 }
                 finally
                 {
@@ -120,7 +120,7 @@ internal sealed class PullBack(
         return due;
     }
 
-    private async Task<int> Pull(Station station, TransmissionRule rule, StopsOfSources.Stopped stopped, CancellationToken stop)
+    private async Task<int> Pull(Station station, TransmissionRule rule, StopsOfSources.Stopped stopped, CancellationToken ct)
     {
         var asked = 0;
         DateTime? next = null;
@@ -136,7 +136,7 @@ internal sealed class PullBack(
                 var plan = PlanAsks.Of(
                     missing,
                     MissingPeriods.StepOf(kind, station),
-                    await Before(station, command, now - rule.Window, stop),
+                    await Before(station, command, now - rule.Window, ct),
                     now,
                     rule.AskAgainAfter,
                     options.Value.MostPeriods
@@ -147,7 +147,7 @@ internal sealed class PullBack(
                 {
                     if (asked >= options.Value.MostAsks)
                         break;
-                    if (!await Ask(station, kind, command, ask, stop))
+                    if (!await Ask(station, kind, command, ask, ct))
                         return Watch(station, null, asked);
                     asked++;
                 }
@@ -172,23 +172,23 @@ internal sealed class PullBack(
         return asked;
     }
 
-    private async Task<bool> Ask(Station station, PeriodKind kind, int command, PlannedAsk ask, CancellationToken stop)
+    private async Task<bool> Ask(Station station, PeriodKind kind, int command, PlannedAsk ask, CancellationToken ct)
     {
         var shift = station.DataTimeIsPeriodEnd ? MissingPeriods.StepOf(kind, station) : TimeSpan.Zero;
         var fields = new Dictionary<string, string> { ["BeginTime"] = Text(ask.From + shift), ["EndTime"] = Text(ask.To + shift) };
         var askedAt = clock.GetUtcNow();
-        var sent = await conversations.Send(station.Mn, command, fields, Caller.System with { Name = AskedBy }, over: null, stop);
+        var sent = await conversations.Send(station.Mn, command, fields, Caller.System with { Name = AskedBy }, over: null, ct);
         if (!sent.Try(out var conversation, out var why))
         {
             log.LogDebug("{Mn} was not asked for {Command}: {Why}", station.Mn, command, why.Code);
             return false;
         }
         await conversations.Ended(conversation);
-        var got = await Arrived(station, kind, ask, stop);
+        var got = await Arrived(station, kind, ask, ct);
         await using var scope = scopes.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System with { Name = AskedBy };
         var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
-        var ended = await db.Conversations.AsNoTracking().FirstOrDefaultAsync(row => row.Id == conversation, stop);
+        var ended = await db.Conversations.AsNoTracking().FirstOrDefaultAsync(row => row.Id == conversation, ct);
         var row = new BackfillAsk
         {
             Id = NewId.Make(),
@@ -209,13 +209,13 @@ internal sealed class PullBack(
             Outcome = ended?.Outcome ?? "",
         };
         db.BackfillAsks.Add(row);
-        await db.Commit(new Act("backfill.ask", "monitor", station.MonitorId, $"自动补数 {station.Name}：{command} 缺{ask.Periods}组，收到{got}组"), stop);
+        await db.Commit(new Act("backfill.ask", "monitor", station.MonitorId, $"自动补数 {station.Name}：{command} 缺{ask.Periods}组，收到{got}组"), ct);
         live.Raise("conversations");
         return ended?.State is not (ConversationState.NoAnswer or ConversationState.Interrupted);
     }
 
     // Answers are stored raw first and become readings a moment later.
-    private async Task<int> Arrived(Station station, PeriodKind kind, PlannedAsk ask, CancellationToken stop)
+    private async Task<int> Arrived(Station station, PeriodKind kind, PlannedAsk ask, CancellationToken ct)
     {
         var until = Environment.TickCount64 + (long)Arrival.TotalMilliseconds;
         while (true)
@@ -223,11 +223,11 @@ internal sealed class PullBack(
             var got = MissingPeriods.Present(readings, station, kind, ask.From, ask.To);
             if (got >= ask.Periods || Environment.TickCount64 > until)
                 return got;
-            await Task.Delay(100, stop);
+            await Task.Delay(100, ct);
         }
     }
 
-    private async Task<IReadOnlyList<AskedBefore>> Before(Station station, int command, DateTime since, CancellationToken stop)
+    private async Task<IReadOnlyList<AskedBefore>> Before(Station station, int command, DateTime since, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var from = BeijingTime.InstantOf(since);
@@ -241,7 +241,7 @@ internal sealed class PullBack(
                 ask.ToAt,
                 ask.AskedAt,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return rows.ConvertAll(row => new AskedBefore(BeijingTime.ClockOf(row.FromAt), BeijingTime.ClockOf(row.ToAt), BeijingTime.ClockOf(row.AskedAt)));
     }
 

@@ -31,17 +31,17 @@ internal sealed class StopsOfSources(IServiceScopeFactory scopes)
     }
 
     /// <summary>Reads what is stopped since a moment.</summary>
-    public async Task<Stopped> Read(DateTimeOffset since, CancellationToken stop)
+    public async Task<Stopped> Read(DateTimeOffset since, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var sources = scope.ServiceProvider.GetRequiredService<ISources>();
-        var outlets = await sources.MonitoredOutlets(stop);
-        var working = (await sources.Enterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], stop))
+        var outlets = await sources.MonitoredOutlets(ct);
+        var working = (await sources.Enterprises([.. outlets.Select(outlet => outlet.EnterpriseId)], ct))
             .Values.Where(firm => firm.State == EnterpriseState.Operating)
             .Select(firm => firm.Id)
             .ToHashSet(StringComparer.Ordinal);
         var open = outlets.Select(outlet => outlet.Id).ToHashSet(StringComparer.Ordinal);
-        var marks = await scope.ServiceProvider.GetRequiredService<IOverlays>().Between(null, since, null, stop);
+        var marks = await scope.ServiceProvider.GetRequiredService<IOverlays>().Between(null, since, null, ct);
         return new(working, open, marks.Where(mark => mark.Effect == MarkEffect.Stopped).ToLookup(mark => mark.OutletId));
     }
 }

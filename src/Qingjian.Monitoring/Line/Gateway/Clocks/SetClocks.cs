@@ -72,9 +72,9 @@ internal sealed class SetClocks(
 
     /// <summary>Tells the time to every connected logger that wants or needs it and may have it now.</summary>
     /// <returns>Commands sent.</returns>
-    public async Task<int> Look(CancellationToken stop)
+    public async Task<int> Look(CancellationToken ct)
     {
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
             // A wrong clock of ours would be passed on to every logger. Theirs are heard at each look, for after a start nobody has heard them yet.
@@ -85,10 +85,10 @@ internal sealed class SetClocks(
             var due = links.All.SelectMany(link => Due(link, now).Select(polId => (Link: link, PolId: polId))).ToList();
             if (due.Count == 0)
                 return 0;
-            var told = await ToldSince(now - TimeSpan.FromDays(1), stop);
+            var told = await ToldSince(now - TimeSpan.FromDays(1), ct);
             var sent = 0;
             foreach (var (link, polId) in due)
-                if (stations.Find(link.Mn) is { } station && await Tell(station, link, polId, told, stop))
+                if (stations.Find(link.Mn) is { } station && await Tell(station, link, polId, told, ct))
                     sent++;
             return sent;
         }
@@ -122,7 +122,7 @@ internal sealed class SetClocks(
         return past < AroundHour || past > TimeSpan.FromHours(1) - AroundHour;
     }
 
-    private async Task<bool> Tell(Station station, Link link, string polId, ILookup<(string, string), DateTimeOffset> told, CancellationToken stop)
+    private async Task<bool> Tell(Station station, Link link, string polId, ILookup<(string, string), DateTimeOffset> told, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var isAsked = link.TimeWanted.Contains(polId);
@@ -143,7 +143,7 @@ internal sealed class SetClocks(
 
         var time = BeijingTime.ClockOf(clock.GetUtcNow() + TimeSpan.FromMilliseconds(500));
         var fields = new Dictionary<string, string> { ["PolId"] = polId, ["SystemTime"] = time.ToString("yyyyMMddHHmmss", CultureInfo.InvariantCulture) };
-        if ((await conversations.Send(station.Mn, 1012, fields, Caller.System with { Name = AskedBy }, session, stop)).Try(out _, out var why))
+        if ((await conversations.Send(station.Mn, 1012, fields, Caller.System with { Name = AskedBy }, session, ct)).Try(out _, out var why))
         {
             link.TimeTold(polId);
             return true;
@@ -155,7 +155,7 @@ internal sealed class SetClocks(
         return false;
     }
 
-    private async Task<ILookup<(string, string), DateTimeOffset>> ToldSince(DateTimeOffset since, CancellationToken stop)
+    private async Task<ILookup<(string, string), DateTimeOffset>> ToldSince(DateTimeOffset since, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var rows = await scope
@@ -168,7 +168,7 @@ internal sealed class SetClocks(
                 row.AskedAt,
                 row.Fields,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return rows.ToLookup(row => (row.MonitorId, row.Fields.GetValueOrDefault("PolId", "")), row => row.AskedAt);
     }
 
@@ -186,5 +186,5 @@ internal sealed class WatchClocks(SetClocks clocks) : IRecurring
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(1);
 
-    public Task Run(CancellationToken stop) => clocks.Look(stop);
+    public Task Run(CancellationToken ct) => clocks.Look(ct);
 }

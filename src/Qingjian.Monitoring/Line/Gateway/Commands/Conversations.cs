@@ -41,7 +41,7 @@ internal sealed class Conversations(
         IReadOnlyDictionary<string, string> fields,
         Caller askedBy,
         StationSession? over,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (stations.Find(mn) is not { } station)
@@ -106,14 +106,14 @@ internal sealed class Conversations(
             await using var scope = scopes.CreateAsyncScope();
             scope.ServiceProvider.GetRequiredService<CallerContext>().Current = askedBy;
             // The key is durable and accepted before it leaves, so the logger is understood whatever becomes of this conversation.
-            if (newKey is not null && !await scope.ServiceProvider.GetRequiredService<IMonitorKeys>().Offer(station, newKey.Key, stop))
+            if (newKey is not null && !await scope.ServiceProvider.GetRequiredService<IMonitorKeys>().Offer(station, newKey.Key, ct))
             {
                 underWay.TryRemove(station.Mn, out _);
                 return Refusal.Of("command-under-way", "该数采仪的密钥刚刚有变动，命令未发送；请在“加密密钥”中查看后再试");
             }
             var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
             db.Conversations.Add(record);
-            await db.Commit(new Act("command.send", "monitor", station.MonitorId, $"下发命令 {record.Title}"), stop);
+            await db.Commit(new Act("command.send", "monitor", station.MonitorId, $"下发命令 {record.Title}"), ct);
         }
         catch
         {
@@ -241,28 +241,28 @@ internal sealed class Conversations(
     }
 
     /// <summary>Conversations an earlier run left open are closed as interrupted.</summary>
-    public async Task StartAsync(CancellationToken cancellationToken)
+    public async Task StartAsync(CancellationToken ct)
     {
         var (alone, name) = (!node.Clustered, node.Name);
-        if (await house.Any("SELECT 1 FROM monitoring_conversation WHERE ended_at IS NULL", cancellationToken))
-            await Interrupt(row => alone || row.Gateway == name, "系统重启，命令中断；请重新发送", "重启后关闭未完成的命令", cancellationToken);
+        if (await house.Any("SELECT 1 FROM monitoring_conversation WHERE ended_at IS NULL", ct))
+            await Interrupt(row => alone || row.Gateway == name, "系统重启，命令中断；请重新发送", "重启后关闭未完成的命令", ct);
     }
 
     /// <summary>Closes open conversations that nobody carries on.</summary>
-    public async Task Interrupt(Expression<Func<Conversation, bool>> which, string outcome, string title, CancellationToken stop)
+    public async Task Interrupt(Expression<Func<Conversation, bool>> which, string outcome, string title, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
-        var open = await db.Conversations.Where(row => row.EndedAt == null).Where(which).ToListAsync(stop);
+        var open = await db.Conversations.Where(row => row.EndedAt == null).Where(which).ToListAsync(ct);
         if (open.Count == 0)
             return;
         foreach (var row in open)
             (row.State, row.Outcome, row.EndedAt) = (ConversationState.Interrupted, outcome, db.Now);
-        await db.Commit(new Act("command.end", "gateway", "start", title), stop);
+        await db.Commit(new Act("command.end", "gateway", "start", title), ct);
         live.Raise("conversations");
     }
 
-    public async Task StopAsync(CancellationToken cancellationToken)
+    public async Task StopAsync(CancellationToken ct)
     {
         await ending.CancelAsync();
         await Task.WhenAll(running.Values);

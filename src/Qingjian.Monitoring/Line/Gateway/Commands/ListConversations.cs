@@ -63,8 +63,8 @@ internal static class ListConversations
         conversations.MapGet("/{id}", Open).Requires(Duty.ReadReadings).WithSummary("一次指令及其应答");
     }
 
-    private static async Task<Results<Ok<ConversationView>, ProblemHttpResult>> Open(string id, GatewayDb db, Conversations running, CancellationToken stop) =>
-        await db.Conversations.AsNoTracking().FirstOrDefaultAsync(row => row.Id == id, stop) is { } row
+    private static async Task<Results<Ok<ConversationView>, ProblemHttpResult>> Open(string id, GatewayDb db, Conversations running, CancellationToken ct) =>
+        await db.Conversations.AsNoTracking().FirstOrDefaultAsync(row => row.Id == id, ct) is { } row
             ? TypedResults.Ok(View(row, running))
             : Problems.NotFound();
 

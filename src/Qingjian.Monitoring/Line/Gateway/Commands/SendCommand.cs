@@ -69,14 +69,14 @@ internal static class SendCommand
         VisibleStations stations,
         IStationCommands commands,
         CallerContext caller,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (stations.Find(id) is not { } station)
             return Problems.NotFound();
         // A null is a field left blank: the command may go to another program, which expects none.
         var fields = request.Fields.ToDictionary(field => field.Key, field => field.Value ?? "");
-        var outcome = await commands.Send(station.Mn, request.Command, fields, caller.Current, stop);
+        var outcome = await commands.Send(station.Mn, request.Command, fields, caller.Current, ct);
         return outcome.ToAnswer();
     }
 }

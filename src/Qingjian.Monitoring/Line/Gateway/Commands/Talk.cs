@@ -37,12 +37,12 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
     public void Hear(Heard word) => heard.Writer.TryWrite(word);
 
     /// <summary>Runs to the end; the record then holds state, outcome and steps.</summary>
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         try
         {
-            if (await Ask(stop))
-                await Follow(stop);
+            if (await Ask(ct))
+                await Follow(ct);
         }
         catch (OperationCanceledException)
         {
@@ -53,14 +53,14 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
     }
 
     // True when the logger executes and more is to come.
-    private async Task<bool> Ask(CancellationToken stop)
+    private async Task<bool> Ask(CancellationToken ct)
     {
         for (var attempt = 0; attempt <= resends; attempt++)
         {
             if (!send(frame))
                 return End(ConversationState.NoAnswer, "连接已断开，命令没有送达；请待数采仪上线后重试");
             Note(true, attempt == 0 ? "发送命令" : $"第 {attempt} 次重发", Shown ?? Texts.Decode(frame).TrimEnd());
-            while (await Next(stop) is { } word)
+            while (await Next(ct) is { } word)
             {
                 switch (word.Command)
                 {
@@ -89,10 +89,10 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
         return End(ConversationState.NoAnswer, $"{(resends > 0 ? $"重发 {resends} 次仍无应答，链路不可用" : "数采仪没有应答")}；请检查数采仪是否支持该命令");
     }
 
-    private async Task Follow(CancellationToken stop)
+    private async Task Follow(CancellationToken ct)
     {
         var data = 0;
-        while (await Next(stop) is { } word)
+        while (await Next(ct) is { } word)
         {
             if (word.Command is 9011)
                 continue;
@@ -125,15 +125,15 @@ internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, 
             : End(ConversationState.Failed, $"{ReturnCodes.OfResult(code) ?? "未知返回码"}（{code}）{with}");
     }
 
-    private async Task<Heard?> Next(CancellationToken stop)
+    private async Task<Heard?> Next(CancellationToken ct)
     {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(options.CommandWithin);
         try
         {
             return await heard.Reader.ReadAsync(limit.Token);
         }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
             return null;
         }

@@ -10,14 +10,14 @@ namespace Qingjian.Monitoring.Line.Gateway.Past;
 internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : IImportedReadings
 {
     /// <summary>The periods of an outlet, oldest first, with those of earlier versions.</summary>
-    public async Task<List<Reading>> Of(string outletId, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    public async Task<List<Reading>> Of(string outletId, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var earlier = await db
             .PastReadings.AsNoTracking()
             .Where(row => row.OutletId == outletId && row.Kind == kind && row.Time >= from && row.Time < until)
-            .ToListAsync(stop);
-        var spans = await Spans([outletId], from, until).ToListAsync(stop);
-        var rows = spans.Count == 0 ? [] : await Rows([outletId], [kind], from, until).ToListAsync(stop);
+            .ToListAsync(ct);
+        var spans = await Spans([outletId], from, until).ToListAsync(ct);
+        var rows = spans.Count == 0 ? [] : await Rows([outletId], [kind], from, until).ToListAsync(ct);
         var all = new SortedDictionary<DateTimeOffset, Reading>(Joined(spans, rows).ToDictionary(each => each.Reading.Time, each => each.Reading));
         foreach (var row in earlier)
         {
@@ -34,10 +34,10 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
     }
 
     /// <summary>The hours and days of some outlets that the bureau has asked to have judged, by outlet.</summary>
-    public async Task<ILookup<string, Reading>> Judged(IReadOnlyCollection<string> outlets, DateTimeOffset from, DateTimeOffset until, CancellationToken stop)
+    public async Task<ILookup<string, Reading>> Judged(IReadOnlyCollection<string> outlets, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
-        var spans = await Spans(outlets, from, until).ToListAsync(stop);
-        return OnlyJudged(spans, JudgedRows(spans, from, until) is { } rows ? await rows.ToListAsync(stop) : []);
+        var spans = await Spans(outlets, from, until).ToListAsync(ct);
+        return OnlyJudged(spans, JudgedRows(spans, from, until) is { } rows ? await rows.ToListAsync(ct) : []);
     }
 
     /// <summary>The same of one outlet, for the models, which read without waiting.</summary>
@@ -76,7 +76,7 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
         DateTimeOffset until,
         int most,
         bool newestFirst,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var ranks = db.ImportedSpans.Where(span => span.OutletId == outletId && !span.Undone).Select(span => span.Rank);
@@ -84,27 +84,27 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
             .PastReadings.Where(row => row.OutletId == outletId && row.Kind == kind && row.Time >= from && row.Time < until)
             .Select(row => row.Time)
             .Union(Rows([outletId], [kind], from, until).Where(row => ranks.Contains(row.Rank)).Select(row => row.Time));
-        if (await (newestFirst ? times.OrderByDescending(time => time) : times.OrderBy(time => time)).Take(most).ToListAsync(stop) is not [_, ..] found)
+        if (await (newestFirst ? times.OrderByDescending(time => time) : times.OrderBy(time => time)).Take(most).ToListAsync(ct) is not [_, ..] found)
             return [];
-        var periods = (await Of(outletId, kind, found.Min(), found.Max().AddSeconds(1), stop)).ConvertAll(reading => Told(outletId, reading));
+        var periods = (await Of(outletId, kind, found.Min(), found.Max().AddSeconds(1), ct)).ConvertAll(reading => Told(outletId, reading));
         if (newestFirst)
             periods.Reverse();
         return periods;
     }
 
-    public async Task<long> LastChange(CancellationToken stop) => await db.Set<PastChange>().MaxAsync(change => (long?)change.Position, stop) ?? 0;
+    public async Task<long> LastChange(CancellationToken ct) => await db.Set<PastChange>().MaxAsync(change => (long?)change.Position, ct) ?? 0;
 
-    public async Task<IReadOnlyList<ImportedReading>> Changed(long after, long last, CancellationToken stop)
+    public async Task<IReadOnlyList<ImportedReading>> Changed(long after, long last, CancellationToken ct)
     {
         var changes = await db.Set<PastChange>()
             .AsNoTracking()
             .Where(change => change.Position > after && change.Position <= last)
             .OrderBy(change => change.Position)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var now = new Dictionary<(string, PeriodKind, DateTimeOffset), Reading>();
         foreach (var same in changes.GroupBy(change => (change.OutletId, change.Kind, change.Time.Year, change.Time.Month)))
         foreach (
-            var reading in await Of(same.Key.OutletId, same.Key.Kind, same.Min(change => change.Time), same.Max(change => change.Time).AddSeconds(1), stop)
+            var reading in await Of(same.Key.OutletId, same.Key.Kind, same.Min(change => change.Time), same.Max(change => change.Time).AddSeconds(1), ct)
         )
             now[(same.Key.OutletId, same.Key.Kind, reading.Time)] = reading;
         return
@@ -116,12 +116,12 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
         ];
     }
 
-    public async Task<IReadOnlyList<string>> FilesOf(string outletId, DateOnly first, DateOnly last, CancellationToken stop) =>
+    public async Task<IReadOnlyList<string>> FilesOf(string outletId, DateOnly first, DateOnly last, CancellationToken ct) =>
         await Spans([outletId], BeijingTime.StartOf(first), BeijingTime.StartOf(last.AddDays(1)))
             .Where(span => span.Judged && span.FileId != "")
             .OrderBy(span => span.Rank)
             .Select(span => span.FileId)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     private IQueryable<ImportedSpan> Spans(IReadOnlyCollection<string> outlets, DateTimeOffset from, DateTimeOffset until)
     {

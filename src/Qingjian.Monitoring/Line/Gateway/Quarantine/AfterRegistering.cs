@@ -28,23 +28,23 @@ internal static class AfterRegistering
         LinkBoard links,
         GatewayDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         // It may have been registered through another program of the house.
         if (visible.Find(monitor) is null)
-            await stations.Refresh(stop);
+            await stations.Refresh(ct);
         if (visible.Find(monitor) is not { } station)
             return Problems.NotFound();
-        var result = await replay.RunFor(station.Mn, stop);
+        var result = await replay.RunFor(station.Mn, ct);
         if (result.Released > 0)
         {
-            await db.Commit(new Act("quarantine.release", "monitor", monitor, TextOf(station.Mn, result)), stop);
+            await db.Commit(new Act("quarantine.release", "monitor", monitor, TextOf(station.Mn, result)), ct);
             live.Raise("quarantine");
         }
         // The fact of the registration may have let some in before us.
         var released = raw.CountQuarantine(new QuarantineQuery { Mn = station.Mn, State = QuarantineState.Released });
-        var dropped = (await KeepDropped.Read(links.Strangers, db, stop)).Where(one => one.Mn == station.Mn).Sum(one => one.Packets);
+        var dropped = (await KeepDropped.Read(links.Strangers, db, ct)).Where(one => one.Mn == station.Mn).Sum(one => one.Packets);
         return TypedResults.Ok(
             new CameIn(
                 released,

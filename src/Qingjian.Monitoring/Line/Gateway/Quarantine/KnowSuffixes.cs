@@ -11,11 +11,11 @@ internal sealed class KnowSuffixes(HouseStore house, ProtocolRules rules, Node n
 {
     private List<string> known = [];
 
-    public Task StartingAsync(CancellationToken cancellationToken) => Renew(cancellationToken);
+    public Task StartingAsync(CancellationToken ct) => Renew(ct);
 
-    protected override async Task Read(CancellationToken stop)
+    protected override async Task Read(CancellationToken ct)
     {
-        var suffixes = await house.Rows("SELECT id FROM monitoring_makers_suffix ORDER BY id", row => row.GetString(0), stop);
+        var suffixes = await house.Rows("SELECT id FROM monitoring_makers_suffix ORDER BY id", row => row.GetString(0), ct);
         if (!suffixes.SequenceEqual(known))
             rules.Know(known = suffixes);
     }

@@ -165,9 +165,9 @@ internal static class ListQuarantine
                 : null
             : null;
 
-    private static async Task<Ok<List<DroppedRow>>> Dropped(LinkBoard links, GatewayDb db, CancellationToken stop) =>
+    private static async Task<Ok<List<DroppedRow>>> Dropped(LinkBoard links, GatewayDb db, CancellationToken ct) =>
         TypedResults.Ok(
-            (await KeepDropped.Read(links.Strangers, db, stop))
+            (await KeepDropped.Read(links.Strangers, db, ct))
                 .Where(one => one.Mn.Length == 0)
                 .Select(one => new DroppedRow(one.Peer, one.Packets, one.LastAt))
                 .ToList()
@@ -179,11 +179,11 @@ internal static class ListQuarantine
         ProtocolRules rules,
         LinkBoard links,
         GatewayDb db,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var rows = new List<StrangerRow>();
-        var dropped = (await KeepDropped.Read(links.Strangers, db, stop)).ToLookup(one => one.Mn, one => one.Packets);
+        var dropped = (await KeepDropped.Read(links.Strangers, db, ct)).ToLookup(one => one.Mn, one => one.Packets);
         foreach (var stranger in raw.ListStrangers().Where(stranger => stations.Find(stranger.Mn) is null))
         {
             var newest = raw.ListQuarantine(

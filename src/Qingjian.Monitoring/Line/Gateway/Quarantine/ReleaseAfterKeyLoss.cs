@@ -6,11 +6,11 @@ internal sealed class ReleaseAfterKeyLoss(ReplayQuarantined replay, GatewayDb db
 {
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        if (await replay.RunForFoundKeys(stop) is not (> 0 and var released))
+        if (await replay.RunForFoundKeys(ct) is not (> 0 and var released))
             return;
-        await db.Commit(new Act("quarantine.release", "quarantine", RefusalReasons.KeyLost, $"密封密钥找回后重放隔离报文，入库 {released} 条"), stop);
+        await db.Commit(new Act("quarantine.release", "quarantine", RefusalReasons.KeyLost, $"密封密钥找回后重放隔离报文，入库 {released} 条"), ct);
         live.Raise("quarantine");
     }
 }

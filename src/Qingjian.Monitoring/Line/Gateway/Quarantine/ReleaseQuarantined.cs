@@ -36,13 +36,13 @@ internal static class ReleaseQuarantined
         VisibleStations visible,
         GatewayDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var held = Find(request.Ids, request.PlainOf, raw, stations, visible);
         if (held.Count == 0)
             return Problems.NotFound();
-        var result = await replay.Run(held, request.AllowTime, stop, request.AllowPlain);
+        var result = await replay.Run(held, request.AllowTime, ct, request.AllowPlain);
         await db.Commit(
             new Act(
                 "quarantine.release",
@@ -56,7 +56,7 @@ internal static class ReleaseQuarantined
             {
                 Reason = request.Reason,
             },
-            stop
+            ct
         );
         live.Raise("quarantine");
         live.Raise("inbox");
@@ -70,7 +70,7 @@ internal static class ReleaseQuarantined
         VisibleStations visible,
         GatewayDb db,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var held = Find(request.Ids, request.PlainOf, raw, stations, visible);
@@ -87,7 +87,7 @@ internal static class ReleaseQuarantined
             {
                 Reason = request.Reason,
             },
-            stop
+            ct
         );
         live.Raise("quarantine");
         live.Raise("inbox");
@@ -102,7 +102,7 @@ internal static class ReleaseQuarantined
         ReplayQuarantined replay,
         LiveSignals live,
         CallerContext caller,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var suffix = request.Suffix.Trim();
@@ -119,15 +119,15 @@ internal static class ReleaseQuarantined
                 Note = request.Note,
             }
         );
-        await db.Commit(new Act("suffix.allow", "suffix", suffix, $"放行厂商后缀 {suffix}") { Reason = request.Note }, stop);
-        await suffixes.Changed(stop);
-        var result = await replay.Run(replay.Held(null, Findings.Of(Finding.SuffixUnknown).Code), allowTime: false, stop);
+        await db.Commit(new Act("suffix.allow", "suffix", suffix, $"放行厂商后缀 {suffix}") { Reason = request.Note }, ct);
+        await suffixes.Changed(ct);
+        var result = await replay.Run(replay.Held(null, Findings.Of(Finding.SuffixUnknown).Code), allowTime: false, ct);
         live.Raise("quarantine");
         return TypedResults.Ok(result);
     }
 
-    private static async Task<Ok<List<MakersSuffix>>> Suffixes(GatewayDb db, CancellationToken stop) =>
-        TypedResults.Ok(await db.MakersSuffixes.AsNoTracking().OrderBy(row => row.Id).ToListAsync(stop));
+    private static async Task<Ok<List<MakersSuffix>>> Suffixes(GatewayDb db, CancellationToken ct) =>
+        TypedResults.Ok(await db.MakersSuffixes.AsNoTracking().OrderBy(row => row.Id).ToListAsync(ct));
 
     // A null is passed over like any id that names nothing: a refusal at the commit would come after the packets have moved.
     private static List<QuarantineEntry> Find(
@@ -158,12 +158,12 @@ internal static class ReleaseQuarantined
 [StoredName("Qingjian.Monitoring.Gateway.Quarantine.ReleaseRegistered", Title = "放行已登记数采仪的报文")]
 internal sealed class ReleaseRegistered(ReplayQuarantined replay, IStations stations, GatewayDb db, LiveSignals live) : IHear<MonitorRegistered>
 {
-    public async Task Hear(MonitorRegistered fact, CancellationToken stop)
+    public async Task Hear(MonitorRegistered fact, CancellationToken ct)
     {
-        await stations.Refresh(stop);
-        var result = await replay.RunFor(fact.Mn, stop);
+        await stations.Refresh(ct);
+        var result = await replay.RunFor(fact.Mn, ct);
         // The receipt of the fact is written with this record.
-        await db.Commit(new Act("quarantine.release", "monitor", fact.MonitorId, AfterRegistering.TextOf(fact.Mn, result)), stop);
+        await db.Commit(new Act("quarantine.release", "monitor", fact.MonitorId, AfterRegistering.TextOf(fact.Mn, result)), ct);
         live.Raise("quarantine");
     }
 }

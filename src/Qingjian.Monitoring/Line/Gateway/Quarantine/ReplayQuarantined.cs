@@ -21,12 +21,12 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
     /// <summary>Everything that was held for a lost sealing key, of the loggers whose secrets open again. It looks only when the loggers have been read
     /// anew, as they are at each start.</summary>
     /// <returns>Packets now stored.</returns>
-    public async Task<int> RunForFoundKeys(CancellationToken stop)
+    public async Task<int> RunForFoundKeys(CancellationToken ct)
     {
         var (generation, released, passed) = (stations.Generation, 0, 0);
         if (generation == generationSeen)
             return 0;
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
             var query = new QuarantineQuery
@@ -37,7 +37,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             };
             while (raw.ListQuarantine(query with { Skip = passed }) is { Count: > 0 } held)
             {
-                var done = await Run([.. held.Where(entry => stations.Find(entry.Mn) is { PasswordLost: false, KeyLost: false })], allowTime: false, stop);
+                var done = await Run([.. held.Where(entry => stations.Find(entry.Mn) is { PasswordLost: false, KeyLost: false })], allowTime: false, ct);
                 (released, passed) = (released + done.Released, passed + held.Count - done.Released);
             }
             generationSeen = generation;
@@ -50,12 +50,12 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
     }
 
     /// <summary>Everything held of one MN, once it is registered. Who registered it and the fact of it may ask at the same time.</summary>
-    public async Task<ReplayResult> RunFor(string mn, CancellationToken stop)
+    public async Task<ReplayResult> RunFor(string mn, CancellationToken ct)
     {
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         try
         {
-            return await Run(Held(mn, null), allowTime: false, stop);
+            return await Run(Held(mn, null), allowTime: false, ct);
         }
         finally
         {
@@ -65,7 +65,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
 
     /// <param name="allowTime">A person has looked at the device time and lets it stand.</param>
     /// <param name="allowPlain">A person vouches for plain packets of loggers that have a key.</param>
-    public async Task<ReplayResult> Run(IReadOnlyList<QuarantineEntry> held, bool allowTime, CancellationToken stop, bool allowPlain = false)
+    public async Task<ReplayResult> Run(IReadOnlyList<QuarantineEntry> held, bool allowTime, CancellationToken ct, bool allowPlain = false)
     {
         var (released, refused) = (0, new Dictionary<string, int>(StringComparer.Ordinal));
         foreach (var part in held.OrderBy(entry => entry.ReceivedAt).Chunk(AtOnce))
@@ -74,7 +74,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             var done = new List<long>();
             foreach (var entry in part)
             {
-                await gateway.Commits.Room(forKept: true).WaitAsync(stop);
+                await gateway.Commits.Room(forKept: true).WaitAsync(ct);
                 var reason = Admit(entry, allowTime, allowPlain, waiting);
                 if (reason is null)
                     done.Add(entry.Id);
@@ -83,7 +83,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
             }
             if (done.Count == 0)
                 continue;
-            await waiting.All(done.Count).WaitAsync(TimeSpan.FromSeconds(30), stop);
+            await waiting.All(done.Count).WaitAsync(TimeSpan.FromSeconds(30), ct);
             raw.SetQuarantineState(done, QuarantineState.Released);
             released += done.Count;
         }

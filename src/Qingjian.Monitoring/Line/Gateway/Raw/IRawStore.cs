@@ -47,7 +47,7 @@ internal interface IRawStore : IDisposable
     IReadOnlyList<Stranger> ListStrangers();
 
     /// <summary>Packs plain chunks received before <paramref name="before"/> (Unix ms) into compressed blocks; returns how many packets moved.</summary>
-    int Repack(long before, CancellationToken stop);
+    int Repack(long before, CancellationToken ct);
 
     /// <summary>Forgets what was received before (Unix ms), as far as whole months allow; quarantine by its own bound. Spared months stay.</summary>
     void Drop(long packetsBefore, long quarantineBefore, IReadOnlySet<Month>? spared = null);

@@ -64,12 +64,12 @@ internal sealed class PostgresRawBlocks(PostgresServers source) : RawBlocks
         return (Month.OfInstant(chunk.ReceivedUntil), (long?)before.ExecuteScalar() - Month.BeijingOffset);
     }
 
-    public override IEnumerable<RawId> IdsIn(IReadOnlyList<RawChunk> chunks, CancellationToken stop)
+    public override IEnumerable<RawId> IdsIn(IReadOnlyList<RawChunk> chunks, CancellationToken ct)
     {
         using var connection = source.OpenConnection();
         using var command = connection.Command($"SELECT id FROM monitoring.raw_packet WHERE {Within(chunks)}");
         command.CommandTimeout = 0;
-        using var cancel = stop.Register(command.Cancel);
+        using var cancel = ct.Register(command.Cancel);
         using var keys = command.ExecuteReader();
         while (keys.Read())
             yield return new(keys.GetInt64(0));

@@ -368,7 +368,7 @@ internal sealed class PostgresRawStore : IRawStore
 
     public IReadOnlyList<Stranger> ListStrangers() => PostgresQuarantine.Strangers(source);
 
-    public int Repack(long before, CancellationToken stop) => PostgresRepack.Run(source, blocks, before, stop);
+    public int Repack(long before, CancellationToken ct) => PostgresRepack.Run(source, blocks, before, ct);
 
     public void Drop(long packetsBefore, long quarantineBefore, IReadOnlySet<Month>? spared = null)
     {

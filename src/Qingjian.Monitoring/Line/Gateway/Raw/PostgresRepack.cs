@@ -16,12 +16,12 @@ internal static class PostgresRepack
         WHERE ahead < {BlockBytes} ORDER BY first
         """;
 
-    public static int Run(PostgresServers source, PostgresRawBlocks blocks, long before, CancellationToken stop)
+    public static int Run(PostgresServers source, PostgresRawBlocks blocks, long before, CancellationToken ct)
     {
         using var connection = source.OpenConnection();
         var (moved, cursor) = (0, 0L);
         var block = new ArrayBufferWriter<byte>(BlockBytes);
-        while (!stop.IsCancellationRequested && blocks.Read(connection, Waiting, cursor, before + Month.BeijingOffset) is [var first, ..] read)
+        while (!ct.IsCancellationRequested && blocks.Read(connection, Waiting, cursor, before + Month.BeijingOffset) is [var first, ..] read)
         {
             // A block must not span a stretch that is packed already, nor a damaged commit.
             var commits = read.TakeWhile((commit, place) => !commit.IsDamaged && commit.First == first.First + place).ToList();

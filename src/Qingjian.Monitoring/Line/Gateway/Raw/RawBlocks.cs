@@ -24,7 +24,7 @@ internal abstract class RawBlocks
     public abstract (Month Month, long? ReceivedBefore) PlaceOf(RawChunk chunk);
 
     /// <summary>The ids of the packets of some chunks, from the table of keys. That has no index on them, so it is read whole.</summary>
-    public abstract IEnumerable<RawId> IdsIn(IReadOnlyList<RawChunk> chunks, CancellationToken stop);
+    public abstract IEnumerable<RawId> IdsIn(IReadOnlyList<RawChunk> chunks, CancellationToken ct);
 
     /// <summary>Packets in the order asked; those that are gone or damaged are left out.</summary>
     public IReadOnlyList<RawPacket> Find(IReadOnlyList<RawId> ids)

@@ -55,11 +55,11 @@ internal sealed class SqliteRawBlocks(MonthFiles files) : RawBlocks
         return (Month.OfInstant(chunk.ReceivedUntil), null);
     }
 
-    public override IEnumerable<RawId> IdsIn(IReadOnlyList<RawChunk> chunks, CancellationToken stop)
+    public override IEnumerable<RawId> IdsIn(IReadOnlyList<RawChunk> chunks, CancellationToken ct)
     {
         foreach (var month in chunks.GroupBy(chunk => PlaceOf(chunk).Month))
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             using var lease = files.Rent(month.Key);
             using var keys = lease?.File.Prepare($"SELECT id FROM packet WHERE {Within(month)}");
             while (keys?.Step() == true)

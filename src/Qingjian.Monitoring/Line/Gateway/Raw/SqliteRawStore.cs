@@ -135,12 +135,12 @@ internal sealed class SqliteRawStore : IRawStore
 
     public IReadOnlyList<Stranger> ListStrangers() => SqliteQuarantine.Strangers(files);
 
-    public int Repack(long before, CancellationToken stop)
+    public int Repack(long before, CancellationToken ct)
     {
         var moved = 0;
         foreach (var month in files.List())
             if (month.StartLocal - Month.BeijingOffset < before)
-                moved += SqliteRepack.Run(files.PathOf(month), blocks, month, before, stop);
+                moved += SqliteRepack.Run(files.PathOf(month), blocks, month, before, ct);
         return moved;
     }
 

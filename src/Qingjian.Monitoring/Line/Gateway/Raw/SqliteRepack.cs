@@ -9,14 +9,14 @@ internal static class SqliteRepack
 {
     private const int BlockBytes = 2 * 1024 * 1024;
 
-    public static int Run(string path, SqliteRawBlocks blocks, Month month, long before, CancellationToken stop)
+    public static int Run(string path, SqliteRawBlocks blocks, Month month, long before, CancellationToken ct)
     {
         using var file = SqliteFile.OpenForWriting(path);
         using var next = file.Prepare($"{SqliteRawBlocks.Rows} WHERE first > ?1 AND packed = 0 AND received_until < ?2 ORDER BY first LIMIT 2000");
         var moved = 0;
         var (cursor, written) = (0L, 0L);
         var block = new ArrayBufferWriter<byte>(BlockBytes);
-        while (!stop.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
         {
             block.ResetWrittenCount();
             long first = 0,

@@ -12,15 +12,15 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurring
     private const int MostPackets = 1000,
         SealsAtOnce = 200;
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        while (await SealNext(stop)) { }
+        while (await SealNext(ct)) { }
     }
 
     /// <summary>Seals the next packets; false when none are left.</summary>
-    public async Task<bool> SealNext(CancellationToken stop)
+    public async Task<bool> SealNext(CancellationToken ct)
     {
-        var after = await LastSealed(stop);
+        var after = await LastSealed(ct);
         var seals = new List<RawSeal>();
         var open = new List<(RawId Id, string Digest)>(MostPackets);
         for (var at = new RawId(after).Chunk - 1; seals.Count < SealsAtOnce && raw.Next(Math.Max(0, at)) is { } chunk; at = chunk.Last)
@@ -49,13 +49,13 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurring
         }
         try
         {
-            await db.Commit(act, stop);
+            await db.Commit(act, ct);
         }
         catch (DbUpdateException)
         {
             // Another program sealed from the same packet on, as happens while the lead changes hands. This one goes on behind its seals.
             await db.Forget();
-            if (await LastSealed(stop) > after)
+            if (await LastSealed(ct) > after)
                 return true;
             throw;
         }
@@ -63,7 +63,7 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurring
         return seals.Count == SealsAtOnce;
     }
 
-    private async Task<long> LastSealed(CancellationToken stop) => await db.RawSeals.MaxAsync(seal => (long?)seal.LastPacket, stop) ?? 0;
+    private async Task<long> LastSealed(CancellationToken ct) => await db.RawSeals.MaxAsync(seal => (long?)seal.LastPacket, ct) ?? 0;
 
     private void Close(List<(RawId Id, string Digest)> open, List<RawSeal> seals)
     {

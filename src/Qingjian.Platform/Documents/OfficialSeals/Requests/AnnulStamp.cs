@@ -12,16 +12,16 @@ internal sealed class AnnulStamp(PlatformDb db, StampRouting routing, IArchivedP
         if (!thing.IsUnder(work.Caller) && await routing.NotApprover(thing, work) is { } other)
             return other;
         return
-            await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == thing.PaperId, work.Stop) is { } paper
+            await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == thing.PaperId, work.Cancellation) is { } paper
             && !(paper.Service?.RecordedAt >= thing.StampedAt)
-            && !await archive.Hold(paper, work.Stop)
+            && !await archive.Hold(paper, work.Cancellation)
             ? null
             : Refusal.Of("paper-served", "盖章的文书已经送达或者归档，不能作废盖章；文字有误的请制作补正书。");
     }
 
     public override async Task<Refusal?> Do(StampRequest thing, Reasoned ask, Work work)
     {
-        (await db.Set<StampedPaper>().SingleAsync(each => each.Id == thing.Id, work.Stop)).AnnulledReason = thing.Reason = ask.Reason.Trim();
+        (await db.Set<StampedPaper>().SingleAsync(each => each.Id == thing.Id, work.Cancellation)).AnnulledReason = thing.Reason = ask.Reason.Trim();
         // The paper takes a new version, so that a service at the same moment fails or makes this fail.
         db.Entry(db.Set<Paper>().Local.Single(each => each.Id == thing.PaperId)).Property(each => each.CancelledReason).IsModified = true;
         return null;

@@ -12,36 +12,36 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
     public override async Task<Refusal?> Not(StampRequest thing, Work work) =>
         await Barred(thing, work)
         ?? (
-            (await stamper.KeysOf((await db.SealOf(thing, work.Stop))!, work.Stop))?.Both.Min(key => key.Certificate?.NotAfter) < work.Now
+            (await stamper.KeysOf((await db.SealOf(thing, work.Cancellation))!, work.Cancellation))?.Both.Min(key => key.Certificate?.NotAfter) < work.Now
                 ? Refusal.Of("certificate-expired", "印章的证书已经到期，请局领导在“签名密钥”中导入新证书。批准仍然有效，换证后再点“盖章”即可。")
                 : null
         );
 
     private async Task<Refusal?> Barred(StampRequest thing, Work work) =>
         await routing.NotKeeper(thing, work)
-        ?? await routing.NoLonger(thing, work.Stop)
+        ?? await routing.NoLonger(thing, work.Cancellation)
         ?? (
-            await db.SealOf(thing, work.Stop) is { State: OfficialSealState.InUse }
+            await db.SealOf(thing, work.Cancellation) is { State: OfficialSealState.InUse }
                 ? null
                 : Refusal.Of("seal-suspended", "印章已停用。批准仍然有效，请在局领导重新启用后盖章。")
         );
 
     public override async Task<Refusal?> Do(StampRequest thing, Plain ask, Work work)
     {
-        var (seal, paper) = ((await db.SealOf(thing, work.Stop))!, (await db.PaperOf(thing.PaperId, work.Stop))!);
-        var docx = (await db.Set<PaperFile>().AsNoTracking().SingleAsync(each => each.PaperId == paper.Id, work.Stop)).Docx;
+        var (seal, paper) = ((await db.SealOf(thing, work.Cancellation))!, (await db.PaperOf(thing.PaperId, work.Cancellation))!);
+        var docx = (await db.Set<PaperFile>().AsNoTracking().SingleAsync(each => each.PaperId == paper.Id, work.Cancellation)).Docx;
         if (Stamper.Digest(docx) != paper.DocxSha256)
             return Refusal.Of("paper-damaged", "保存的文书与制作时的摘要不符，不能盖章。请系统管理员核验并从备份恢复。");
         if (!converter.Has(paper.DocxSha256))
-            await ConvertWithNeighbours(thing, docx, work.Stop);
-        if (!(await stamper.Stamp(seal, docx, $"{paper.Title}{paper.Number}", work.Stop)).Try(out var made, out var why))
+            await ConvertWithNeighbours(thing, docx, work.Cancellation);
+        if (!(await stamper.Stamp(seal, docx, $"{paper.Title}{paper.Number}", work.Cancellation)).Try(out var made, out var why))
             return Refusal.Of(why.Code, $"{Passages.Ended(why.Message)}文书没有盖章；批准仍然有效，解决后再点“盖章”即可。");
 
         // A device takes seconds, in which the paper may have been cancelled, the seal suspended, or a second click finished.
-        await db.OneAtATime(thing.Division, work.Stop);
+        await db.OneAtATime(thing.Division, work.Cancellation);
         if (await Barred(thing, work) is { } meanwhile)
             return meanwhile;
-        if ((await db.Stamped([paper.Id], work.Stop)).Count > 0)
+        if ((await db.Stamped([paper.Id], work.Cancellation)).Count > 0)
             return Refusal.Of("already-stamped", "这份文书刚才已经盖章，请刷新页面。");
 
         (thing.StampedBy, thing.StampedAt, thing.CertificateSerial) = (work.Caller.Name, made.At, made.Certificate.Serial);
@@ -90,7 +90,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
     }
 
     // Starting LibreOffice costs as much as nine papers, and a keeper goes down a list. If this fails, the paper is tried alone.
-    private async Task ConvertWithNeighbours(StampRequest thing, byte[] docx, CancellationToken stop)
+    private async Task ConvertWithNeighbours(StampRequest thing, byte[] docx, CancellationToken ct)
     {
         var approved = await db.Set<StampRequest>()
             .Where(each => each.State == StampRequestState.Approved && each.SealId == thing.SealId && each.Id != thing.Id)
@@ -106,7 +106,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
                         each.AskedAt,
                     }
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var nearest = approved
             .Where(each => !converter.Has(each.DocxSha256))
             .OrderBy(each => (each.AskedAt - thing.AskedAt).Duration())
@@ -115,7 +115,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
             .ToList();
         if (nearest.Count == 0)
             return;
-        var others = await db.Set<PaperFile>().Where(file => nearest.Contains(file.PaperId)).Select(file => file.Docx).ToListAsync(stop);
-        await converter.Convert([docx, .. others], stop);
+        var others = await db.Set<PaperFile>().Where(file => nearest.Contains(file.PaperId)).Select(file => file.Docx).ToListAsync(ct);
+        await converter.Convert([docx, .. others], ct);
     }
 }

@@ -14,9 +14,9 @@ internal sealed record StampDue(string PaperId, Doer By, bool InPerson);
 /// <summary>Has each new paper that must be served or stamped put before the approvers, and ends the requests of the papers that it replaces.</summary>
 internal sealed class StampNewPapers : IFollowsPapers
 {
-    public async Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, Act act, CancellationToken stop)
+    public async Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, Act act, CancellationToken ct)
     {
-        if (!await db.HasOfficialSeal(agency, paper.Division, stop))
+        if (!await db.HasOfficialSeal(agency, paper.Division, ct))
             return;
         if (paper.ForParty || (kind.Stamped && AskForStamp.TakesSeal(paper)))
             act.Tell(new StampDue(paper.Id, db.Doer ?? new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), db.Doer is null));
@@ -37,27 +37,27 @@ internal sealed class AskForStamp(PlatformDb db, Desk<StampRequest> desk, StampR
     /// <summary>Internal forms are signed, not stamped.</summary>
     public static bool TakesSeal(Paper paper) => paper.ForParty || PaperContent.FromJson(paper.Content).Blocks.Any(block => block is SignOff);
 
-    public async Task Hear(StampDue fact, CancellationToken stop)
+    public async Task Hear(StampDue fact, CancellationToken ct)
     {
-        if (await db.PaperOf(fact.PaperId, stop) is { } paper)
-            await db.DoneBy(fact.By, () => Begin(paper, fact.By, fact.InPerson, automatic: true, stop));
+        if (await db.PaperOf(fact.PaperId, ct) is { } paper)
+            await db.DoneBy(fact.By, () => Begin(paper, fact.By, fact.InPerson, automatic: true, ct));
     }
 
-    public async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, CancellationToken stop)
+    public async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, CancellationToken ct)
     {
-        if (await db.PaperOf(request.PaperId, stop) is not { } paper)
+        if (await db.PaperOf(request.PaperId, ct) is not { } paper)
             return Problems.NotFound();
         if (!PaperReaders.WorksOn(paper, db.Caller))
             return OnlyReads.ToProblem();
-        var made = await Begin(paper, new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), inPerson: false, automatic: false, stop);
+        var made = await Begin(paper, new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), inPerson: false, automatic: false, ct);
         return made.Try(out var asked, out var why) ? TypedResults.Ok(asked) : why.ToProblem();
     }
 
-    private async Task<Outcome<Asked>> Begin(Paper paper, Doer by, bool inPerson, bool automatic, CancellationToken stop)
+    private async Task<Outcome<Asked>> Begin(Paper paper, Doer by, bool inPerson, bool automatic, CancellationToken ct)
     {
         if (!TakesSeal(paper))
             return Refusal.Of("paper-internal", $"《{paper.Title}》没有机关落款，不加盖印章。");
-        if (await db.SealOf(paper, stop) is not { } seal)
+        if (await db.SealOf(paper, ct) is not { } seal)
             return Refusal.Of("no-official-seal", "制作这份文书的机关还没有启用电子印章。请局领导在“电子印章”中登记，或者打印后加盖实物印章。");
         var request = new StampRequest
         {
@@ -77,18 +77,18 @@ internal sealed class AskForStamp(PlatformDb db, Desk<StampRequest> desk, StampR
             AskedBy = by.Name,
             AskedAt = db.Now,
         };
-        if (await routing.NoLonger(request, stop) is { } why)
+        if (await routing.NoLonger(request, ct) is { } why)
             return why;
         var approves = inPerson && seal.IsApprovedBy(by.PersonId);
         if (approves)
             (request.State, request.ApprovedById, request.ApprovedBy, request.ApprovedAt) = (StampRequestState.Approved, by.PersonId, by.Name, db.Now);
-        await routing.Route(request, stop);
+        await routing.Route(request, ct);
 
-        await db.OneAtATime(paper.Division, stop);
+        await db.OneAtATime(paper.Division, ct);
         if (
             await desk.All.AnyAsync(
                 each => each.PaperId == paper.Id && each.State != StampRequestState.Dropped && each.State != StampRequestState.Annulled,
-                stop
+                ct
             )
         )
         {
@@ -101,7 +101,7 @@ internal sealed class AskForStamp(PlatformDb db, Desk<StampRequest> desk, StampR
             (true, false) => "制作文书，同时申请用印",
             _ => "申请用印",
         };
-        await desk.Commit(request, desk.Begin(request, "ask", line, stop).Fixed(paper.DocxSha256));
+        await desk.Commit(request, desk.Begin(request, "ask", line, ct).Fixed(paper.DocxSha256));
         return new Asked(request.Id);
     }
 }

@@ -6,5 +6,5 @@ namespace Qingjian.Platform.OfficialSeals;
 public interface IArchivedPapers
 {
     /// <summary>Whether the paper is one of an archived file.</summary>
-    Task<bool> Hold(Paper paper, CancellationToken stop);
+    Task<bool> Hold(Paper paper, CancellationToken ct);
 }

@@ -13,7 +13,7 @@ internal sealed class NameStampStandIn(StampRouting routing) : ActOn<StampReques
     public override async Task<Refusal?> Do(StampRequest thing, Request ask, Work work)
     {
         thing.StandInId = ask.PersonId;
-        await routing.Route(thing, work.Stop);
+        await routing.Route(thing, work.Cancellation);
         if (thing.WaitsFor.FirstOrDefault(each => each.Id == ask.PersonId) is not { } named)
             return Refusal.OfField("stand-in", "personId", "盖章人须是能查看这份文书的在岗人员，并且不是批准人。请另选一人。");
         work.Say($"指定{named.Name}为这份文书盖章");

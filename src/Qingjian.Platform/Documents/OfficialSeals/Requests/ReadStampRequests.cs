@@ -83,20 +83,20 @@ internal static class ReadStampRequests
         );
 
     /// <param name="ids">Of papers, with commas between them.</param>
-    public static async Task<Ok<List<OfPaper>>> OfPapers(PlatformDb db, IArchivedPapers archive, CancellationToken stop, string ids = "")
+    public static async Task<Ok<List<OfPaper>>> OfPapers(PlatformDb db, IArchivedPapers archive, CancellationToken ct, string ids = "")
     {
         List<string> asked = [.. ids.Split(',').Take(MostPapers)];
-        var papers = await db.Set<Paper>().AsNoTracking().Where(paper => asked.Contains(paper.Id)).OrderBy(paper => paper.Id).ToListAsync(stop);
+        var papers = await db.Set<Paper>().AsNoTracking().Where(paper => asked.Contains(paper.Id)).OrderBy(paper => paper.Id).ToListAsync(ct);
         var requests = await db.Set<StampRequest>()
             .AsNoTracking()
             .Where(each => asked.Contains(each.PaperId) && each.State != StampRequestState.Dropped && each.State != StampRequestState.Annulled)
-            .ToDictionaryAsync(each => each.PaperId, View, stop);
+            .ToDictionaryAsync(each => each.PaperId, View, ct);
         var found = new List<OfPaper>();
         foreach (var paper in papers.Where(AskForStamp.TakesSeal))
         {
             var request = requests.GetValueOrDefault(paper.Id);
-            var free = request is null && PaperReaders.WorksOn(paper, db.Caller) && await db.SealOf(paper, stop) is not null;
-            found.Add(new(paper.Id, request, free && await db.Obsolete(paper, stop) is null && !await archive.Hold(paper, stop)));
+            var free = request is null && PaperReaders.WorksOn(paper, db.Caller) && await db.SealOf(paper, ct) is not null;
+            found.Add(new(paper.Id, request, free && await db.Obsolete(paper, ct) is null && !await archive.Hold(paper, ct)));
         }
         return TypedResults.Ok(found);
     }
@@ -105,9 +105,9 @@ internal static class ReadStampRequests
         string id,
         PlatformDb db,
         PaperReaders readers,
-        CancellationToken stop
+        CancellationToken ct
     ) =>
-        await db.PaperOf(id, stop) is { } paper && PaperReaders.WorksOn(paper, db.Caller)
-            ? TypedResults.Ok(await readers.Of(paper, _ => true, stop))
+        await db.PaperOf(id, ct) is { } paper && PaperReaders.WorksOn(paper, db.Caller)
+            ? TypedResults.Ok(await readers.Of(paper, _ => true, ct))
             : Problems.NotFound();
 }

@@ -9,7 +9,7 @@ internal sealed class StampBriefs(PlatformDb db) : IBriefs
 {
     public string Type => "stamp-request";
 
-    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken stop)
+    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct)
     {
         var waiting = await (
             from request in db.Set<StampRequest>().AsNoTracking()
@@ -22,7 +22,7 @@ internal sealed class StampBriefs(PlatformDb db) : IBriefs
                 paper.IssuedByName,
                 paper.IssuedAt,
             }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         return waiting.ConvertAll(each =>
         {
             var (request, his) = (each.request, db.Caller.Is(each.IssuedBy));

@@ -25,12 +25,12 @@ internal static class StampRequestLife
 internal sealed class ApproveStamp(StampRouting routing) : ActOn<StampRequest, Plain>
 {
     public override async Task<Refusal?> Not(StampRequest thing, Work work) =>
-        await routing.NotApprover(thing, work) ?? await routing.NoLonger(thing, work.Stop);
+        await routing.NotApprover(thing, work) ?? await routing.NoLonger(thing, work.Cancellation);
 
     public override async Task<Refusal?> Do(StampRequest thing, Plain ask, Work work)
     {
         (thing.ApprovedById, thing.ApprovedBy, thing.ApprovedAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
-        await routing.Route(thing, work.Stop);
+        await routing.Route(thing, work.Cancellation);
         return null;
     }
 }
@@ -52,12 +52,12 @@ internal sealed class RefuseStamp(StampRouting routing) : ActOn<StampRequest, Re
 internal sealed class AskStampAgain(StampRouting routing) : ActOn<StampRequest, Reasoned>
 {
     public override async Task<Refusal?> Not(StampRequest thing, Work work) =>
-        work.Caller.Role == Role.SuperiorReader ? AskForStamp.OnlyReads : await routing.NoLonger(thing, work.Stop);
+        work.Caller.Role == Role.SuperiorReader ? AskForStamp.OnlyReads : await routing.NoLonger(thing, work.Cancellation);
 
     public override async Task<Refusal?> Do(StampRequest thing, Reasoned ask, Work work)
     {
         (thing.AskedById, thing.AskedBy, thing.AskedAt, thing.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
-        await routing.Route(thing, work.Stop);
+        await routing.Route(thing, work.Cancellation);
         return null;
     }
 }

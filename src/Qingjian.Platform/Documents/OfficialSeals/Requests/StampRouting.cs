@@ -8,53 +8,53 @@ namespace Qingjian.Platform.OfficialSeals;
 internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchivedPapers archive)
 {
     public async Task<Refusal?> NotApprover(StampRequest request, Work work) =>
-        (await db.SealOf(request, work.Stop))?.IsApprovedBy(work.Caller.PersonId) == true || (request.WaitsFor.Count == 0 && request.IsUnder(work.Caller))
+        (await db.SealOf(request, work.Cancellation))?.IsApprovedBy(work.Caller.PersonId) == true || (request.WaitsFor.Count == 0 && request.IsUnder(work.Caller))
             ? null
             : Refusal.OfCaller("not-seal-approver", "您不是这枚印章的用印审批人。");
 
     public async Task<Refusal?> NotKeeper(StampRequest request, Work work) =>
-        await db.SealOf(request, work.Stop) is { } seal && Stamps(seal, request, work.Caller.PersonId)
+        await db.SealOf(request, work.Cancellation) is { } seal && Stamps(seal, request, work.Caller.PersonId)
             ? null
             : Refusal.OfCaller("not-keeper", "盖章由印章保管人办理，批准人不能自己盖章。");
 
-    public async Task<Refusal?> NoLonger(StampRequest request, CancellationToken stop) =>
-        await Lapsed(request, stop) is { } why ? Refusal.Of("paper-obsolete", $"{why}，不再盖章。") : null;
+    public async Task<Refusal?> NoLonger(StampRequest request, CancellationToken ct) =>
+        await Lapsed(request, ct) is { } why ? Refusal.Of("paper-obsolete", $"{why}，不再盖章。") : null;
 
     /// <summary>Why it is not wanted any more, in a few words.</summary>
-    public async Task<string?> Lapsed(StampRequest request, CancellationToken stop) =>
-        await db.PaperOf(request.PaperId, stop) is not { } paper ? "没有找到文书"
-        : await db.SealOf(request, stop) is null or { State: OfficialSealState.Retired } ? "印章已注销"
-        : await db.Obsolete(paper, stop) is { } why ? why
-        : await archive.Hold(paper, stop) ? "案卷已经归档"
+    public async Task<string?> Lapsed(StampRequest request, CancellationToken ct) =>
+        await db.PaperOf(request.PaperId, ct) is not { } paper ? "没有找到文书"
+        : await db.SealOf(request, ct) is null or { State: OfficialSealState.Retired } ? "印章已注销"
+        : await db.Obsolete(paper, ct) is { } why ? why
+        : await archive.Hold(paper, ct) ? "案卷已经归档"
         : !request.Automatic ? null
         : paper.Service is not null ? "文书已用其他方式送达"
-        : paper.Code == "DOC03" && await VisitDeclined(paper, stop) ? "检查没有获得批准"
+        : paper.Code == "DOC03" && await VisitDeclined(paper, ct) ? "检查没有获得批准"
         // The notice is shown at the gate: a stamp after the visit would only feign that it bore one.
         : paper.Code == "DOC03"
-        && await db.Set<Step>().AnyAsync(step => step.ObjectId == paper.OwnerId && step.Kind == "task.feedback" && step.At > paper.IssuedAt, stop)
+        && await db.Set<Step>().AnyAsync(step => step.ObjectId == paper.OwnerId && step.Kind == "task.feedback" && step.At > paper.IssuedAt, ct)
             ? "检查已经结束"
         : paper.OwnerType == "task"
-        && !await db.Set<TurnRow>().AnyAsync(turn => turn.ObjectType == "task" && turn.ObjectId == paper.OwnerId && turn.Ordinal > 0, stop)
+        && !await db.Set<TurnRow>().AnyAsync(turn => turn.ObjectType == "task" && turn.ObjectId == paper.OwnerId && turn.Ordinal > 0, ct)
             ? "任务已经结束"
         : null;
 
     /// <returns>Whether it waits for other people than before.</returns>
-    public async Task<bool> Route(StampRequest request, CancellationToken stop)
+    public async Task<bool> Route(StampRequest request, CancellationToken ct)
     {
-        if (await db.SealOf(request, stop) is not { } seal || await db.PaperOf(request.PaperId, stop) is not { } paper)
+        if (await db.SealOf(request, ct) is not { } seal || await db.PaperOf(request.PaperId, ct) is not { } paper)
             return false;
-        var people = await readers.Of(paper, person => request.ApprovedAt is null ? seal.IsApprovedBy(person) : Stamps(seal, request, person), stop);
+        var people = await readers.Of(paper, person => request.ApprovedAt is null ? seal.IsApprovedBy(person) : Stamps(seal, request, person), ct);
         if (people.SequenceEqual(request.WaitsFor))
             return false;
         request.WaitsFor = people;
         return true;
     }
 
-    private async Task<bool> VisitDeclined(Paper notice, CancellationToken stop)
+    private async Task<bool> VisitDeclined(Paper notice, CancellationToken ct)
     {
         var forms = db.Set<Paper>().Where(paper => paper.OwnerId == notice.OwnerId && paper.Code == "DOC02");
-        var form = await forms.NewestFirst().Select(paper => paper.Id).FirstOrDefaultAsync(stop);
-        return await db.Set<Countersignature>().AnyAsync(each => each.PaperId == form && each.State == CountersignatureState.Declined, stop);
+        var form = await forms.NewestFirst().Select(paper => paper.Id).FirstOrDefaultAsync(ct);
+        return await db.Set<Countersignature>().AnyAsync(each => each.PaperId == form && each.State == CountersignatureState.Declined, ct);
     }
 
     private static bool Stamps(OfficialSeal seal, StampRequest request, string person) =>

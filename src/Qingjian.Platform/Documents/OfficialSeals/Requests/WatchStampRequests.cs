@@ -25,26 +25,26 @@ internal sealed class WatchStampRequests(
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(2);
     private const int ConvertedAhead = 20;
 
-    public Task Hear(StampingChanged fact, CancellationToken stop) => Tidy(fact.Id, stop);
+    public Task Hear(StampingChanged fact, CancellationToken ct) => Tidy(fact.Id, ct);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        await Tidy(null, stop);
+        await Tidy(null, ct);
         // The keeper then need not wait for LibreOffice. If this fails, he is told why when he stamps.
         var newest = desk.All.Where(each => StampRequest.Open.Contains(each.State)).OrderByDescending(each => each.AskedAt).Take(ConvertedAhead);
         await converter.Convert(
-            await db.Set<PaperFile>().Where(file => newest.Select(each => each.PaperId).Contains(file.PaperId)).Select(file => file.Docx).ToListAsync(stop),
-            stop
+            await db.Set<PaperFile>().Where(file => newest.Select(each => each.PaperId).Contains(file.PaperId)).Select(file => file.Docx).ToListAsync(ct),
+            ct
         );
     }
 
-    private async Task Tidy(string? about, CancellationToken stop)
+    private async Task Tidy(string? about, CancellationToken ct)
     {
         var open = desk.All.Where(each => StampRequest.Open.Contains(each.State) && (about == null || each.SealId == about || each.OwnerId == about));
-        foreach (var seen in await open.ToListAsync(stop))
-            if (await routing.Lapsed(seen, stop) is { } why)
-                await desk.Each<DropStamp, Reasoned>([seen.Id], request => new(request.Version, why), stop);
-            else if (seen.State != StampRequestState.Refused && await routing.Route(seen, stop))
+        foreach (var seen in await open.ToListAsync(ct))
+            if (await routing.Lapsed(seen, ct) is { } why)
+                await desk.Each<DropStamp, Reasoned>([seen.Id], request => new(request.Version, why), ct);
+            else if (seen.State != StampRequestState.Refused && await routing.Route(seen, ct))
                 await desk.Amend(
                     [seen.Id],
                     request => request.Version == seen.Version,
@@ -54,12 +54,12 @@ internal sealed class WatchStampRequests(
                         request.WaitsFor = seen.WaitsFor;
                         return $"改为{request.Waiting()}";
                     },
-                    stop
+                    ct
                 );
 
         var unsigned = signatures.All.Where(each => each.State == CountersignatureState.Waiting && (about == null || each.OwnerId == about));
-        foreach (var seen in await unsigned.ToListAsync(stop))
-            if (await db.PaperOf(seen.PaperId, stop) is { } paper && await db.Voided(paper, stop) is { } why)
-                await signatures.Each<DropCountersignature, Reasoned>([seen.Id], asked => new(asked.Version, why), stop);
+        foreach (var seen in await unsigned.ToListAsync(ct))
+            if (await db.PaperOf(seen.PaperId, ct) is { } paper && await db.Voided(paper, ct) is { } why)
+                await signatures.Each<DropCountersignature, Reasoned>([seen.Id], asked => new(asked.Version, why), ct);
     }
 }

@@ -13,33 +13,33 @@ public static class AgencySeals
     public const string SelfMadeMark = "（自制印章）";
 
     /// <summary>Whether papers in an agency's name are to be stamped in a division. A seal that is suspended counts.</summary>
-    public static Task<bool> HasOfficialSeal(this ModuleDb db, string agency, string division, CancellationToken stop) =>
-        db.SealsOf(agency, division).AnyAsync(stop);
+    public static Task<bool> HasOfficialSeal(this ModuleDb db, string agency, string division, CancellationToken ct) =>
+        db.SealsOf(agency, division).AnyAsync(ct);
 
     /// <summary>Why a paper cannot have gone out electronically on a Beijing day: its agency had a seal, and the paper did not bear it.</summary>
-    public static async Task<Refusal?> LacksStamp(this ModuleDb db, Paper paper, DateOnly sent, CancellationToken stop)
+    public static async Task<Refusal?> LacksStamp(this ModuleDb db, Paper paper, DateOnly sent, CancellationToken ct)
     {
-        if (await db.SealOf(paper, stop) is not { EnabledAt: { } since } || sent < BeijingTime.DayOf(since))
+        if (await db.SealOf(paper, ct) is not { EnabledAt: { } since } || sent < BeijingTime.DayOf(since))
             return null;
-        if ((await db.Stamped([paper.Id], stop)).TryGetValue(paper.Id, out var stamped))
+        if ((await db.Stamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped))
             return BeijingTime.DayOf(stamped.StampedAt) is var day && sent < day
                 ? Refusal.Of("sent-before-stamp", $"《{paper.Title}》{PaperWords.Of(day)}才加盖电子印章，电子送达不能早于这一天。请发送盖章的文件后再登记。")
                 : null;
         var open = await db.Set<StampRequest>()
             .AsNoTracking()
-            .SingleOrDefaultAsync(each => each.PaperId == paper.Id && StampRequest.Open.Contains(each.State), stop);
-        var next = await db.Obsolete(paper, stop) is { } why ? $"{why}，不再盖章，请改用其他方式送达" : open?.Waiting() ?? "请在文书旁点“申请用印”";
+            .SingleOrDefaultAsync(each => each.PaperId == paper.Id && StampRequest.Open.Contains(each.State), ct);
+        var next = await db.Obsolete(paper, ct) is { } why ? $"{why}，不再盖章，请改用其他方式送达" : open?.Waiting() ?? "请在文书旁点“申请用印”";
         return Refusal.Of("paper-unstamped", $"《{paper.Title}》还没有加盖电子印章，不能电子送达。{next}。");
     }
 
     /// <summary>Why the papers of some things cannot be archived yet: one still waits for its stamp or for a signature.</summary>
-    public static async Task<Refusal?> AwaitsStampOrSignature(this ModuleDb db, IReadOnlyCollection<string> things, CancellationToken stop)
+    public static async Task<Refusal?> AwaitsStampOrSignature(this ModuleDb db, IReadOnlyCollection<string> things, CancellationToken ct)
     {
         var stamps = db.Set<StampRequest>().AsNoTracking().Where(each => things.Contains(each.OwnerId) && StampRequest.Open.Contains(each.State));
-        if (await stamps.OrderBy(each => each.Id).FirstOrDefaultAsync(stop) is { } stamp)
+        if (await stamps.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } stamp)
             return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.Waiting()}。请办完或者撤回申请后再归档。") with { Path = stamp.Standing().Path };
         var signatures = db.Set<Countersignature>().AsNoTracking().Where(each => things.Contains(each.OwnerId) && each.State == CountersignatureState.Waiting);
-        return await signatures.OrderBy(each => each.Id).FirstOrDefaultAsync(stop) is { } asked
+        return await signatures.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } asked
             ? Refusal.Of("paper-unsigned", $"《{asked.Title}》等{asked.Signer}签名。请签完或者取消网上签名后再归档。") with
             {
                 Path = asked.Standing().Path,
@@ -48,21 +48,21 @@ public static class AgencySeals
     }
 
     /// <summary>Ids of the requests for a stamp or a signature on the papers of some things. They become confidential with those things.</summary>
-    public static async Task<List<string>> RequestIdsOnPapers(this ModuleDb db, IReadOnlyList<string> things, CancellationToken stop) =>
+    public static async Task<List<string>> RequestIdsOnPapers(this ModuleDb db, IReadOnlyList<string> things, CancellationToken ct) =>
         [
-            .. await db.Set<StampRequest>().IgnoreQueryFilters().Where(each => things.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(stop),
-            .. await db.Set<Countersignature>().IgnoreQueryFilters().Where(each => things.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(stop),
+            .. await db.Set<StampRequest>().IgnoreQueryFilters().Where(each => things.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(ct),
+            .. await db.Set<Countersignature>().IgnoreQueryFilters().Where(each => things.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(ct),
         ];
 
     /// <summary>The seal for a paper; of two, that of the smaller area.</summary>
-    internal static Task<OfficialSeal?> SealOf(this ModuleDb db, Paper paper, CancellationToken stop) =>
-        db.SealsOf(PaperContent.FromJson(paper.Content).Agency, paper.Division).OrderByDescending(seal => seal.Division).FirstOrDefaultAsync(stop);
+    internal static Task<OfficialSeal?> SealOf(this ModuleDb db, Paper paper, CancellationToken ct) =>
+        db.SealsOf(PaperContent.FromJson(paper.Content).Agency, paper.Division).OrderByDescending(seal => seal.Division).FirstOrDefaultAsync(ct);
 
-    internal static Task<OfficialSeal?> SealOf(this ModuleDb db, StampRequest request, CancellationToken stop) =>
-        db.Set<OfficialSeal>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(seal => seal.Id == request.SealId, stop);
+    internal static Task<OfficialSeal?> SealOf(this ModuleDb db, StampRequest request, CancellationToken ct) =>
+        db.Set<OfficialSeal>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(seal => seal.Id == request.SealId, ct);
 
     /// <summary>Until the next commit, others who ask this for the division wait, so that a double click makes one row.</summary>
-    internal static Task OneAtATime(this ModuleDb db, string division, CancellationToken stop) => db.NextNumber("official-seal", division, 0, stop);
+    internal static Task OneAtATime(this ModuleDb db, string division, CancellationToken ct) => db.NextNumber("official-seal", division, 0, ct);
 
     private static IQueryable<OfficialSeal> SealsOf(this ModuleDb db, string agency, string division)
     {

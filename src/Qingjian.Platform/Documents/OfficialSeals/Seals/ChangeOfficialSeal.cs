@@ -10,7 +10,7 @@ internal sealed class ChangeOfficialSeal(OfficialSealForm form, Stamper stamper)
     public override async Task<Refusal?> Do(OfficialSeal thing, Request ask, Work work)
     {
         var (keys, picture, issued) = ((thing.KeyId, thing.PdfKeyId), thing.Picture, thing.IssuedFile);
-        if (await form.Fill(thing, ask.Seal, work.Stop) is { } why)
+        if (await form.Fill(thing, ask.Seal, work.Cancellation) is { } why)
             return why;
         var replaced = (keys == (thing.KeyId, thing.PdfKeyId) ? "" : "更换密钥，") + (picture.SequenceEqual(thing.Picture) ? "" : "更换图样，");
         if (issued != thing.IssuedFile)

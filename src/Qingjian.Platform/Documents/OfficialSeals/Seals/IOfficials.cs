@@ -7,14 +7,14 @@ namespace Qingjian.Platform.OfficialSeals;
 public interface IOfficials
 {
     /// <summary>Every organisation in whose name papers may go out, in all areas.</summary>
-    Task<IReadOnlyList<Agency>> Agencies(CancellationToken stop);
+    Task<IReadOnlyList<Agency>> Agencies(CancellationToken ct);
 
     /// <summary>The posts of the bureau's own staff who read papers, as far as somebody can sign in to them today.</summary>
-    Task<IReadOnlyList<Caller>> Posts(CancellationToken stop);
+    Task<IReadOnlyList<Caller>> Posts(CancellationToken ct);
 
     /// <summary>Whether somebody who reads supervision orders can sign in today for an organisation, or for exactly its division.</summary>
-    Task<bool> HasStaff(string organisationId, CancellationToken stop);
+    Task<bool> HasStaff(string organisationId, CancellationToken ct);
 
     /// <summary>Whether somebody can sign in for an enterprise today.</summary>
-    Task<bool> HasAccount(string enterpriseId, CancellationToken stop);
+    Task<bool> HasAccount(string enterpriseId, CancellationToken ct);
 }

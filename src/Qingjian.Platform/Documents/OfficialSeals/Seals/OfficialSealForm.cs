@@ -48,11 +48,11 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
             Issued = seal.IssuedFile is null ? null : Stamper.Digest(seal.IssuedFile),
         };
 
-    public async Task<Refusal?> Fill(OfficialSeal seal, OfficialSealFields fields, CancellationToken stop)
+    public async Task<Refusal?> Fill(OfficialSeal seal, OfficialSealFields fields, CancellationToken ct)
     {
         if (AskedFields.Fault(fields) is { } unfit)
             return unfit;
-        var staff = await readers.In(seal.Division, stop);
+        var staff = await readers.In(seal.Division, ct);
         foreach (var (field, ids) in new[] { ("keeperIds", fields.KeeperIds), ("approverIds", fields.ApproverIds) })
             if (ids.Except(staff.Select(each => each.Id)).Any())
                 return Refusal.OfField("seal-person", field, "所选人员中有人已经离岗、账号已停用，或者岗位管不到用这枚印章的全部地区。请重新选择。");
@@ -61,15 +61,15 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
         // Only what changes is checked, so that the people can be changed whatever the state of the keys and of the issued seal.
         var pdfKeyId = fields.PdfKeyId ?? seal.PdfKeyId ?? fields.KeyId;
         var otherKeys = (fields.KeyId, pdfKeyId) != (seal.KeyId, seal.PdfKeyId ?? seal.KeyId);
-        if (otherKeys && await RefuseKeys(seal, fields.KeyId, pdfKeyId, stop) is { } wrongKey)
+        if (otherKeys && await RefuseKeys(seal, fields.KeyId, pdfKeyId, ct) is { } wrongKey)
             return wrongKey;
         var issued = fields is { Draw: false, PictureFileId: null } ? seal.Issued() : null;
         if (fields.IssuedFile is { } file && !IssuedSeal.Read(file).Try(out issued, out var unread))
             return Refusal.OfField(unread.Code, "issuedFile", unread.Message);
         var otherSeal = issued?.File != seal.IssuedFile;
-        if (issued is not null && (otherSeal || fields.KeyId != seal.KeyId) && await stamper.Unusable(issued, fields.KeyId, stop) is { } unusable)
+        if (issued is not null && (otherSeal || fields.KeyId != seal.KeyId) && await stamper.Unusable(issued, fields.KeyId, ct) is { } unusable)
             return Refusal.OfField(unusable.Code, otherSeal ? "issuedFile" : "keyId", unusable.Message);
-        if (!(await (issued is null ? Picture(seal, fields, stop) : IssuedPicture(seal, issued, fields, stop))).Try(out var picture, out var why))
+        if (!(await (issued is null ? Picture(seal, fields, ct) : IssuedPicture(seal, issued, fields, ct))).Try(out var picture, out var why))
             return Refusal.OfField(why.Code, "pictureFileId", why.Message);
 
         if (otherKeys || otherSeal || picture.Millimetres != seal.Millimetres || !picture.Png.SequenceEqual(seal.Picture))
@@ -83,16 +83,16 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
         return null;
     }
 
-    private async Task<Refusal?> RefuseKeys(OfficialSeal seal, string ofdId, string pdfId, CancellationToken stop)
+    private async Task<Refusal?> RefuseKeys(OfficialSeal seal, string ofdId, string pdfId, CancellationToken ct)
     {
-        var offered = await keys.List(stop);
+        var offered = await keys.List(ct);
         foreach (var (field, id) in new[] { ("keyId", ofdId), ("pdfKeyId", pdfId) })
             if (id.Length == 0 || (id != seal.KeyId && id != seal.PdfKeyId && !offered.Any(key => key.Id == id && !key.Retired)))
                 return Refusal.OfField("seal-key", field, "没有找到这把签名密钥，或者它已停用。请在“签名密钥”中添加后再选。");
-        return db.CheckNow(SealKeys.Rules, new SealKeys((await keys.Find(ofdId, stop))!, (await keys.Find(pdfId, stop))!));
+        return db.CheckNow(SealKeys.Rules, new SealKeys((await keys.Find(ofdId, ct))!, (await keys.Find(pdfId, ct))!));
     }
 
-    private async Task<Outcome<SealPicture>> IssuedPicture(OfficialSeal seal, IssuedSeal issued, OfficialSealFields fields, CancellationToken stop)
+    private async Task<Outcome<SealPicture>> IssuedPicture(OfficialSeal seal, IssuedSeal issued, OfficialSealFields fields, CancellationToken ct)
     {
         if (fields.IssuedFile is null)
             return new SealPicture(seal.Picture, seal.Millimetres);
@@ -101,20 +101,20 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
             return own;
         if (fields.PictureFileId is null)
             return Refusal.Of("seal-picture-needed", "印章文件里的图样不能直接印到 PDF 上。请再上传同一枚印章的 PNG 或者 JPG 图片。");
-        return await Picture(seal, fields with { Draw = false, Millimetres = millimetres }, stop);
+        return await Picture(seal, fields with { Draw = false, Millimetres = millimetres }, ct);
     }
 
-    private async Task<Outcome<SealPicture>> Picture(OfficialSeal seal, OfficialSealFields fields, CancellationToken stop)
+    private async Task<Outcome<SealPicture>> Picture(OfficialSeal seal, OfficialSealFields fields, CancellationToken ct)
     {
         if (fields.Draw)
-            return await drawing.Draw(seal.AgencyName, Typed.Line(fields.LowerLine) is { Length: > 0 } lower ? lower : null, fields.Millimetres, stop);
+            return await drawing.Draw(seal.AgencyName, Typed.Line(fields.LowerLine) is { Length: > 0 } lower ? lower : null, fields.Millimetres, ct);
         if (fields.PictureFileId is not { } id)
             return seal.Picture.Length > 0 ? new SealPicture(seal.Picture, fields.Millimetres) : Refusal.Of("required", "请上传印章图样，或者选择由系统绘制。");
-        if (await files.Find([id], stop) is not [{ Size: <= LargestPicture } file] || !db.Caller.Is(file.By))
+        if (await files.Find([id], ct) is not [{ Size: <= LargestPicture } file] || !db.Caller.Is(file.By))
             return Refusal.Of("no-file", $"请重新上传印章图样，图片不超过 {LargestPicture >> 20} MB。");
         await using var content = files.Open(file);
         var bytes = new byte[file.Size];
-        await content.ReadExactlyAsync(bytes, stop);
+        await content.ReadExactlyAsync(bytes, ct);
         return SealScan.Read(bytes, fields.Millimetres);
     }
 }

@@ -35,7 +35,7 @@ internal sealed class EnableOfficialSeal(Stamper stamper, SealableTemplates temp
     public override async Task<Refusal?> Do(OfficialSeal thing, Plain ask, Work work)
     {
         thing.EnabledAt ??= work.Now;
-        return await templates.Refuse(thing, work.Stop) ?? await stamper.Sample(thing, work);
+        return await templates.Refuse(thing, work.Cancellation) ?? await stamper.Sample(thing, work);
     }
 }
 

@@ -16,14 +16,14 @@ internal sealed class PaperReaders(PlatformDb db, IOfficials officials, IService
         caller.Role is not (null or Role.SuperiorReader) && paper.Division.StartsWith(caller.Division, StringComparison.Ordinal);
 
     /// <summary>Those whose post covers a whole division.</summary>
-    public async Task<List<NamedOfficial>> In(string division, CancellationToken stop) => Named(await Covering(division, stop));
+    public async Task<List<NamedOfficial>> In(string division, CancellationToken ct) => Named(await Covering(division, ct));
 
     /// <summary>Those who may open a paper.</summary>
-    public async Task<List<NamedOfficial>> Of(Paper paper, Func<string, bool> among, CancellationToken stop)
+    public async Task<List<NamedOfficial>> Of(Paper paper, Func<string, bool> among, CancellationToken ct)
     {
-        var asked = (await Covering(paper.Division, stop)).FindAll(post => among(post.PersonId));
+        var asked = (await Covering(paper.Division, ct)).FindAll(post => among(post.PersonId));
         var owner = paper.OwnerId;
-        if (!await db.CaseSeals.AnyAsync(each => each.ObjectId == owner, stop) && !await db.ComingVisits.AnyAsync(each => each.ObjectId == owner, stop))
+        if (!await db.CaseSeals.AnyAsync(each => each.ObjectId == owner, ct) && !await db.ComingVisits.AnyAsync(each => each.ObjectId == owner, ct))
             return Named(asked);
         // The query filters themselves answer for each post, so that their rules are not written twice.
         await using var scope = scopes.CreateAsyncScope();
@@ -31,14 +31,14 @@ internal sealed class PaperReaders(PlatformDb db, IOfficials officials, IService
         foreach (var post in asked)
         {
             his.Caller = post;
-            if (await his.Set<Paper>().AnyAsync(each => each.Id == paper.Id, stop))
+            if (await his.Set<Paper>().AnyAsync(each => each.Id == paper.Id, ct))
                 reading.Add(post);
         }
         return Named(reading);
     }
 
-    private async Task<List<Caller>> Covering(string division, CancellationToken stop) =>
-        [.. (posts ??= await officials.Posts(stop)).Where(post => division.StartsWith(post.Division, StringComparison.Ordinal))];
+    private async Task<List<Caller>> Covering(string division, CancellationToken ct) =>
+        [.. (posts ??= await officials.Posts(ct)).Where(post => division.StartsWith(post.Division, StringComparison.Ordinal))];
 
     private static List<NamedOfficial> Named(List<Caller> some) =>
         [.. some.DistinctBy(post => post.PersonId).Select(post => new NamedOfficial(post.PersonId, post.Name))];

@@ -53,26 +53,26 @@ internal static class ReadOfficialSeals
         PlatformDb db,
         Stamper stamper,
         SealWarnings warnings,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(db, id, stop) is not { } seal)
+        if (await Find(db, id, ct) is not { } seal)
             return Problems.NotFound();
-        var keys = await stamper.KeysOf(seal, stop);
+        var keys = await stamper.KeysOf(seal, ct);
         var picture = OfficialSealLife.NotInCharge(seal, db.Caller) is null ? seal.Picture : null;
-        var texts = (await warnings.Of(seal, stop)).ConvertAll(each => each.Text);
+        var texts = (await warnings.Of(seal, ct)).ConvertAll(each => each.Text);
         return TypedResults.Ok(
             new Condition(keys?.Ofd.Name, keys?.Ofd.Certificate, texts, picture, keys?.Pdf.Name, keys?.Pdf.Certificate, seal.Issued()?.View)
         );
     }
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Sample(string id, PlatformDb db, CancellationToken stop, bool ofd = false) =>
-        await Find(db, id, stop) is { TriedAt: not null } seal
+    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Sample(string id, PlatformDb db, CancellationToken ct, bool ofd = false) =>
+        await Find(db, id, ct) is { TriedAt: not null } seal
         && OfficialSealLife.NotInCharge(seal, db.Caller) is null
-        && await db.Set<StampedFiles>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, stop) is { } files
+        && await db.Set<StampedFiles>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } files
             ? files.Download("电子印章样张", ofd)
             : Problems.NotFound();
 
-    private static Task<OfficialSeal?> Find(PlatformDb db, string id, CancellationToken stop) =>
-        db.Set<OfficialSeal>().AsNoTracking().SingleOrDefaultAsync(seal => seal.Id == id, stop);
+    private static Task<OfficialSeal?> Find(PlatformDb db, string id, CancellationToken ct) =>
+        db.Set<OfficialSeal>().AsNoTracking().SingleOrDefaultAsync(seal => seal.Id == id, ct);
 }

@@ -17,26 +17,26 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
     /// <param name="People">Who may keep it or approve its use.</param>
     internal sealed record Choice(string Id, string Name, string Division, IReadOnlyList<NamedOfficial> People);
 
-    public async Task<List<Choice>> Choices(CancellationToken stop)
+    public async Task<List<Choice>> Choices(CancellationToken ct)
     {
         // A county that runs the program by itself issues papers in the name of its city's bureau, and has nobody above it here.
-        var (own, highest) = (db.Caller.DivisionCode, !await superiors.Hold(Role.BureauLeader, stop));
+        var (own, highest) = (db.Caller.DivisionCode, !await superiors.Hold(Role.BureauLeader, ct));
         var choices = new List<Choice>();
-        foreach (var agency in await officials.Agencies(stop))
+        foreach (var agency in await officials.Agencies(ct))
         {
             var division =
                 agency.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? agency.Division
                 : highest && own.StartsWith(DivisionScope.Prefix(agency.Division), StringComparison.Ordinal) ? own
                 : null;
             if (division is not null)
-                choices.Add(new(agency.Id, agency.Name, division, await readers.In(division, stop)));
+                choices.Add(new(agency.Id, agency.Name, division, await readers.In(division, ct)));
         }
         return choices;
     }
 
-    public async Task<Results<Ok<Registered>, ProblemHttpResult>> Handle(Request request, Desk<OfficialSeal> desk, CancellationToken stop)
+    public async Task<Results<Ok<Registered>, ProblemHttpResult>> Handle(Request request, Desk<OfficialSeal> desk, CancellationToken ct)
     {
-        if ((await Choices(stop)).Find(each => each.Id == request.AgencyId) is not { } agency)
+        if ((await Choices(ct)).Find(each => each.Id == request.AgencyId) is not { } agency)
             return Refusal.OfField("no-agency", "agencyId", "请选择本机关。上级机关的印章由上级机关的负责人登记。").ToProblem();
         var seal = new OfficialSeal
         {
@@ -45,17 +45,17 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
             AgencyName = agency.Name,
             MadeAt = db.Now,
         };
-        if (await form.Fill(seal, request.Seal, stop) is { } why)
+        if (await form.Fill(seal, request.Seal, ct) is { } why)
             return why.ToProblem();
-        await db.OneAtATime(seal.Division, stop);
+        await db.OneAtATime(seal.Division, ct);
         if (
-            await desk.All.AnyAsync(each => each.AgencyName == agency.Name && each.Division == agency.Division && each.State != OfficialSealState.Retired, stop)
+            await desk.All.AnyAsync(each => each.AgencyName == agency.Name && each.Division == agency.Division && each.State != OfficialSealState.Retired, ct)
         )
         {
             await db.Forget();
             return Refusal.OfField("seal-exists", "agencyId", $"{agency.Name}已有一枚电子印章。请修改那一枚，或者注销后再登记。").ToProblem();
         }
-        await desk.Commit(seal, desk.Begin(seal, "register", $"登记：{OfficialSealForm.People(seal)}", stop).Keep(OfficialSealForm.Detail(seal)));
+        await desk.Commit(seal, desk.Begin(seal, "register", $"登记：{OfficialSealForm.People(seal)}", ct).Keep(OfficialSealForm.Detail(seal)));
         return TypedResults.Ok(new Registered(seal.Id));
     }
 }

@@ -17,12 +17,12 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
 
     public IReadOnlyList<string> Kinds { get; } = ["电子印章"];
 
-    public async Task<List<Warning>> Of(OfficialSeal seal, CancellationToken stop)
+    public async Task<List<Warning>> Of(OfficialSeal seal, CancellationToken ct)
     {
         List<Warning> found = [];
         if (seal.State == OfficialSealState.Retired)
             return found;
-        if (await stamper.KeysOf(seal, stop) is not { } keys)
+        if (await stamper.KeysOf(seal, ct) is not { } keys)
             return [new("检查密钥和证书", "没有找到签名密钥，请修改印章，另选一把。")];
         foreach (var key in keys.Both)
         {
@@ -36,7 +36,7 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
         }
         if (keys.Ofd.Fault is null && seal.Issued() is { View.NotAfter: var last } issued)
         {
-            if (await stamper.Unusable(issued, seal.KeyId, stop) is { } why)
+            if (await stamper.Unusable(issued, seal.KeyId, ct) is { } why)
                 found.Add(new("更新印章文件", why.Message));
             else if (last - db.Now < Ahead)
                 found.Add(
@@ -47,24 +47,24 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
                     )
                 );
         }
-        var staff = await readers.In(seal.Division, stop);
+        var staff = await readers.In(seal.Division, ct);
         if (seal.Keepers.Concat(seal.Approvers).ExceptBy(staff.Select(each => each.Id), each => each.Id).ToList() is [_, ..] gone)
             found.Add(new("更换人员", $"{PaperReaders.Names(gone)}已经离岗或者账号已停用。请局领导修改印章的保管人和审批人。"));
-        if (!(await officials.Agencies(stop)).Any(agency => agency.Name == seal.AgencyName))
+        if (!(await officials.Agencies(ct)).Any(agency => agency.Name == seal.AgencyName))
             found.Add(new("重新登记印章", $"机关已不叫“{seal.AgencyName}”，新的文书不会用这枚印章。请局领导注销它，按新名称登记。"));
         if (SealKeys.Rules.WhyNow(keys) is { } unfit)
             found.Add(new("补充签名密钥", unfit.Message));
         return found;
     }
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ReadCases))
             return InboxSlice.Empty;
-        var seals = await db.Set<OfficialSeal>().AsNoTracking().Where(seal => seal.State == OfficialSealState.InUse).OrderBy(seal => seal.Id).ToListAsync(stop);
+        var seals = await db.Set<OfficialSeal>().AsNoTracking().Where(seal => seal.State == OfficialSealState.InUse).OrderBy(seal => seal.Id).ToListAsync(ct);
         var items = new List<InboxItem>();
         foreach (var seal in seals.Where(each => OfficialSealLife.NotInCharge(each, db.Caller) is null))
-            if (await Of(seal, stop) is [var first, ..])
+            if (await Of(seal, ct) is [var first, ..])
                 items.Add(
                     new(Kinds[0], seal.Id, seal.Name, first.Step, "系统自检", db.Now, first.DueAt, "待处理", seal.Standing().Path) { Matter = first.Text }
                 );

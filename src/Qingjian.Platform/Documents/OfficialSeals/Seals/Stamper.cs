@@ -15,32 +15,32 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
 
     public static string Digest(byte[] bytes) => Convert.ToHexStringLower(SHA256.HashData(bytes));
 
-    public async Task<SealKeys?> KeysOf(OfficialSeal seal, CancellationToken stop)
+    public async Task<SealKeys?> KeysOf(OfficialSeal seal, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var keys = scope.ServiceProvider.GetRequiredService<SigningKeys>();
-        var ofd = await keys.Find(seal.KeyId, stop);
-        var pdf = seal.PdfKeyId is null ? ofd : await keys.Find(seal.PdfKeyId, stop);
+        var ofd = await keys.Find(seal.KeyId, ct);
+        var pdf = seal.PdfKeyId is null ? ofd : await keys.Find(seal.PdfKeyId, ct);
         return ofd is null || pdf is null ? null : new(ofd, pdf);
     }
 
     /// <summary>Why an issued seal cannot be used now with a key; null when it can.</summary>
-    public async Task<Refusal?> Unusable(IssuedSeal issued, string keyId, CancellationToken stop)
+    public async Task<Refusal?> Unusable(IssuedSeal issued, string keyId, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var keys = scope.ServiceProvider.GetRequiredService<SigningKeys>();
-        return (await keys.Open(keyId, stop)).Try(out var key, out var why) ? issued.FaultAt(db.Now, key.Certificate) : why;
+        return (await keys.Open(keyId, ct)).Try(out var key, out var why) ? issued.FaultAt(db.Now, key.Certificate) : why;
     }
 
-    public async Task<Outcome<Result>> Stamp(OfficialSeal seal, byte[] docx, string title, CancellationToken stop)
+    public async Task<Outcome<Result>> Stamp(OfficialSeal seal, byte[] docx, string title, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var keys = scope.ServiceProvider.GetRequiredService<SigningKeys>();
-        if (!(await keys.Open(seal.KeyId, stop)).Try(out var ofdKey, out var why))
+        if (!(await keys.Open(seal.KeyId, ct)).Try(out var ofdKey, out var why))
             return why;
-        if (!(await keys.Open(seal.PdfKeyId ?? seal.KeyId, stop)).Try(out var pdfKey, out why))
+        if (!(await keys.Open(seal.PdfKeyId ?? seal.KeyId, ct)).Try(out var pdfKey, out why))
             return why with { Message = $"PDF 签名密钥：{why.Message}" };
-        if (!(await converter.Convert(docx, Digest(docx), stop)).Try(out var pdf, out why))
+        if (!(await converter.Convert(docx, Digest(docx), ct)).Try(out var pdf, out why))
             return why;
         var (now, issued) = (db.Now, seal.Issued());
         if (issued?.FaultAt(now, ofdKey.Certificate) is { } unusable)
@@ -48,7 +48,7 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
         var name = issued is { View.SelfMade: false } ? seal.Name : seal.Name + AgencySeals.SelfMadeMark;
         var use = new SealUse(seal.AgencyName, seal.Id, name, title, now, seal.IssuedFile);
         var (ofOfd, ofPdf) = (ofdKey.Certificate.View, pdfKey.Certificate.View);
-        if ((await PaperSealer.Seal(pdf, new(seal.Picture, seal.Millimetres), pdfKey, ofdKey, use, stop)).Try(out var pages, out why))
+        if ((await PaperSealer.Seal(pdf, new(seal.Picture, seal.Millimetres), pdfKey, ofdKey, use, ct)).Try(out var pages, out why))
             return new Result(pages.Pdf, pages.Ofd, ofOfd.Trial || ofPdf.Trial ? name + AgencySeals.TrialMark : name, ofOfd, ofPdf, now);
         // The pages may have lacked a font that is uploaded before the next try. A fault of the key says nothing about them.
         if (!why.Code.StartsWith("signing-", StringComparison.Ordinal))
@@ -66,7 +66,7 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
             null,
             [Passages.Body("本页只用于检查印章的图样、位置和数字签名，不是执法文书，不得作其他用途。"), new SignOff(seal.AgencyName, work.Today)]
         );
-        if (!(await Stamp(seal, PaperWriter.Write(page, PaperLook.Official, work.Now, null), page.Title, work.Stop)).Try(out var made, out var why))
+        if (!(await Stamp(seal, PaperWriter.Write(page, PaperLook.Official, work.Now, null), page.Title, work.Cancellation)).Try(out var made, out var why))
             return why;
         var files = new StampedFiles
         {
@@ -74,8 +74,8 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
             Pdf = made.Pdf,
             Ofd = made.Ofd,
         };
-        await db.OneAtATime(seal.Division, work.Stop);
-        db.Entry(files).State = await db.Set<StampedFiles>().AnyAsync(each => each.Id == seal.Id, work.Stop) ? EntityState.Modified : EntityState.Added;
+        await db.OneAtATime(seal.Division, work.Cancellation);
+        db.Entry(files).State = await db.Set<StampedFiles>().AnyAsync(each => each.Id == seal.Id, work.Cancellation) ? EntityState.Modified : EntityState.Added;
         seal.TriedAt = made.At;
         work.Fixed(Digest(made.Pdf));
         return null;

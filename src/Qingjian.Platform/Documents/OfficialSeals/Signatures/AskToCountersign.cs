@@ -20,37 +20,37 @@ internal sealed class AskToCountersign(PlatformDb db, Desk<Countersignature> des
 
     internal sealed record Asked(string Id);
 
-    public static async Task<Refusal?> TooLate(ModuleDb db, IArchivedPapers archive, Paper? paper, CancellationToken stop) =>
-        paper is null || await db.Voided(paper, stop) is not null || await archive.Hold(paper, stop)
+    public static async Task<Refusal?> TooLate(ModuleDb db, IArchivedPapers archive, Paper? paper, CancellationToken ct) =>
+        paper is null || await db.Voided(paper, ct) is not null || await archive.Hold(paper, ct)
             ? Refusal.Of("paper-obsolete", "文书已经作废、换发或者归档，签名不再变动。")
             : null;
 
     // Somebody without an account that opens the paper is not asked: the paper has a line for his pen.
-    public async Task Hear(SignatureDue fact, CancellationToken stop)
+    public async Task Hear(SignatureDue fact, CancellationToken ct)
     {
-        if (await db.PaperOf(fact.PaperId, stop) is { } paper)
-            await Begin(paper, fact, new(paper.IssuedBy, paper.IssuedByName), stop);
+        if (await db.PaperOf(fact.PaperId, ct) is { } paper)
+            await Begin(paper, fact, new(paper.IssuedBy, paper.IssuedByName), ct);
     }
 
-    public async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, CancellationToken stop)
+    public async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, CancellationToken ct)
     {
-        if (await db.PaperOf(request.PaperId, stop) is not { } paper)
+        if (await db.PaperOf(request.PaperId, ct) is not { } paper)
             return Problems.NotFound();
         if ((PaperReaders.WorksOn(paper, db.Caller) ? AskedFields.Fault(request) : AskForStamp.OnlyReads) is { } unfit)
             return unfit.ToProblem();
-        var made = await Begin(paper, new(paper.Id, Typed.Line(request.Capacity), request.PersonId, Own: false), new(db.Caller.PersonId, db.Caller.Name), stop);
+        var made = await Begin(paper, new(paper.Id, Typed.Line(request.Capacity), request.PersonId, Own: false), new(db.Caller.PersonId, db.Caller.Name), ct);
         return made.Try(out var asked, out var why) ? TypedResults.Ok(asked) : why.ToProblem();
     }
 
-    private async Task<Outcome<Asked>> Begin(Paper paper, SignatureDue due, NamedOfficial by, CancellationToken stop)
+    private async Task<Outcome<Asked>> Begin(Paper paper, SignatureDue due, NamedOfficial by, CancellationToken ct)
     {
-        if (await TooLate(db, archive, paper, stop) is { } late)
+        if (await TooLate(db, archive, paper, ct) is { } late)
             return late;
-        if ((due.SignerId is null ? "局领导" : (await readers.Of(paper, person => person == due.SignerId, stop)).FirstOrDefault()?.Name) is not { } signer)
+        if ((due.SignerId is null ? "局领导" : (await readers.Of(paper, person => person == due.SignerId, ct)).FirstOrDefault()?.Name) is not { } signer)
             return Refusal.OfField("not-signer", "personId", "请选择能查看这份文书的在岗人员。");
-        await db.OneAtATime(paper.Division, stop);
+        await db.OneAtATime(paper.Division, ct);
         var his = desk.All.Where(each => each.PaperId == paper.Id && each.SignerId == due.SignerId && each.Capacity == due.Capacity);
-        if (await his.AnyAsync(each => each.State != CountersignatureState.Dropped, stop))
+        if (await his.AnyAsync(each => each.State != CountersignatureState.Dropped, ct))
         {
             await db.Forget();
             return Refusal.OfField("signature-asked", "personId", $"已经请{signer}签名了。");
@@ -73,8 +73,8 @@ internal sealed class AskToCountersign(PlatformDb db, Desk<Countersignature> des
             NeededBy = due.NeededBy,
         };
         if (due.Own)
-            (asked.State, asked.AnsweredAt, asked.Picture) = (CountersignatureState.Signed, paper.IssuedAt, await HandSignature.Of(db, by.Id, stop) ?? []);
-        var work = desk.Begin(asked, "ask", due.Own ? $"{signer}制作文书，同时签名" : $"请{signer}作为{due.Capacity}签名", stop);
+            (asked.State, asked.AnsweredAt, asked.Picture) = (CountersignatureState.Signed, paper.IssuedAt, await HandSignature.Of(db, by.Id, ct) ?? []);
+        var work = desk.Begin(asked, "ask", due.Own ? $"{signer}制作文书，同时签名" : $"请{signer}作为{due.Capacity}签名", ct);
         await desk.Commit(
             asked,
             work.Fixed(paper.DocxSha256)

@@ -22,7 +22,7 @@ internal static class CountersignatureLife
 internal abstract class SignersAct<TAsk>(IArchivedPapers archive) : ActOn<Countersignature, TAsk>
 {
     public override async Task<Refusal?> Not(Countersignature thing, Work work) =>
-        thing.NotSigner(work.Caller) ?? await AskToCountersign.TooLate(work.Db, archive, await work.Db.PaperOf(thing.PaperId, work.Stop), work.Stop);
+        thing.NotSigner(work.Caller) ?? await AskToCountersign.TooLate(work.Db, archive, await work.Db.PaperOf(thing.PaperId, work.Cancellation), work.Cancellation);
 }
 
 /// <summary>签名确认: the evidence entry ties account, time and handwriting to the digest of the paper.</summary>
@@ -31,8 +31,8 @@ internal sealed class Countersign(IArchivedPapers archive) : SignersAct<Plain>(a
     public override async Task<Refusal?> Do(Countersignature thing, Plain ask, Work work)
     {
         (thing.SignerId, thing.Signer, thing.AnsweredAt, thing.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
-        thing.Picture = await HandSignature.Of(work.Db, work.Caller.PersonId, work.Stop) ?? [];
-        work.Fixed((await work.Db.PaperOf(thing.PaperId, work.Stop))!.DocxSha256).Keep(new { thing.Capacity, Picture = Stamper.Digest(thing.Picture) });
+        thing.Picture = await HandSignature.Of(work.Db, work.Caller.PersonId, work.Cancellation) ?? [];
+        work.Fixed((await work.Db.PaperOf(thing.PaperId, work.Cancellation))!.DocxSha256).Keep(new { thing.Capacity, Picture = Stamper.Digest(thing.Picture) });
         return null;
     }
 }

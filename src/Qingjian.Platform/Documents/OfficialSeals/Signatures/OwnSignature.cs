@@ -17,38 +17,38 @@ internal static class OwnSignature
     /// <param name="Picture">PNG; null where he keeps none.</param>
     internal sealed record Kept(byte[]? Picture, DateTimeOffset? SavedAt);
 
-    public static async Task<Ok<Kept>> Read(PlatformDb db, CancellationToken stop)
+    public static async Task<Ok<Kept>> Read(PlatformDb db, CancellationToken ct)
     {
-        var own = await Find(db, stop);
+        var own = await Find(db, ct);
         return TypedResults.Ok(new Kept(own?.Picture, own?.SavedAt));
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Save(Request request, PlatformDb db, FileStore files, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Save(Request request, PlatformDb db, FileStore files, CancellationToken ct)
     {
-        if (await files.Find([request.FileId], stop) is not [{ Type: "image/png" or "image/jpeg" } file] || !db.Caller.Is(file.By))
+        if (await files.Find([request.FileId], ct) is not [{ Type: "image/png" or "image/jpeg" } file] || !db.Caller.Is(file.By))
             return Refusal.OfField("no-file", "fileId", "请由本人书写签名，或者上传 PNG、JPG 格式的签名图片。").ToProblem();
         await using var content = files.Open(file);
         if (!Strokes(content, file.Type).Try(out var picture, out var why))
             return why.ToProblem();
-        var own = await Find(db, stop) ?? db.Add(new HandSignature { Id = db.Caller.PersonId }).Entity;
+        var own = await Find(db, ct) ?? db.Add(new HandSignature { Id = db.Caller.PersonId }).Entity;
         (own.Picture, own.SavedAt) = (picture, db.Now);
-        await db.Commit(new Act("signature.save", "person", own.Id, "保存本人的手写签名"), stop);
+        await db.Commit(new Act("signature.save", "person", own.Id, "保存本人的手写签名"), ct);
         return TypedResults.NoContent();
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(PlatformDb db, CancellationToken stop)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(PlatformDb db, CancellationToken ct)
     {
-        if (await Find(db, stop) is not { } own)
+        if (await Find(db, ct) is not { } own)
             return Problems.NotFound();
         db.Remove(own);
-        await db.Commit(new Act("signature.remove", "person", own.Id, "删除本人的手写签名"), stop);
+        await db.Commit(new Act("signature.remove", "person", own.Id, "删除本人的手写签名"), ct);
         return TypedResults.NoContent();
     }
 
-    private static Task<HandSignature?> Find(PlatformDb db, CancellationToken stop)
+    private static Task<HandSignature?> Find(PlatformDb db, CancellationToken ct)
     {
         var person = db.Caller.PersonId;
-        return db.Set<HandSignature>().SingleOrDefaultAsync(each => each.Id == person, stop);
+        return db.Set<HandSignature>().SingleOrDefaultAsync(each => each.Id == person, ct);
     }
 
     // Dark strokes on white, without the paper around them and without what a camera writes into its files.

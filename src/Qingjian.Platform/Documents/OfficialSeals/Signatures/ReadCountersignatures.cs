@@ -40,12 +40,12 @@ internal static class ReadCountersignatures
         ["answeredAt"] = new("办理时间") { None = "未办理" },
     };
 
-    public static async Task<Results<Ok<OfPaper>, ProblemHttpResult>> Sheet(string id, PlatformDb db, IArchivedPapers archive, CancellationToken stop)
+    public static async Task<Results<Ok<OfPaper>, ProblemHttpResult>> Sheet(string id, PlatformDb db, IArchivedPapers archive, CancellationToken ct)
     {
-        if (await db.PaperOf(id, stop) is not { } paper)
+        if (await db.PaperOf(id, ct) is not { } paper)
             return Problems.NotFound();
-        var sheet = (await db.SignaturePagesOf([paper], stop)).TryGetValue(id, out var signed) ? ReadPaper.PaperSheet.Of(signed.Page) : null;
-        var mayAsk = !paper.ForParty && PaperReaders.WorksOn(paper, db.Caller) && await AskToCountersign.TooLate(db, archive, paper, stop) is null;
+        var sheet = (await db.SignaturePagesOf([paper], ct)).TryGetValue(id, out var signed) ? ReadPaper.PaperSheet.Of(signed.Page) : null;
+        var mayAsk = !paper.ForParty && PaperReaders.WorksOn(paper, db.Caller) && await AskToCountersign.TooLate(db, archive, paper, ct) is null;
         return TypedResults.Ok(new OfPaper(sheet, mayAsk));
     }
 }

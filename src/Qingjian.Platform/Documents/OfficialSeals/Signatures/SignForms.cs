@@ -7,35 +7,35 @@ namespace Qingjian.Platform.OfficialSeals;
 /// <summary>Finds the account that gave each opinion, and takes its handwriting.</summary>
 internal sealed class SignForms : ISignsForms
 {
-    public async Task<IReadOnlyList<Block>> Sign(IReadOnlyList<Block> blocks, string ownerId, ModuleDb db, CancellationToken stop)
+    public async Task<IReadOnlyList<Block>> Sign(IReadOnlyList<Block> blocks, string ownerId, ModuleDb db, CancellationToken ct)
     {
         if (db.Doer is not null)
             return blocks;
         var signed = new Dictionary<Field, Field>();
         foreach (var field in blocks.OfType<Form>().SelectMany(form => form.Rows).SelectMany(row => row.Fields))
-            if ((field.SignerId ?? await WhoGave(field, ownerId, db, stop)) is { } signer)
-                signed[field] = await SignedBy(field, signer == Field.Actor ? db.Caller.PersonId : signer, ownerId, db, stop);
+            if ((field.SignerId ?? await WhoGave(field, ownerId, db, ct)) is { } signer)
+                signed[field] = await SignedBy(field, signer == Field.Actor ? db.Caller.PersonId : signer, ownerId, db, ct);
         return signed.Count == 0 ? blocks : [.. blocks.Select(block => block is Form form ? new Form([.. form.Rows.Select(Signed)]) : block)];
 
         FormRow Signed(FormRow row) => row with { Fields = [.. row.Fields.Select(field => signed.GetValueOrDefault(field, field))] };
     }
 
     // Above the names of several officers, a line says whose handwriting it is.
-    private static async Task<Field> SignedBy(Field field, string signer, string ownerId, ModuleDb db, CancellationToken stop)
+    private static async Task<Field> SignedBy(Field field, string signer, string ownerId, ModuleDb db, CancellationToken ct)
     {
-        if (await HandSignature.Of(db, signer, stop) is not { } picture)
+        if (await HandSignature.Of(db, signer, ct) is not { } picture)
             return field;
         var his = db.Set<Step>().Where(each => each.ObjectId == ownerId && each.PersonId == signer).OrderByDescending(each => each.Position);
-        var name = field.Signature?.Contains('、') == true ? await his.Select(each => each.PersonName).FirstOrDefaultAsync(stop) : null;
+        var name = field.Signature?.Contains('、') == true ? await his.Select(each => each.PersonName).FirstOrDefaultAsync(ct) : null;
         return field with { Handwriting = picture, Signature = name is null ? field.Signature : $"（{name}签名）\n{field.Signature}" };
     }
 
     // The history knows the account. An officer who has left the case since is not named below the opinion, and so does not sign it.
-    private static async Task<string?> WhoGave(Field field, string ownerId, ModuleDb db, CancellationToken stop)
+    private static async Task<string?> WhoGave(Field field, string ownerId, ModuleDb db, CancellationToken ct)
     {
         if (field is not { GivenInAct: { } act, Signature: { } names })
             return null;
-        var steps = await db.Set<Step>().AsNoTracking().Where(each => each.ObjectId == ownerId).OrderBy(each => each.Position).ToListAsync(stop);
+        var steps = await db.Set<Step>().AsNoTracking().Where(each => each.ObjectId == ownerId).OrderBy(each => each.Position).ToListAsync(ct);
         return
             steps.FindLast(each => each.Kind.EndsWith($".{act}", StringComparison.Ordinal)) is { } step
             && !step.Title.EndsWith(TimeLine.EnteredForAnother, StringComparison.Ordinal)

@@ -8,7 +8,7 @@ namespace Qingjian.Platform.OfficialSeals;
 public interface IPaperBriefs
 {
     /// <summary>The brief with what the project knows, or as it is for a paper of another.</summary>
-    Task<SigningBrief> Complete(SigningBrief brief, Paper paper, CancellationToken stop);
+    Task<SigningBrief> Complete(SigningBrief brief, Paper paper, CancellationToken ct);
 }
 
 /// <summary>The briefs of papers that wait for a signature.</summary>
@@ -16,14 +16,14 @@ internal sealed class SignatureBriefs(PlatformDb db, IEnumerable<IPaperBriefs> o
 {
     public string Type => "countersignature";
 
-    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken stop)
+    public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct)
     {
         var waiting = await (
             from asked in db.Set<Countersignature>().AsNoTracking()
             join paper in db.Set<Paper>().AsNoTracking() on asked.PaperId equals paper.Id
             where ids.Contains(asked.Id) && asked.State == CountersignatureState.Waiting
             select new { asked, paper }
-        ).ToListAsync(stop);
+        ).ToListAsync(ct);
         var briefs = new List<SigningBrief>();
         foreach (var (asked, paper) in waiting.Select(each => (each.asked, each.paper)))
         {
@@ -34,7 +34,7 @@ internal sealed class SignatureBriefs(PlatformDb db, IEnumerable<IPaperBriefs> o
                 Routine = new("sign", "签名", asked.Title, "签名附在文书之后，随文书入卷") { Back = "decline" },
             };
             foreach (var owner in owners)
-                brief = await owner.Complete(brief, paper, stop);
+                brief = await owner.Complete(brief, paper, ct);
             briefs.Add(brief);
         }
         return briefs;

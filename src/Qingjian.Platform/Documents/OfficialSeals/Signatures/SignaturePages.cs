@@ -14,7 +14,7 @@ public static class SignaturePages
     /// <param name="people">Their ids; null for any one head of the agency.</param>
     public static async Task AskToSign(this Work work, Paper paper, string capacity, IEnumerable<string>? people)
     {
-        if (await work.Db.SealOf(paper, work.Stop) is null)
+        if (await work.Db.SealOf(paper, work.Cancellation) is null)
             return;
         foreach (var person in people?.Distinct() ?? new string?[] { null }.AsEnumerable())
             work.Tell(new SignatureDue(paper.Id, capacity, person, work.Caller.Is(person) && work.Db.Doer is null));
@@ -25,13 +25,13 @@ public static class SignaturePages
         work.Tell(new SignatureDue(paper.Id, "机关负责人", null, Own: false, neededBy));
 
     /// <summary>Whether the agency of a paper has an official seal here. One that has none may sign its papers with a pen.</summary>
-    public static async Task<bool> IsSignedHere(this ModuleDb db, Paper paper, CancellationToken stop) => await db.SealOf(paper, stop) is not null;
+    public static async Task<bool> IsSignedHere(this ModuleDb db, Paper paper, CancellationToken ct) => await db.SealOf(paper, ct) is not null;
 
     /// <summary>签名页 by the id of the paper, with the time of its last change, for those of some papers that somebody was asked to sign.</summary>
     public static async Task<Dictionary<string, (PaperContent Page, DateTimeOffset At)>> SignaturePagesOf(
         this ModuleDb db,
         IReadOnlyList<Paper> papers,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var ids = papers.Select(paper => paper.Id).ToList();
@@ -40,7 +40,7 @@ public static class SignaturePages
             .Where(each => ids.Contains(each.PaperId) && each.State != CountersignatureState.Dropped)
             .OrderBy(each => each.AskedAt)
             .ThenBy(each => each.Id)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return all.GroupBy(each => each.PaperId)
             .ToDictionary(
                 some => some.Key,
@@ -49,7 +49,7 @@ public static class SignaturePages
     }
 
     /// <summary>A sentence on each signature that is awaited or declined on those of some papers that were not cancelled.</summary>
-    public static async Task<string> MissingSignatures(this ModuleDb db, IEnumerable<Paper> papers, CancellationToken stop, bool awaited = true)
+    public static async Task<string> MissingSignatures(this ModuleDb db, IEnumerable<Paper> papers, CancellationToken ct, bool awaited = true)
     {
         var ids = papers.Where(paper => paper.CancelledReason is null).Select(paper => paper.Id).ToList();
         var missing = await db.Set<Countersignature>()
@@ -64,7 +64,7 @@ public static class SignaturePages
                 each.Title,
                 each.State,
             })
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return string.Concat(
             missing.Select(each => $"{each.Signer}{(each.State == CountersignatureState.Waiting ? "尚未" : "不同意")}在《{each.Title}》上签名。").Distinct()
         );

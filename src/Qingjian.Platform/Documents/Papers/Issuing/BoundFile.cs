@@ -23,20 +23,20 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
     /// <summary>The PDF, or why there is none.</summary>
     /// <param name="sheets">The documents in order.</param>
     /// <param name="catalogue">Makes the catalogue as DOCX of the first page of each document; null for one that cannot be bound.</param>
-    /// <param name="stop">Cancels.</param>
-    public Task<Outcome<byte[]>> Bind(IReadOnlyList<BoundSheet> sheets, Func<IReadOnlyList<int?>, byte[]> catalogue, CancellationToken stop) =>
-        Bind(sheets, catalogue, _ => Task.CompletedTask, stop);
+    /// <param name="ct">Cancels.</param>
+    public Task<Outcome<byte[]>> Bind(IReadOnlyList<BoundSheet> sheets, Func<IReadOnlyList<int?>, byte[]> catalogue, CancellationToken ct) =>
+        Bind(sheets, catalogue, _ => Task.CompletedTask, ct);
 
     /// <summary>The same, telling how far it has come.</summary>
     /// <param name="sheets">The documents in order.</param>
     /// <param name="catalogue">Makes the catalogue of the first pages.</param>
     /// <param name="done">Gets the number of documents that are ready, again and again; when all are, catalogue and binding are left.</param>
-    /// <param name="stop">Cancels.</param>
+    /// <param name="ct">Cancels.</param>
     public async Task<Outcome<byte[]>> Bind(
         IReadOnlyList<BoundSheet> sheets,
         Func<IReadOnlyList<int?>, byte[]> catalogue,
         Func<int, Task> done,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         ArgumentNullException.ThrowIfNull(sheets);
@@ -45,7 +45,7 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
         if (sheets.Where(Binds).Sum(sheet => sheet.File!.Size) > Most)
             return Refusal.Of("file-too-large", $"案卷中的扫描件和照片合计超过 {Most >> 20} MB，不能合成一份 PDF。请下载案卷 ZIP。");
         var papers = Enumerable.Range(0, sheets.Count).Where(at => sheets[at] is { Docx: not null, StampedPdf: null }).ToList();
-        if (!(await converter.Convert([.. papers.Select(at => sheets[at].Docx!)], done, stop)).Try(out var made, out var why))
+        if (!(await converter.Convert([.. papers.Select(at => sheets[at].Docx!)], done, ct)).Try(out var made, out var why))
             return why;
         var parts = new PdfDocument?[sheets.Count];
         foreach (var (at, pdf) in papers.Zip(made))
@@ -55,7 +55,7 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
         {
             if (sheets[at].StampedPdf is { } stamped)
                 parts[at] = Open(stamped);
-            else if (Binds(sheets[at]) && await Pdf(sheets[at].File!, stop) is { } pdf)
+            else if (Binds(sheets[at]) && await Pdf(sheets[at].File!, ct) is { } pdf)
                 parts[at] = Open(pdf);
             await done(++ready);
         }
@@ -67,7 +67,7 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
             firsts.Add(part is null ? null : pages + 1);
             pages += part?.PageCount ?? 0;
         }
-        return (await converter.Convert([catalogue(firsts)], stop)).Try(out var front, out why) ? Join(Open(front[0])!, parts, sheets) : why;
+        return (await converter.Convert([catalogue(firsts)], ct)).Try(out var front, out why) ? Join(Open(front[0])!, parts, sheets) : why;
     }
 
     /// <summary>The number of pages of a PDF; null for one that is locked or broken.</summary>
@@ -102,13 +102,13 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
         return stream.ToArray();
     }
 
-    private async Task<byte[]?> Pdf(StoredFile file, CancellationToken stop)
+    private async Task<byte[]?> Pdf(StoredFile file, CancellationToken ct)
     {
         await using var content = files.Open(file);
         if (file.Type != "application/pdf")
             return PicturePage.Of(content, file.Type);
         var bytes = new byte[content.Length];
-        await content.ReadExactlyAsync(bytes, stop);
+        await content.ReadExactlyAsync(bytes, ct);
         return bytes;
     }
 

@@ -33,7 +33,7 @@ internal static class CheckPaper
         string digest,
         PlatformDb db,
         IEnumerable<IIssued> kinds,
-        CancellationToken stop,
+        CancellationToken ct,
         string? number = null
     )
     {
@@ -43,14 +43,14 @@ internal static class CheckPaper
         var named = Typed.Optional(number);
         // The question comes from nobody's post: papers of every area are asked, and only the one whose digest is known answers.
         foreach (var kind in kinds)
-            if (await kind.Find(asked, named, stop) is { } issued)
-                return TypedResults.Ok(await Of(db, issued, stop));
+            if (await kind.Find(asked, named, ct) is { } issued)
+                return TypedResults.Ok(await Of(db, issued, ct));
         return Refusal
             .Of("paper-unknown", "没有与此文号和摘要相符的文书。请核对是否扫全了核验码；若文书来自他处，它可能被改动过，或者不是本系统制作的。")
             .ToProblem(StatusCodes.Status404NotFound);
     }
 
-    public static async Task<Checked> Of(PlatformDb db, Issued issued, CancellationToken stop)
+    public static async Task<Checked> Of(PlatformDb db, Issued issued, CancellationToken ct)
     {
         var entry = await db.Set<EvidenceRow>()
             .IgnoreQueryFilters()
@@ -58,14 +58,14 @@ internal static class CheckPaper
             .Where(e => e.Sha256 == issued.FileSha256)
             .OrderBy(e => e.Position)
             .Select(e => new { e.LogIndex, e.At })
-            .FirstOrDefaultAsync(stop);
+            .FirstOrDefaultAsync(ct);
         var corrections = await db.Set<Paper>()
             .IgnoreQueryFilters()
             .AsNoTracking()
             .Where(p => p.CorrectsId == issued.Id)
             .OldestFirst()
             .Select(p => p.Number ?? p.Title)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return new(
             issued.Title,
             issued.Number,

@@ -12,22 +12,22 @@ internal sealed class FontFiles(HouseStore house, IOptions<FontOptions> options,
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
     /// <summary>Every name of every font of the machine; null where fontconfig is not used.</summary>
-    public static async Task<string[]?> Installed(CancellationToken stop) =>
-        await Ask("fc-list", ["--format=%{family}\n"], stop) is { } said ? Names(said) : null;
+    public static async Task<string[]?> Installed(CancellationToken ct) =>
+        await Ask("fc-list", ["--format=%{family}\n"], ct) is { } said ? Names(said) : null;
 
     /// <summary>One name for each Chinese font of the machine.</summary>
-    public static async Task<IEnumerable<string>> Chinese(CancellationToken stop) =>
-        (await Ask("fc-list", ["--format=%{family}\n", ":lang=zh-cn"], stop) ?? "")
+    public static async Task<IEnumerable<string>> Chinese(CancellationToken ct) =>
+        (await Ask("fc-list", ["--format=%{family}\n", ":lang=zh-cn"], ct) ?? "")
             .Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(names => new UploadedFont { Families = names }.Family())
             .Distinct();
 
     /// <summary>A Chinese font of the machine that has every character of a text: the regular weight of a family if it does, else the nearest.</summary>
     /// <returns>Its file, and its number among the fonts of that file.</returns>
-    public static async Task<(string Path, string Index)?> WithAll(string text, string? family, CancellationToken stop)
+    public static async Task<(string Path, string Index)?> WithAll(string text, string? family, CancellationToken ct)
     {
         var characters = string.Join(' ', text.EnumerateRunes().Select(rune => $"{rune.Value:x}"));
-        var said = await Ask("fc-list", ["--format=%{file}\t%{index}\t%{family}\t%{style}\n", $":lang=zh-cn:charset={characters}"], stop) ?? "";
+        var said = await Ask("fc-list", ["--format=%{file}\t%{index}\t%{family}\t%{style}\n", $":lang=zh-cn:charset={characters}"], ct) ?? "";
         var best = said.Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Order(StringComparer.Ordinal)
             .Select(line => line.Split('\t'))
@@ -37,11 +37,11 @@ internal sealed class FontFiles(HouseStore house, IOptions<FontOptions> options,
 
     /// <summary>Digest and names of a font that can print Chinese.</summary>
     /// <param name="content">Can seek.</param>
-    public static async Task<Outcome<UploadedFont>> Examine(Stream content, CancellationToken stop)
+    public static async Task<Outcome<UploadedFont>> Examine(Stream content, CancellationToken ct)
     {
         var notFont = Refusal.OfField("font-kind", "file", "这不是字体文件，或者文件不完整。请上传 .ttf、.ttc 或者 .otf 文件；压缩包请先解压。");
         var head = new byte[4];
-        await content.ReadAtLeastAsync(head, head.Length, throwOnEndOfStream: false, stop);
+        await content.ReadAtLeastAsync(head, head.Length, throwOnEndOfStream: false, ct);
         // TrueType, its variant of Apple, OpenType, a collection.
         if (Convert.ToHexString(head) is not ("00010000" or "74727565" or "4F54544F" or "74746366"))
             return notFont;
@@ -51,8 +51,8 @@ internal sealed class FontFiles(HouseStore house, IOptions<FontOptions> options,
             var path = Path.Combine(work.FullName, "font.ttf");
             content.Position = 0;
             await using (var copy = File.Create(path))
-                await content.CopyToAsync(copy, stop);
-            if (await Ask("fc-scan", ["--format=%{family}\t%{lang}\n", path], stop) is not { } said)
+                await content.CopyToAsync(copy, ct);
+            if (await Ask("fc-scan", ["--format=%{family}\t%{lang}\n", path], ct) is not { } said)
                 return Refusal.Of("font-no-printer", "服务器没有安装 LibreOffice，用不上字体文件。请先按安装手册安装。");
             var fonts = said.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split('\t')).ToList();
             if (fonts.Count == 0)
@@ -61,7 +61,7 @@ internal sealed class FontFiles(HouseStore house, IOptions<FontOptions> options,
             if (names.Count == 0)
                 return Refusal.OfField("font-not-chinese", "file", "这个字体缺少常用的简体汉字，不能用于文书。请换一个中文字体。");
             content.Position = 0;
-            return new UploadedFont { Sha256 = Convert.ToHexStringLower(await SHA256.HashDataAsync(content, stop)), Families = string.Join(',', names) };
+            return new UploadedFont { Sha256 = Convert.ToHexStringLower(await SHA256.HashDataAsync(content, ct)), Families = string.Join(',', names) };
         }
         finally
         {
@@ -70,12 +70,12 @@ internal sealed class FontFiles(HouseStore house, IOptions<FontOptions> options,
     }
 
     /// <summary>A folder for each uploaded font, so that one that was removed is not found. Backups leave them out: they have the stored files.</summary>
-    public async Task<List<string>> Folders(CancellationToken stop)
+    public async Task<List<string>> Folders(CancellationToken ct)
     {
         var folders = new List<string>();
         await using var scope = scopes.AsHouse();
         var store = scope.ServiceProvider.GetRequiredService<FileStore>();
-        foreach (var file in await store.FindNamed(options.Value.Files.ConvertAll(font => font.Id), stop))
+        foreach (var file in await store.FindNamed(options.Value.Files.ConvertAll(font => font.Id), ct))
         {
             folders.Add(Directory.CreateDirectory(Path.Combine(house.Folder, "tmp", "fonts", file.Sha256)).FullName);
             var path = Path.Combine(folders[^1], "font.ttf");
@@ -83,24 +83,24 @@ internal sealed class FontFiles(HouseStore house, IOptions<FontOptions> options,
                 continue;
             await using var content = store.Open(file);
             await using var copy = File.Create(path);
-            await content.CopyToAsync(copy, stop);
+            await content.CopyToAsync(copy, ct);
         }
         return folders;
     }
 
     private static string[] Names(string said) => said.Split([',', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
-    private static async Task<string?> Ask(string program, string[] arguments, CancellationToken stop)
+    private static async Task<string?> Ask(string program, string[] arguments, CancellationToken ct)
     {
         if (!OperatingSystem.IsLinux())
             return null;
         try
         {
-            using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
             limit.CancelAfter(Limit);
             return (await Process.RunAndCaptureTextAsync(program, arguments, limit.Token)).StandardOutput;
         }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
             return null;
         }

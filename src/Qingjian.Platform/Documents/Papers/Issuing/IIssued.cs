@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Papers;
 public interface IIssued
 {
     /// <summary>The one with this number whose digest begins so, in whatever area; null where there is none.</summary>
-    Task<Issued?> Find(string digest, string? number, CancellationToken stop);
+    Task<Issued?> Find(string digest, string? number, CancellationToken ct);
 }
 
 /// <summary>What stands at the head of an issued document.</summary>

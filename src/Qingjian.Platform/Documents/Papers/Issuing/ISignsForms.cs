@@ -6,5 +6,5 @@ namespace Qingjian.Platform.Papers;
 internal interface ISignsForms
 {
     /// <summary>The blocks with the handwriting of each signer who keeps one. An act that is entered for somebody else bears nobody's.</summary>
-    Task<IReadOnlyList<Block>> Sign(IReadOnlyList<Block> blocks, string ownerId, ModuleDb db, CancellationToken stop);
+    Task<IReadOnlyList<Block>> Sign(IReadOnlyList<Block> blocks, string ownerId, ModuleDb db, CancellationToken ct);
 }

@@ -5,15 +5,15 @@ namespace Qingjian.Platform.Papers;
 /// <summary>Finds a paper by its check code.</summary>
 internal sealed class IssuedPapers(PlatformDb db) : IIssued
 {
-    public async Task<Issued?> Find(string digest, string? number, CancellationToken stop)
+    public async Task<Issued?> Find(string digest, string? number, CancellationToken ct)
     {
         var found = db.Set<Paper>().IgnoreQueryFilters().AsNoTracking().Where(p => p.ContentSha256.StartsWith(digest) && p.Number == number);
-        return await found.FirstOrDefaultAsync(stop) is { } paper ? await Of(db, paper, stop) : null;
+        return await found.FirstOrDefaultAsync(ct) is { } paper ? await Of(db, paper, ct) : null;
     }
 
-    public static async Task<Issued> Of(ModuleDb db, Paper paper, CancellationToken stop)
+    public static async Task<Issued> Of(ModuleDb db, Paper paper, CancellationToken ct)
     {
         var agency = PaperContent.FromJson(paper.Content).Agency;
-        return new(paper.Id, paper.Title, paper.Number, agency, paper.PrintedOn, paper.DocxSha256, true, await db.Voided(paper, stop) is not null);
+        return new(paper.Id, paper.Title, paper.Number, agency, paper.PrintedOn, paper.DocxSha256, true, await db.Voided(paper, ct) is not null);
     }
 }

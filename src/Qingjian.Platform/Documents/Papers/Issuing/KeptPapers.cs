@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Papers;
 /// <summary>Each paper is the file that was entered, and has the text and number that it was issued with.</summary>
 internal sealed class KeptPapers(PlatformDb db) : IKeptEvidence
 {
-    public async Task Check(RowCheck check, CancellationToken stop)
+    public async Task Check(RowCheck check, CancellationToken ct)
     {
         // One by one, so that a paper that does not decrypt is named and the others are still looked at.
         foreach (
@@ -18,14 +18,14 @@ internal sealed class KeptPapers(PlatformDb db) : IKeptEvidence
                     each.OwnerType,
                     each.OwnerId,
                 })
-                .ToListAsync(stop)
+                .ToListAsync(ct)
         )
         {
             var (place, subject) = ($"platform_paper/{paper.Id}", $"{paper.OwnerType}/{paper.OwnerId}");
             check.Rows++;
             try
             {
-                await Look(check, paper.Id, place, subject, stop);
+                await Look(check, paper.Id, place, subject, ct);
             }
             catch (Exception fault) when (RowCheck.IsDamage(fault))
             {
@@ -34,24 +34,24 @@ internal sealed class KeptPapers(PlatformDb db) : IKeptEvidence
         }
     }
 
-    private async Task Look(RowCheck check, string id, string place, string subject, CancellationToken stop)
+    private async Task Look(RowCheck check, string id, string place, string subject, CancellationToken ct)
     {
-        var paper = await db.Set<Paper>().AsNoTracking().SingleAsync(each => each.Id == id, stop);
+        var paper = await db.Set<Paper>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         if (
             check.Digest(place, subject, "文书正文", Encoding.UTF8.GetBytes(paper.Content), paper.ContentSha256)
             && PaperContent.FromJson(paper.Content).Number != paper.Number
         )
             check.Add(new HouseFault(place, subject, "文号与文书正文中的不同"));
-        var file = await db.Set<PaperFile>().AsNoTracking().SingleOrDefaultAsync(each => each.PaperId == id, stop);
+        var file = await db.Set<PaperFile>().AsNoTracking().SingleOrDefaultAsync(each => each.PaperId == id, ct);
         check.Digest(place, subject, "文书文件", file?.Docx, paper.DocxSha256);
-        await check.Entered(place, subject, "文书文件", paper.DocxSha256, paper.OwnerId, stop);
-        if (!(await db.Stamped([id], stop)).TryGetValue(id, out var stamped))
+        await check.Entered(place, subject, "文书文件", paper.DocxSha256, paper.OwnerId, ct);
+        if (!(await db.Stamped([id], ct)).TryGetValue(id, out var stamped))
             return;
-        var files = await db.Set<StampedFiles>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == stamped.Id, stop);
+        var files = await db.Set<StampedFiles>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == stamped.Id, ct);
         foreach (var (what, bytes, digest) in new[] { ("盖章的 PDF 文件", files?.Pdf, stamped.PdfSha256), ("盖章的 OFD 文件", files?.Ofd, stamped.OfdSha256) })
         {
             check.Digest(place, subject, what, bytes, digest);
-            await check.Entered(place, subject, what, digest, paper.OwnerId, stop);
+            await check.Entered(place, subject, what, digest, paper.OwnerId, ct);
         }
     }
 }

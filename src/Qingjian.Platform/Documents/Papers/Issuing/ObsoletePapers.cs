@@ -6,31 +6,31 @@ namespace Qingjian.Platform.Papers;
 public static class ObsoletePapers
 {
     /// <summary>作废. Its number stays in the register with the reason, so the series keeps no gap.</summary>
-    public static async Task Cancel(this ModuleDb db, Paper paper, string reason, CancellationToken stop)
+    public static async Task Cancel(this ModuleDb db, Paper paper, string reason, CancellationToken ct)
     {
         paper.CancelledReason = reason;
-        if (await db.Set<PaperNumber>().IgnoreQueryFilters().SingleOrDefaultAsync(number => number.PaperId == paper.Id, stop) is { } taken)
+        if (await db.Set<PaperNumber>().IgnoreQueryFilters().SingleOrDefaultAsync(number => number.PaperId == paper.Id, ct) is { } taken)
             taken.CancelledReason = reason;
     }
 
-    internal static Task<Paper?> PaperOf(this ModuleDb db, string id, CancellationToken stop) =>
-        db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, stop);
+    internal static Task<Paper?> PaperOf(this ModuleDb db, string id, CancellationToken ct) =>
+        db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, ct);
 
     /// <summary>Why it no longer holds as it was issued, in a few words; null while it does. A 补正书 does not replace its paper: both are served.</summary>
-    internal static async Task<string?> Obsolete(this ModuleDb db, Paper paper, CancellationToken stop) =>
-        await db.Voided(paper, stop)
+    internal static async Task<string?> Obsolete(this ModuleDb db, Paper paper, CancellationToken ct) =>
+        await db.Voided(paper, ct)
         ?? (
-            await Beside(db, paper).AnyAsync(each => each.CorrectsId == paper.Id && each.Code != "COR" && each.Code != "COR-IN", stop)
+            await Beside(db, paper).AnyAsync(each => each.CorrectsId == paper.Id && each.Code != "COR" && each.Code != "COR-IN", ct)
                 ? "文书已被新的文书取代"
                 : null
         );
 
     /// <summary>The same where nothing of it holds.</summary>
-    internal static async Task<string?> Voided(this ModuleDb db, Paper paper, CancellationToken stop) =>
+    internal static async Task<string?> Voided(this ModuleDb db, Paper paper, CancellationToken ct) =>
         paper.CancelledReason is not null ? "文书已作废"
-        : await db.Withdrawals.AnyAsync(mark => mark.Id == paper.OwnerId, stop) ? "所属事项已撤回"
+        : await db.Withdrawals.AnyAsync(mark => mark.Id == paper.OwnerId, ct) ? "所属事项已撤回"
         // Approval and notice of a visit are issued anew when its crew or day changes.
-        : paper.Code is "DOC02" or "DOC03" && await Beside(db, paper).AnyAsync(each => each.Code == paper.Code && each.IssuedAt > paper.IssuedAt, stop)
+        : paper.Code is "DOC02" or "DOC03" && await Beside(db, paper).AnyAsync(each => each.Code == paper.Code && each.IssuedAt > paper.IssuedAt, ct)
             ? "文书已换发"
         : null;
 

@@ -13,7 +13,7 @@ internal sealed class OwnAgency(PlatformDb db, IAgencies agencies, IPaperCatalog
     public DateOnly Today => db.Today;
     public IReadOnlyList<PaperKind> Papers => catalogue.PapersOn(Today);
 
-    public Task<Agency?> Find(CancellationToken stop) => agencies.For(db.Caller.DivisionCode, stop);
+    public Task<Agency?> Find(CancellationToken ct) => agencies.For(db.Caller.DivisionCode, ct);
 
     /// <summary>Why the caller may not change what holds for the whole agency.</summary>
     public Refusal? Beyond(Agency agency) =>

@@ -52,22 +52,22 @@ internal sealed class PaperDesk(IPaperCatalogue catalogue, IAgencies agencies, P
         ?? throw new InvalidOperationException($"law/documents has no row for the paper “{code}”.");
 
     /// <summary>Adds the paper to the pending change. Its number is taken in the same transaction; a failed act takes none.</summary>
-    public async Task<Paper> Issue(ModuleDb db, PaperDraft draft, Act act, CancellationToken stop)
+    public async Task<Paper> Issue(ModuleDb db, PaperDraft draft, Act act, CancellationToken ct)
     {
         var now = db.Now;
         var today = BeijingTime.DayOf(now);
         var kind = KindOf(draft.Code, today);
-        var agency = draft.Agency ?? await agencies.For(draft.Division, stop) ?? new("", "生态环境局", "环境局", draft.Division, "环", "", "");
+        var agency = draft.Agency ?? await agencies.For(draft.Division, ct) ?? new("", "生态环境局", "环境局", draft.Division, "环", "", "");
         var id = draft.Id ?? NewId.Make();
-        var number = draft.Number ?? (kind.NumberWord is null ? null : await numbers.Take(db, agency, kind, id, today.Year, stop));
+        var number = draft.Number ?? (kind.NumberWord is null ? null : await numbers.Take(db, agency, kind, id, today.Year, ct));
         if (kind.Numbered && number is null)
             throw new InvalidOperationException($"{draft.Code} is numbered: give it a number_word in law/documents, or the act a number.");
         // The words keep the number that the party read.
-        var registered = draft.MadeOn is null ? number : await db.RegisteredNumber(number!, draft.Id, stop);
+        var registered = draft.MadeOn is null ? number : await db.RegisteredNumber(number!, draft.Id, ct);
 
         var (head, title) = (new PaperHead(agency, number, today), draft.Title?.Invoke(kind.Name) ?? kind.Name);
-        var written = new PaperContent(draft.Code, agency.Name, title, number, await forms.Sign(draft.Words(head), act.ObjectId, db, stop));
-        var template = draft.MadeOn is not null ? null : await PaperTemplate.For(db, agency.Division, draft.Code, stop);
+        var written = new PaperContent(draft.Code, agency.Name, title, number, await forms.Sign(draft.Words(head), act.ObjectId, db, ct));
+        var template = draft.MadeOn is not null ? null : await PaperTemplate.For(db, agency.Division, draft.Code, ct);
         var (content, docx) = template is null
             ? (written, PaperWriter.Write(written, PaperLook.Official, now, Check(written)))
             : TemplateFill.Of(template.Docx, written, Placeholders.Words(head, title).Concat(draft.Names).ToDictionary(), now, Check);
@@ -98,7 +98,7 @@ internal sealed class PaperDesk(IPaperCatalogue catalogue, IAgencies agencies, P
         db.Add(new PaperFile { PaperId = id, Docx = docx });
         act.Enter(draft.Code is "DOC25" or "DOC26" or "DOC28" ? "decision" : "evidence.add", paper.DocxSha256, docx.Length);
         if (draft.MadeOn is null)
-            await follower.Issued(db, paper, kind, agency.Name, act, stop);
+            await follower.Issued(db, paper, kind, agency.Name, act, ct);
         return paper;
 
         string? Check(PaperContent words) => site.CheckAddress(registered, Digest(Encoding.UTF8.GetBytes(words.ToJson())));

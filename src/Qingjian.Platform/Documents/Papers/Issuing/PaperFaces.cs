@@ -65,9 +65,9 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
 
     /// <summary>Looks which fonts are there and says it in the log when that changed.</summary>
     /// <returns>One stand-in for each face; none where the machine has no fontconfig and prints by other means.</returns>
-    public async Task<IReadOnlyList<StandIn>> Look(CancellationToken stop)
+    public async Task<IReadOnlyList<StandIn>> Look(CancellationToken ct)
     {
-        if (await FontFiles.Installed(stop) is not { } installed)
+        if (await FontFiles.Installed(ct) is not { } installed)
             return [];
         var fonts = options.Value;
         var table = Choose(installed.Concat(fonts.Files.SelectMany(file => file.Families.Split(','))).ToHashSet(), fonts.Faces);

@@ -16,17 +16,17 @@ public sealed record PaperLink(string Id, string Code, string Title, string? Num
 public static class PaperLinks
 {
     /// <summary>The papers of an object, oldest first.</summary>
-    public static async Task<IReadOnlyList<PaperLink>> Papers(this ModuleDb db, string ownerId, CancellationToken stop) =>
+    public static async Task<IReadOnlyList<PaperLink>> Papers(this ModuleDb db, string ownerId, CancellationToken ct) =>
         await db.Set<Paper>()
             .AsNoTracking()
             .Where(p => p.OwnerId == ownerId)
             .OldestFirst()
             .ThenBy(p => p.Code)
             .Select(p => new PaperLink(p.Id, p.Code, p.Title, p.Number, p.PrintedOn, p.IssuedByName))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
 
     /// <summary>The papers of some objects as issued, for a bundle of evidence.</summary>
-    public static async Task<IReadOnlyList<BundlePaper>> IssuedPapers(this ModuleDb db, IReadOnlyCollection<string> ownerIds, CancellationToken stop)
+    public static async Task<IReadOnlyList<BundlePaper>> IssuedPapers(this ModuleDb db, IReadOnlyCollection<string> ownerIds, CancellationToken ct)
     {
         var papers = await db.Set<Paper>()
             .AsNoTracking()
@@ -47,11 +47,11 @@ public static class PaperLinks
                         f.Docx,
                     }
             )
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var copies = new List<BundlePaper>();
-        var stamped = await db.Stamped(papers.ConvertAll(p => p.Id), stop);
+        var stamped = await db.Stamped(papers.ConvertAll(p => p.Id), ct);
         foreach (var p in papers.Where(each => stamped.ContainsKey(each.Id)))
-            copies.AddRange((await db.FilesOf(stamped[p.Id], stop)).InBundle($"{p.Title}{p.Number}"));
+            copies.AddRange((await db.FilesOf(stamped[p.Id], ct)).InBundle($"{p.Title}{p.Number}"));
         return
         [
             .. papers.Select(p => new BundlePaper($"{p.Title}{p.Number}.docx", p.Docx)

@@ -27,24 +27,24 @@ public sealed class PdfConverter : IDisposable
     internal PdfConverter(HouseStore house, PaperFaces faces, FontFiles fonts) => (this.house, this.faces, this.fonts) = (house, faces, fonts);
 
     /// <summary>The PDF bytes, or why there are none: LibreOffice or a Chinese font is missing, or the conversion took longer than 60 s.</summary>
-    public async Task<Outcome<byte[]>> Convert(byte[] docx, string sha256, CancellationToken stop) =>
-        (await Make([(docx, sha256)], _ => Task.CompletedTask, stop)).Try(out var made, out var why) ? made[0] : why;
+    public async Task<Outcome<byte[]>> Convert(byte[] docx, string sha256, CancellationToken ct) =>
+        (await Make([(docx, sha256)], _ => Task.CompletedTask, ct)).Try(out var made, out var why) ? made[0] : why;
 
     /// <summary>The same for several papers, in one run of LibreOffice; in their order.</summary>
-    public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, CancellationToken stop) => Convert(papers, _ => Task.CompletedTask, stop);
+    public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, CancellationToken ct) => Convert(papers, _ => Task.CompletedTask, ct);
 
     /// <summary>The same, telling again and again how many are ready.</summary>
-    public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, Func<int, Task> done, CancellationToken stop) =>
-        Make([.. papers.Select(docx => (docx, System.Convert.ToHexStringLower(SHA256.HashData(docx))))], done, stop);
+    public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, Func<int, Task> done, CancellationToken ct) =>
+        Make([.. papers.Select(docx => (docx, System.Convert.ToHexStringLower(SHA256.HashData(docx))))], done, ct);
 
-    private async Task<Outcome<IReadOnlyList<byte[]>>> Make(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> done, CancellationToken stop)
+    private async Task<Outcome<IReadOnlyList<byte[]>>> Make(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> done, CancellationToken ct)
     {
         var missing = papers.Where(paper => !File.Exists(Kept(paper.Sha256))).DistinctBy(paper => paper.Sha256).ToList();
-        if (missing.Count > 0 && await Print(missing, printed => done(papers.Count - missing.Count + printed), stop) is { } why)
+        if (missing.Count > 0 && await Print(missing, printed => done(papers.Count - missing.Count + printed), ct) is { } why)
             return why;
         var made = new List<byte[]>();
         foreach (var (_, sha256) in papers)
-            made.Add(await File.ReadAllBytesAsync(Kept(sha256), stop));
+            made.Add(await File.ReadAllBytesAsync(Kept(sha256), ct));
         return made;
     }
 
@@ -56,7 +56,7 @@ public sealed class PdfConverter : IDisposable
 
     private string Kept(string sha256) => Path.Combine(house.Folder, "pdf", $"{sha256}.pdf");
 
-    private async Task<Refusal?> Print(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> done, CancellationToken stop)
+    private async Task<Refusal?> Print(IReadOnlyList<(byte[] Docx, string Sha256)> papers, Func<int, Task> done, CancellationToken ct)
     {
         if (Program() is not { } soffice)
             return Refusal.Of(
@@ -65,11 +65,11 @@ public sealed class PdfConverter : IDisposable
                     + "请管理员执行 apt-get install --no-install-recommends libreoffice-writer-nogui fonts-noto-cjk fonts-arphic-ukai；"
                     + "也可以下载 Word 文档或者使用浏览器打印。"
             );
-        var table = await faces.Look(stop);
+        var table = await faces.Look(ct);
         if (faces.NoneInstalled)
             return Refusal.Of("no-chinese-font", $"{PaperFaces.NoFont}；也可以下载 Word 文档。");
 
-        await turn.WaitAsync(stop);
+        await turn.WaitAsync(ct);
         var work = Directory.CreateTempSubdirectory("qj-pdf-");
         try
         {
@@ -78,10 +78,10 @@ public sealed class PdfConverter : IDisposable
                 return null;
             var sources = papers.Select(paper => Path.Combine(work.FullName, $"{paper.Sha256}.docx")).ToList();
             foreach (var (source, paper) in sources.Zip(papers))
-                await File.WriteAllBytesAsync(source, PrintCopy.Of(paper.Docx), stop);
+                await File.WriteAllBytesAsync(source, PrintCopy.Of(paper.Docx), ct);
             if (table.Count > 0)
-                await File.WriteAllTextAsync(Path.Combine(work.FullName, FontTable), PaperFaces.Configuration(table, await fonts.Folders(stop)), stop);
-            if (!await Run(soffice, work.FullName, sources, done, stop))
+                await File.WriteAllTextAsync(Path.Combine(work.FullName, FontTable), PaperFaces.Configuration(table, await fonts.Folders(ct)), ct);
+            if (!await Run(soffice, work.FullName, sources, done, ct))
                 return Refusal.Of("pdf-failed", "生成 PDF 超时或者失败，请稍后再试；也可以下载 Word 文档。");
             Directory.CreateDirectory(Path.Combine(house.Folder, "pdf"));
             foreach (var source in sources)
@@ -104,7 +104,7 @@ public sealed class PdfConverter : IDisposable
         }
     }
 
-    private async Task<bool> Run(string soffice, string folder, List<string> sources, Func<int, Task> done, CancellationToken stop)
+    private async Task<bool> Run(string soffice, string folder, List<string> sources, Func<int, Task> done, CancellationToken ct)
     {
         string[] arguments = [$"-env:UserInstallation=file://{profile}", "--headless", "--norestore", "--convert-to", Format, "--outdir", folder, .. sources];
         using var discarded = File.OpenNullHandle();
@@ -112,7 +112,7 @@ public sealed class PdfConverter : IDisposable
         if (Path.Combine(folder, FontTable) is var table && File.Exists(table))
             start.Environment["FONTCONFIG_FILE"] = table;
         using var process = Process.Start(start)!;
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
         limit.CancelAfter(Limit + More * (sources.Count - 1));
         try
         {
@@ -122,7 +122,7 @@ public sealed class PdfConverter : IDisposable
             await ended;
             return process.ExitCode == 0;
         }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
             return false;
         }

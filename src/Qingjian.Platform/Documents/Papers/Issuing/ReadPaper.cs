@@ -92,46 +92,46 @@ public static class ReadPaper
         papers.MapGet("/{id}/ofd", Ofd).Requires(Reads).WithSummary("下载盖章的文书（OFD）");
     }
 
-    private static async Task<Results<Ok<PaperText>, ProblemHttpResult>> Text(string id, PlatformDb db, PublicSite site, CancellationToken stop) =>
-        await Find(db, id, stop) is { } paper ? TypedResults.Ok(await View(db, site, paper, false, stop)) : Problems.NotFound();
+    private static async Task<Results<Ok<PaperText>, ProblemHttpResult>> Text(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
+        await Find(db, id, ct) is { } paper ? TypedResults.Ok(await View(db, site, paper, false, ct)) : Problems.NotFound();
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, PlatformDb db, CancellationToken stop) =>
-        await Find(db, id, stop) is { } paper ? await Bytes(db, paper, stop) : Problems.NotFound();
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, PlatformDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is { } paper ? await Bytes(db, paper, ct) : Problems.NotFound();
 
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(
         string id,
         PlatformDb db,
         PdfConverter converter,
-        CancellationToken stop
-    ) => await Find(db, id, stop) is { } paper ? await Converted(db, paper, converter, stop) : Problems.NotFound();
+        CancellationToken ct
+    ) => await Find(db, id, ct) is { } paper ? await Converted(db, paper, converter, ct) : Problems.NotFound();
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Ofd(string id, PlatformDb db, CancellationToken stop) =>
-        await Find(db, id, stop) is { } paper ? await StampedOfd(db, paper, stop) : Problems.NotFound();
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Ofd(string id, PlatformDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is { } paper ? await StampedOfd(db, paper, ct) : Problems.NotFound();
 
-    private static Task<Paper?> Find(PlatformDb db, string id, CancellationToken stop) =>
-        db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, stop);
+    private static Task<Paper?> Find(PlatformDb db, string id, CancellationToken ct) =>
+        db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct);
 
     /// <summary>The DOCX as issued.</summary>
-    public static async Task<FileContentHttpResult> Bytes(ModuleDb db, Paper paper, CancellationToken stop)
+    public static async Task<FileContentHttpResult> Bytes(ModuleDb db, Paper paper, CancellationToken ct)
     {
-        var file = await db.Set<PaperFile>().AsNoTracking().SingleAsync(f => f.PaperId == paper.Id, stop);
+        var file = await db.Set<PaperFile>().AsNoTracking().SingleAsync(f => f.PaperId == paper.Id, ct);
         return TypedResults.File(file.Docx, DocxType, $"{Name(paper)}.docx");
     }
 
     /// <summary>The OFD as it was stamped, or why there is none.</summary>
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> StampedOfd(ModuleDb db, Paper paper, CancellationToken stop) =>
-        await Stamped(db, paper, ofd: true, stop)
+    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> StampedOfd(ModuleDb db, Paper paper, CancellationToken ct) =>
+        await Stamped(db, paper, ofd: true, ct)
         ?? Refusal.Of("paper-unstamped", "这份文书没有加盖电子印章，没有 OFD 文件。").ToProblem(StatusCodes.Status404NotFound);
 
     /// <summary>What an addressee gets who has one link to it: the stamped PDF, or else the DOCX.</summary>
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> AsSent(ModuleDb db, Paper paper, CancellationToken stop) =>
-        await Stamped(db, paper, ofd: false, stop) ?? await Bytes(db, paper, stop);
+    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> AsSent(ModuleDb db, Paper paper, CancellationToken ct) =>
+        await Stamped(db, paper, ofd: false, ct) ?? await Bytes(db, paper, ct);
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>?> Stamped(ModuleDb db, Paper paper, bool ofd, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>?> Stamped(ModuleDb db, Paper paper, bool ofd, CancellationToken ct)
     {
-        if (!(await db.Stamped([paper.Id], stop)).TryGetValue(paper.Id, out var stamped))
+        if (!(await db.Stamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped))
             return null;
-        var file = (await db.FilesOf(stamped, stop)).Download($"{Name(paper)}（{(paper.CancelledReason is null ? "已盖章" : "已作废")}）", ofd);
+        var file = (await db.FilesOf(stamped, ct)).Download($"{Name(paper)}（{(paper.CancelledReason is null ? "已盖章" : "已作废")}）", ofd);
         if (Convert.ToHexStringLower(SHA256.HashData(file.FileContents.Span)) != (ofd ? stamped.OfdSha256 : stamped.PdfSha256))
             return Refusal.Of("paper-damaged", "保存的文件与盖章时的摘要不符，不能下载。请系统管理员核验并从备份恢复。").ToProblem();
         return file;
@@ -142,13 +142,13 @@ public static class ReadPaper
         ModuleDb db,
         Paper paper,
         PdfConverter converter,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Stamped(db, paper, ofd: false, stop) is { } stamped)
+        if (await Stamped(db, paper, ofd: false, ct) is { } stamped)
             return stamped;
-        var file = await db.Set<PaperFile>().AsNoTracking().SingleAsync(f => f.PaperId == paper.Id, stop);
-        return (await converter.Convert(file.Docx, paper.DocxSha256, stop)).Try(out var pdf, out var why)
+        var file = await db.Set<PaperFile>().AsNoTracking().SingleAsync(f => f.PaperId == paper.Id, ct);
+        return (await converter.Convert(file.Docx, paper.DocxSha256, ct)).Try(out var pdf, out var why)
             ? TypedResults.File(pdf, "application/pdf", $"{Name(paper)}.pdf")
             : why.ToProblem(StatusCodes.Status503ServiceUnavailable);
     }
@@ -156,10 +156,10 @@ public static class ReadPaper
     private static string Name(Paper paper) => paper.Number is { } number ? $"{paper.Title} {number}" : paper.Title;
 
     /// <summary>Its text; the party is shown only those corrections that were served on it.</summary>
-    public static async Task<PaperText> View(ModuleDb db, PublicSite site, Paper paper, bool forParty, CancellationToken stop)
+    public static async Task<PaperText> View(ModuleDb db, PublicSite site, Paper paper, bool forParty, CancellationToken ct)
     {
         var content = PaperContent.FromJson(paper.Content);
-        var near = await db.Set<Paper>().AsNoTracking().Where(p => p.CorrectsId == paper.Id || p.Id == paper.CorrectsId).OldestFirst().ToListAsync(stop);
+        var near = await db.Set<Paper>().AsNoTracking().Where(p => p.CorrectsId == paper.Id || p.Id == paper.CorrectsId).OldestFirst().ToListAsync(ct);
         // The party sees a correction once it was served like any other paper.
         var shown = near.Where(p => !forParty || p.Service is not null)
             .Select(p => (p.Id, Link: new PaperLink(p.Id, p.Code, p.Title, p.Number, p.PrintedOn, p.IssuedByName)))
@@ -185,7 +185,7 @@ public static class ReadPaper
         )
         {
             ForParty = paper.ForParty,
-            StampedWith = (await db.Stamped([paper.Id], stop)).GetValueOrDefault(paper.Id)?.SealName,
+            StampedWith = (await db.Stamped([paper.Id], ct)).GetValueOrDefault(paper.Id)?.SealName,
             Head = content.Head,
             Margins = content.Margins,
         };

@@ -10,22 +10,22 @@ public static class HandedOverNumbers
     /// <param name="db">Context of the pending change.</param>
     /// <param name="number">As it stands on the paper.</param>
     /// <param name="paperId">The id for which it was reserved; null for a number that the server did not give.</param>
-    /// <param name="stop">Cancels.</param>
-    public static async Task<string> RegisteredNumber(this ModuleDb db, string number, string? paperId, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public static async Task<string> RegisteredNumber(this ModuleDb db, string number, string? paperId, CancellationToken ct)
     {
         var papers = db.Set<Paper>().IgnoreQueryFilters();
-        if (!await papers.AnyAsync(paper => paper.Number == number, stop) && !await IsGiven(db, number, paperId, stop))
+        if (!await papers.AnyAsync(paper => paper.Number == number, ct) && !await IsGiven(db, number, paperId, ct))
             return number;
         for (var count = 1; ; count++)
         {
             var marked = $"{number}（重号{count}）";
-            if (!await papers.AnyAsync(paper => paper.Number == marked, stop))
+            if (!await papers.AnyAsync(paper => paper.Number == marked, ct))
                 return marked;
         }
     }
 
     // People write the brackets and the zeros of one number in many ways.
-    private static async Task<bool> IsGiven(ModuleDb db, string number, string? paperId, CancellationToken stop)
+    private static async Task<bool> IsGiven(ModuleDb db, string number, string? paperId, CancellationToken ct)
     {
         if (WrittenNumber.Read(number) is not { } written)
             return false;
@@ -33,7 +33,7 @@ public static class HandedOverNumbers
             .IgnoreQueryFilters()
             .Where(given => given.Year == written.Year && given.Sequence == written.Sequence && given.PaperId != paperId)
             .Select(given => given.Number)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return alike.Exists(given => WrittenNumber.Read(given) is { } other && WrittenNumber.SameLead(other.Lead, written.Lead));
     }
 }

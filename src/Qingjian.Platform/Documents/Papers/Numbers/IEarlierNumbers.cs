@@ -5,5 +5,5 @@ namespace Qingjian.Platform.Papers;
 public interface IEarlierNumbers
 {
     /// <summary>Every such number in whose text the year stands, as it was written and from every area.</summary>
-    Task<IReadOnlyList<string>> Of(int year, CancellationToken stop);
+    Task<IReadOnlyList<string>> Of(int year, CancellationToken ct);
 }

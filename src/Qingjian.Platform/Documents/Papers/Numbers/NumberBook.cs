@@ -32,13 +32,13 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     private static partial Regex Fit { get; }
 
     /// <summary>Whether somebody has said where the series of an agency go on, and again after a restore. Until then a paper might repeat a number.</summary>
-    public static async Task<bool> IsChecked(ModuleDb db, string division, CancellationToken stop) =>
-        await db.Set<NumberStart>().AnyAsync(start => start.Division == division, stop)
-        && !await db.Set<NumberCheck>().AnyAsync(check => check.Division == division, stop);
+    public static async Task<bool> IsChecked(ModuleDb db, string division, CancellationToken ct) =>
+        await db.Set<NumberStart>().AnyAsync(start => start.Division == division, ct)
+        && !await db.Set<NumberCheck>().AnyAsync(check => check.Division == division, ct);
 
     /// <summary>Why an agency gets no number since a restore; null when nothing is left to check.</summary>
-    public static async Task<Refusal?> HeldSinceRestore(ModuleDb db, Agency agency, CancellationToken stop) =>
-        (await db.Set<NumberCheck>().AsNoTracking().SingleOrDefaultAsync(check => check.Id == agency.Id, stop))?.Refuse(agency);
+    public static async Task<Refusal?> HeldSinceRestore(ModuleDb db, Agency agency, CancellationToken ct) =>
+        (await db.Set<NumberCheck>().AsNoTracking().SingleOrDefaultAsync(check => check.Id == agency.Id, ct))?.Refuse(agency);
 
     /// <summary>Adds to the pending change that an agency has given no number elsewhere.</summary>
     public static void BeginAtOne(ModuleDb db, string division) =>
@@ -53,16 +53,16 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
         );
 
     /// <summary>Every series of an agency in this year.</summary>
-    public async Task<List<SeriesState>> Of(ModuleDb db, Agency agency, CancellationToken stop)
+    public async Task<List<SeriesState>> Of(ModuleDb db, Agency agency, CancellationToken ct)
     {
         var year = db.Today.Year;
-        var forms = await db.Set<NumberForm>().AsNoTracking().Where(each => each.Division == agency.Division).ToDictionaryAsync(each => each.Kind, stop);
+        var forms = await db.Set<NumberForm>().AsNoTracking().Where(each => each.Division == agency.Division).ToDictionaryAsync(each => each.Kind, ct);
         var given = await db.Set<PaperNumber>()
             .Where(n => n.Division == agency.Division && n.Year == year)
             .GroupBy(n => n.Kind)
             .Select(same => new { same.Key, Last = same.Max(n => n.Sequence) })
-            .ToDictionaryAsync(each => each.Key, each => each.Last, stop);
-        var (starts, brought) = (await Starts(db, year, stop), await Brought(year, stop));
+            .ToDictionaryAsync(each => each.Key, each => each.Last, ct);
+        var (starts, brought) = (await Starts(db, year, ct), await Brought(year, ct));
         return
         [
             .. from kind in catalogue.PapersOn(db.Today)
@@ -89,9 +89,9 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     }
 
     /// <summary>The highest of this year's numbers that were brought in, for each 代字 that none of these series has.</summary>
-    public async Task<List<string>> Unmatched(IReadOnlyList<SeriesState> series, int year, CancellationToken stop) =>
+    public async Task<List<string>> Unmatched(IReadOnlyList<SeriesState> series, int year, CancellationToken ct) =>
         [
-            .. from number in await Brought(year, stop)
+            .. from number in await Brought(year, ct)
             where !series.Any(each => WrittenNumber.SameLead(each.Lead, number.Lead))
             group number by number.Lead into same
             orderby same.Count() descending
@@ -100,20 +100,20 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
 
     /// <summary>Adds to the pending change how some series are written and how far they had come; all others had no number yet, unless that was said
     /// before. Gives why not, or null.</summary>
-    public async Task<Refusal?> Enter(ModuleDb db, Agency agency, IReadOnlyList<SeriesEntry> entries, CancellationToken stop)
+    public async Task<Refusal?> Enter(ModuleDb db, Agency agency, IReadOnlyList<SeriesEntry> entries, CancellationToken ct)
     {
-        var (all, year) = (await Of(db, agency, stop), db.Today.Year);
+        var (all, year) = (await Of(db, agency, ct), db.Today.Year);
         if (entries.Any(entry => !all.Exists(each => each.Kind == entry.Kind)) || entries.DistinctBy(entry => entry.Kind).Count() < entries.Count)
             return Refusal.Of("number-series", "所填的文书种类与现行的不符，请刷新页面后再填。");
         var wanted = all.ConvertAll(each =>
             entries.FirstOrDefault(entry => entry.Kind == each.Kind) is { } entry ? each with { Lead = entry.Lead.Trim(), Entered = entry.Used } : each
         );
-        var starts = await db.Set<NumberStart>().Where(each => each.Division == agency.Division && each.Year == year).ToListAsync(stop);
+        var starts = await db.Set<NumberStart>().Where(each => each.Division == agency.Division && each.Year == year).ToListAsync(ct);
         foreach (var (was, now) in all.Zip(wanted))
         {
             if (now.Entered is < 0 or > MostUsed)
                 return Refusal.OfField("number-used", now.Kind, $"“{now.Papers}”今年已用到的序号应在 0 到 {MostUsed} 之间。");
-            if (now.Lead != was.Lead && await Reform(db, agency, wanted, now.Kind, now.Lead, now.Padded, now.Kind, stop) is { } unfit)
+            if (now.Lead != was.Lead && await Reform(db, agency, wanted, now.Kind, now.Lead, now.Padded, now.Kind, ct) is { } unfit)
                 return unfit;
             var start = starts.Find(each => each.Kind == now.Kind)
                 ?? db.Add(
@@ -127,7 +127,7 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
                 ).Entity;
             (start.Lead, start.Used) = (now.Lead, now.Entered ?? 0);
         }
-        db.Set<NumberCheck>().RemoveRange(await db.Set<NumberCheck>().Where(check => check.Division == agency.Division).ToListAsync(stop));
+        db.Set<NumberCheck>().RemoveRange(await db.Set<NumberCheck>().Where(check => check.Division == agency.Division).ToListAsync(ct));
         return null;
     }
 
@@ -140,7 +140,7 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
         string lead,
         bool padded,
         string field,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (!Fit.IsMatch(lead))
@@ -148,11 +148,11 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
         var (begins, division) = ($"{lead}〔", agency.Division);
         if (
             all.Exists(each => each.Kind != kind && each.Lead == lead)
-            || await db.Set<NumberForm>().AnyAsync(each => each.Lead == lead && (each.Kind != kind || each.Division != division), stop)
-            || await db.Set<PaperNumber>().AnyAsync(each => each.Number.StartsWith(begins) && (each.Kind != kind || each.Division != division), stop)
+            || await db.Set<NumberForm>().AnyAsync(each => each.Lead == lead && (each.Kind != kind || each.Division != division), ct)
+            || await db.Set<PaperNumber>().AnyAsync(each => each.Number.StartsWith(begins) && (each.Kind != kind || each.Division != division), ct)
         )
             return Refusal.OfField("number-form-taken", field, $"“{lead}”已用于另一种文书或者另一个机关，文号会重复。请换一个代字。");
-        var form = await db.Set<NumberForm>().FindAsync([division, kind], stop)
+        var form = await db.Set<NumberForm>().FindAsync([division, kind], ct)
             ?? db.Add(
                 new NumberForm
                 {
@@ -167,32 +167,32 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
 
     /// <summary>Takes the next number for a paper that is being made on site. It counts as cancelled until the paper is filed under that id.</summary>
     /// <exception cref="RefusedException">Nobody has checked the numbers since a restore.</exception>
-    public async Task<string> Reserve(ModuleDb db, Agency agency, string code, string paperId, CancellationToken stop)
+    public async Task<string> Reserve(ModuleDb db, Agency agency, string code, string paperId, CancellationToken ct)
     {
-        var number = await Take(db, agency, catalogue.PapersOn(db.Today).First(kind => kind.Code == code), paperId, db.Today.Year, stop);
+        var number = await Take(db, agency, catalogue.PapersOn(db.Today).First(kind => kind.Code == code), paperId, db.Today.Year, ct);
         db.Set<PaperNumber>().Local.Single(each => each.PaperId == paperId).CancelledReason = "已在现场取号，文书没有送达";
         return number;
     }
 
     /// <summary>Takes the next number of a kind of paper in the transaction of the pending change: above all that were given here or elsewhere.</summary>
     /// <exception cref="RefusedException">Nobody has checked the numbers since a restore.</exception>
-    internal async Task<string> Take(ModuleDb db, Agency agency, PaperKind kind, string paperId, int year, CancellationToken stop)
+    internal async Task<string> Take(ModuleDb db, Agency agency, PaperKind kind, string paperId, int year, CancellationToken ct)
     {
-        if (await HeldSinceRestore(db, agency, stop) is { } why)
+        if (await HeldSinceRestore(db, agency, ct) is { } why)
             throw new RefusedException(why);
         var word = kind.NumberWord!;
-        var form = await db.Set<NumberForm>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == agency.Division && each.Kind == word, stop);
+        var form = await db.Set<NumberForm>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == agency.Division && each.Kind == word, ct);
         var written = form?.Over(kind) ?? kind;
         var lead = LeadOf(written, agency, year);
-        var used = Math.Max(Entered(await Starts(db, year, stop), agency, word, lead) ?? 0, Highest(await Brought(year, stop), lead));
+        var used = Math.Max(Entered(await Starts(db, year, ct), agency, word, lead) ?? 0, Highest(await Brought(year, ct), lead));
         int sequence;
         string number;
         // Agencies that write the same words before the year share their numbers.
         do
         {
-            sequence = await db.NextNumberAbove(used, $"paper.{word}", agency.Division, year, stop);
+            sequence = await db.NextNumberAbove(used, $"paper.{word}", agency.Division, year, ct);
             number = written.NumberOf(agency.DocumentPrefix, agency.Division, year, sequence);
-        } while (await db.Set<PaperNumber>().IgnoreQueryFilters().AnyAsync(given => given.Number == number, stop));
+        } while (await db.Set<PaperNumber>().IgnoreQueryFilters().AnyAsync(given => given.Number == number, ct));
         db.Add(
             new PaperNumber
             {
@@ -209,8 +209,8 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
 
     private static string LeadOf(PaperKind kind, Agency agency, int year) => kind.NumberOf(agency.DocumentPrefix, agency.Division, year, 1).Split('〔')[0];
 
-    private static Task<List<NumberStart>> Starts(ModuleDb db, int year, CancellationToken stop) =>
-        db.Set<NumberStart>().AsNoTracking().Where(each => each.Year == year).ToListAsync(stop);
+    private static Task<List<NumberStart>> Starts(ModuleDb db, int year, CancellationToken ct) =>
+        db.Set<NumberStart>().AsNoTracking().Where(each => each.Year == year).ToListAsync(ct);
 
     private static int? Entered(List<NumberStart> starts, Agency agency, string kind, string lead) =>
         starts.Where(each => (each.Division, each.Kind) == (agency.Division, kind) || each.Lead == lead).Max(each => (int?)each.Used);
@@ -218,11 +218,11 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     private static int Highest(List<WrittenNumber> brought, string lead) =>
         brought.GroupBy(each => each.Lead).Where(same => WrittenNumber.SameLead(same.Key, lead)).SelectMany(same => same).Max(each => (int?)each.Sequence) ?? 0;
 
-    private async Task<List<WrittenNumber>> Brought(int year, CancellationToken stop)
+    private async Task<List<WrittenNumber>> Brought(int year, CancellationToken ct)
     {
         var all = new List<WrittenNumber>();
         foreach (var source in earlier)
-            all.AddRange((await source.Of(year, stop)).Select(WrittenNumber.Read).OfType<WrittenNumber>().Where(each => each.Year == year));
+            all.AddRange((await source.Of(year, ct)).Select(WrittenNumber.Read).OfType<WrittenNumber>().Where(each => each.Year == year));
         return all;
     }
 }

@@ -26,20 +26,20 @@ internal static class NumberSeries
         numbers.MapPost("/series", Change).Requires(Duty.LegalReview).WithSummary("设置文号格式");
     }
 
-    private static async Task<Ok<List<Series>>> List(PlatformDb db, OwnAgency own, NumberBook book, CancellationToken stop)
+    private static async Task<Ok<List<Series>>> List(PlatformDb db, OwnAgency own, NumberBook book, CancellationToken ct)
     {
         List<Series> all = [];
-        if (await own.Find(stop) is not { } agency)
+        if (await own.Find(ct) is not { } agency)
             return TypedResults.Ok(all);
         var year = own.Today.Year;
-        foreach (var series in await book.Of(db, agency, stop))
+        foreach (var series in await book.Of(db, agency, ct))
         {
             var (kind, used) = (series.Kind, series.Used);
             var given = db.Set<PaperNumber>().Where(n => n.Division == agency.Division && n.Year == year && n.Kind == kind);
             var (cancelled, above) =
                 series.Given == 0
                     ? (0, 0)
-                    : (await given.CountAsync(n => n.CancelledReason != null, stop), await given.CountAsync(n => n.Sequence > used, stop));
+                    : (await given.CountAsync(n => n.CancelledReason != null, ct), await given.CountAsync(n => n.Sequence > used, ct));
             var last = Math.Max(used, series.Given);
             all.Add(new(kind, series.Papers, last, cancelled, last - used - above, series.Lead, series.Padded, series.Next));
         }
@@ -51,18 +51,18 @@ internal static class NumberSeries
         PlatformDb db,
         OwnAgency own,
         NumberBook book,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await own.Find(stop) is not { } agency)
+        if (await own.Find(ct) is not { } agency)
             return OwnAgency.None.ToProblem();
         if ((own.Beyond(agency) ?? AskedFields.Fault(request)) is { } fault)
             return fault.ToProblem();
-        var all = await book.Of(db, agency, stop);
+        var all = await book.Of(db, agency, ct);
         if (!all.Exists(each => each.Kind == request.Kind))
             return Problems.NotFound();
         var (lead, kind, division) = (request.Lead.Trim(), request.Kind, agency.Division);
-        if (await NumberBook.Reform(db, agency, all, kind, lead, request.Padded, "lead", stop) is { } unfit)
+        if (await NumberBook.Reform(db, agency, all, kind, lead, request.Padded, "lead", ct) is { } unfit)
             return unfit.ToProblem();
         var form = new
         {
@@ -71,7 +71,7 @@ internal static class NumberSeries
             lead,
             request.Padded,
         };
-        await db.Commit(new Act("template.number", "template", division, $"“{kind}”字文号的代字改为{lead}").Enter("config", form), stop);
+        await db.Commit(new Act("template.number", "template", division, $"“{kind}”字文号的代字改为{lead}").Enter("config", form), ct);
         return TypedResults.NoContent();
     }
 }

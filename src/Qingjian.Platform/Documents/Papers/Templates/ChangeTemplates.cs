@@ -14,22 +14,22 @@ internal static class ChangeTemplates
     {
         templates.MapPost("/kinds/{code}", Upload).Requires(Duty.LegalReview).DisableAntiforgery().WithSummary("上传一类文书的模板");
         templates
-            .MapPost("/{id}/enact", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken stop) =>
-                Put(id, true, db, own, check, stop)
+            .MapPost("/{id}/enact", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken ct) =>
+                Put(id, true, db, own, check, ct)
             )
             .Requires(Duty.LegalReview)
             .WithSummary("启用文书模板");
         templates
-            .MapPost("/{id}/retire", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken stop) =>
-                Put(id, false, db, own, check, stop)
+            .MapPost("/{id}/retire", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken ct) =>
+                Put(id, false, db, own, check, ct)
             )
             .Requires(Duty.LegalReview)
             .WithSummary("停用文书模板");
     }
 
-    private static async Task<Results<Ok<Taken>, ProblemHttpResult>> Upload(string code, IFormFile file, PlatformDb db, OwnAgency own, CancellationToken stop)
+    private static async Task<Results<Ok<Taken>, ProblemHttpResult>> Upload(string code, IFormFile file, PlatformDb db, OwnAgency own, CancellationToken ct)
     {
-        if (await own.Find(stop) is not { } agency)
+        if (await own.Find(ct) is not { } agency)
             return OwnAgency.None.ToProblem();
         if (own.Kinds(agency).FirstOrDefault(each => each.Code == code) is not { } kind)
             return Problems.NotFound();
@@ -39,7 +39,7 @@ internal static class ChangeTemplates
             return Faulty([TemplateFaults.TooLarge]);
         var docx = new byte[file.Length];
         await using (var sent = file.OpenReadStream())
-            await sent.ReadExactlyAsync(docx, stop);
+            await sent.ReadExactlyAsync(docx, ct);
         if (kind.Faults(docx, db.Now) is [_, ..] faults)
             return Faulty(faults);
 
@@ -49,7 +49,7 @@ internal static class ChangeTemplates
             Id = NewId.Make(),
             Division = agency.Division,
             Code = code,
-            Edition = await db.NextNumberAbove(0, $"template.{code}", agency.Division, 0, stop),
+            Edition = await db.NextNumberAbove(0, $"template.{code}", agency.Division, 0, ct),
             FileName = $"{SentName.Kept(name, 80)}.docx",
             Sha256 = Convert.ToHexStringLower(SHA256.HashData(docx)),
             Docx = docx,
@@ -57,7 +57,7 @@ internal static class ChangeTemplates
             UploadedAt = db.Now,
         };
         db.Add(template);
-        await db.Commit(new Act("template.upload", "template", template.Id, $"上传文书模板：{kind.Name} 第{template.Edition}版"), stop);
+        await db.Commit(new Act("template.upload", "template", template.Id, $"上传文书模板：{kind.Name} 第{template.Edition}版"), ct);
         return TypedResults.Ok(new Taken(template.Id, template.Edition));
     }
 
@@ -74,19 +74,19 @@ internal static class ChangeTemplates
         PlatformDb db,
         OwnAgency own,
         ITemplateCheck check,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await ReadTemplates.Find(id, db, own, stop) is not var (template, kind))
+        if (await ReadTemplates.Find(id, db, own, ct) is not var (template, kind))
             return Problems.NotFound();
         if (own.Beyond(kind.Head.Agency) is { } beyond)
             return beyond.ToProblem();
         if (template.InForce == inForce)
             return Refusal.Of("template-state", $"这一版{(inForce ? "已经启用" : "没有启用")}，请刷新后核对。").ToProblem();
-        if (inForce && await check.Refuse(template, kind.Head.Agency, stop) is { } unfit)
+        if (inForce && await check.Refuse(template, kind.Head.Agency, ct) is { } unfit)
             return unfit.ToProblem();
         var former = db.Set<PaperTemplate>().Where(each => each.Division == template.Division && each.Code == template.Code && each.InForce);
-        foreach (var each in await former.ToListAsync(stop))
+        foreach (var each in await former.ToListAsync(ct))
             each.InForce = false;
         if (inForce)
             (template.InForce, template.PutAt, template.PutByName) = (true, db.Now, db.Caller.Name);
@@ -107,7 +107,7 @@ internal static class ChangeTemplates
                     template.InForce,
                 }
             ),
-            stop
+            ct
         );
         return TypedResults.NoContent();
     }

@@ -47,31 +47,31 @@ internal static class ReadTemplates
     }
 
     /// <summary>A template of the caller's agency with its kind; null for any other.</summary>
-    public static async Task<(PaperTemplate Template, TemplateKind Kind)?> Find(string id, PlatformDb db, OwnAgency own, CancellationToken stop) =>
-        await own.Find(stop) is { } agency
-        && await db.Set<PaperTemplate>().SingleOrDefaultAsync(each => each.Id == id && each.Division == agency.Division, stop) is { } template
+    public static async Task<(PaperTemplate Template, TemplateKind Kind)?> Find(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
+        await own.Find(ct) is { } agency
+        && await db.Set<PaperTemplate>().SingleOrDefaultAsync(each => each.Id == id && each.Division == agency.Division, ct) is { } template
         && own.Kinds(agency).FirstOrDefault(each => each.Code == template.Code) is { } kind
             ? (template, kind)
             : null;
 
-    private static async Task<Ok<Shelf>> List(PlatformDb db, OwnAgency own, CancellationToken stop)
+    private static async Task<Ok<Shelf>> List(PlatformDb db, OwnAgency own, CancellationToken ct)
     {
-        if (await own.Find(stop) is not { } agency)
+        if (await own.Find(ct) is not { } agency)
             return TypedResults.Ok(new Shelf("", []));
         var editions = await db.Set<PaperTemplate>()
             .Where(t => t.Division == agency.Division)
             .OrderByDescending(t => t.Edition)
             .Select(t => new Edition(t.Id, t.Code, t.Edition, t.FileName, t.UploadedByName, t.UploadedAt, t.InForce, t.PutAt, t.PutByName))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var kinds = own.Kinds(agency).Select(k => new Kind(k.Code, k.Name, k.Sections, [.. k.Words.Keys], editions.FindAll(each => each.Code == k.Code)));
         return TypedResults.Ok(new Shelf(agency.Name, [.. kinds]));
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Present(string code, PlatformDb db, OwnAgency own, CancellationToken stop)
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Present(string code, PlatformDb db, OwnAgency own, CancellationToken ct)
     {
-        if (await own.Find(stop) is not { } agency || own.Kinds(agency).FirstOrDefault(each => each.Code == code) is not { } kind)
+        if (await own.Find(ct) is not { } agency || own.Kinds(agency).FirstOrDefault(each => each.Code == code) is not { } kind)
             return Problems.NotFound();
-        var template = await PaperTemplate.For(db, agency.Division, code, stop);
+        var template = await PaperTemplate.For(db, agency.Division, code, ct);
         var docx =
             template is null ? kind.BuiltIn(db.Now)
             : template.Code == code || kind.Outline is null ? template.Docx
@@ -79,11 +79,11 @@ internal static class ReadTemplates
         return TypedResults.File(docx, ReadPaper.DocxType, $"{kind.Name.Replace('/', '、')} 模板.docx");
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Uploaded(string id, PlatformDb db, OwnAgency own, CancellationToken stop) =>
-        await Find(id, db, own, stop) is var (template, _) ? TypedResults.File(template.Docx, ReadPaper.DocxType, template.FileName) : Problems.NotFound();
+    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Uploaded(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
+        await Find(id, db, own, ct) is var (template, _) ? TypedResults.File(template.Docx, ReadPaper.DocxType, template.FileName) : Problems.NotFound();
 
-    private static async Task<Results<Ok<ReadPaper.PaperSheet>, ProblemHttpResult>> Sample(string id, PlatformDb db, OwnAgency own, CancellationToken stop) =>
-        await Find(id, db, own, stop) is var (template, kind)
+    private static async Task<Results<Ok<ReadPaper.PaperSheet>, ProblemHttpResult>> Sample(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
+        await Find(id, db, own, ct) is var (template, kind)
             ? TypedResults.Ok(ReadPaper.PaperSheet.Of(kind.Sample(template.Docx, db.Now, null).Content))
             : Problems.NotFound();
 
@@ -93,13 +93,13 @@ internal static class ReadTemplates
         OwnAgency own,
         PublicSite site,
         PdfConverter converter,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, own, stop) is not var (template, kind))
+        if (await Find(id, db, own, ct) is not var (template, kind))
             return Problems.NotFound();
         var docx = kind.Sample(template.Docx, db.Now, site.Address("/public/paper")).Docx;
-        return (await converter.Convert(docx, Convert.ToHexStringLower(SHA256.HashData(docx)), stop)).Try(out var pdf, out var why)
+        return (await converter.Convert(docx, Convert.ToHexStringLower(SHA256.HashData(docx)), ct)).Try(out var pdf, out var why)
             ? TypedResults.File(pdf, "application/pdf", $"样张 第{template.Edition}版.pdf")
             : why.ToProblem(StatusCodes.Status503ServiceUnavailable);
     }

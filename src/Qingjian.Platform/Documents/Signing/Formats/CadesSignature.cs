@@ -11,10 +11,10 @@ namespace Qingjian.Platform.Signing;
 /// Sealed papers depend on this layout: another layout has to be added beside it.</summary>
 internal static class CadesSignature
 {
-    public static async Task<Outcome<byte[]>> Make(byte[] content, ISigningKey key, CancellationToken stop)
+    public static async Task<Outcome<byte[]>> Make(byte[] content, ISigningKey key, CancellationToken ct)
     {
         var attributes = Attributes(content, key.Certificate);
-        return (await key.Sign(attributes.GetEncoded(), stop)).Try(out var signature, out var why) ? Encode(key.Certificate, attributes, signature) : why;
+        return (await key.Sign(attributes.GetEncoded(), ct)).Try(out var signature, out var why) ? Encode(key.Certificate, attributes, signature) : why;
     }
 
     /// <summary>Who signed the content; null when anything differs. Only zeros may follow the signature.</summary>

@@ -20,27 +20,27 @@ public static class OfdSignature
     private static ReadOnlySpan<byte> CommentHead => "Qingjian-Signature:"u8;
 
     /// <summary>An OFD that this program wrote, with the seal on it; or why the key did not sign.</summary>
-    public static async Task<Outcome<byte[]>> Sign(byte[] unsignedOfd, ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken stop)
+    public static async Task<Outcome<byte[]>> Sign(byte[] unsignedOfd, ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken ct)
     {
         if (key.Certificate.FaultAt(at) is { } fault)
             return fault;
-        return (await Write(unsignedOfd, key, mark, at, stop)).Try(out var file, out var why) ? SignedFile.Verified(file) : why;
+        return (await Write(unsignedOfd, key, mark, at, ct)).Try(out var file, out var why) ? SignedFile.Verified(file) : why;
     }
 
-    internal static async Task<Outcome<byte[]>> Write(byte[] ofd, ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken stop)
+    internal static async Task<Outcome<byte[]>> Write(byte[] ofd, ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken ct)
     {
-        if (!(await SesSignature.Seal(key, mark, at, stop)).Try(out var seal, out var why))
+        if (!(await SesSignature.Seal(key, mark, at, ct)).Try(out var seal, out var why))
             return why;
         using var source = new ZipArchive(new MemoryStream(ofd));
         var parts = source.Entries.Where(entry => entry.Name.Length > 0).ToDictionary(entry => entry.FullName, Content);
         parts.Add(SealPath, seal);
         Describe(parts, key.Certificate.Algorithm, mark, at);
-        if (!(await SesSignature.Make(seal, parts[DescriptionPath], $"/{DescriptionPath}", key, at, stop)).Try(out var value, out why))
+        if (!(await SesSignature.Make(seal, parts[DescriptionPath], $"/{DescriptionPath}", key, at, ct)).Try(out var value, out why))
             return why;
         parts.Add(ValuePath, value);
         // The last two bytes of a zip are the length of its comment.
         var body = Pack(parts, at)[..^2];
-        return (await key.Sign(body, stop)).Try(out var signature, out why) ? (byte[])[.. body, .. Comment(signature)] : why;
+        return (await key.Sign(body, ct)).Try(out var signature, out why) ? (byte[])[.. body, .. Comment(signature)] : why;
     }
 
     internal static SignatureCheck Check(byte[] file)

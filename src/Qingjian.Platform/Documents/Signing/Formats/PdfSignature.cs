@@ -6,14 +6,14 @@ public static partial class PdfSignature
     private const string Clock = "yyyyMMddHHmmss";
 
     /// <summary>The PDF with the seal as the appearance of its signature, or why the key did not sign.</summary>
-    public static async Task<Outcome<byte[]>> Sign(byte[] pdf, ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken stop)
+    public static async Task<Outcome<byte[]>> Sign(byte[] pdf, ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken ct)
     {
         if (key.Certificate.FaultAt(at) is { } fault)
             return fault;
-        return (await Write(pdf, key, mark, at, stop)).Try(out var file, out var why) ? SignedFile.Verified(file) : why;
+        return (await Write(pdf, key, mark, at, ct)).Try(out var file, out var why) ? SignedFile.Verified(file) : why;
     }
 
-    internal static async Task<Outcome<byte[]>> Write(byte[] pdf, ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken stop)
+    internal static async Task<Outcome<byte[]>> Write(byte[] pdf, ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken ct)
     {
         var digits = 2 * (key.Certificate.Chain.Sum(each => each.GetEncoded().Length) + key.Certificate.Own.IssuerDN.GetEncoded().Length + 1024);
         var blank = Entries(key.Certificate, at, 0, 0, 0);
@@ -23,7 +23,7 @@ public static partial class PdfSignature
         var start = file.AsSpan().LastIndexOf(Encoding.ASCII.GetBytes(blank));
         var (from, to) = (start + blank.Length, start + blank.Length + digits + 2);
         Encoding.ASCII.GetBytes(Entries(key.Certificate, at, from, to, file.Length - to)).CopyTo(file, start);
-        if (!(await CadesSignature.Make([.. file.AsSpan(0, from), .. file.AsSpan(to)], key, stop)).Try(out var signature, out var why))
+        if (!(await CadesSignature.Make([.. file.AsSpan(0, from), .. file.AsSpan(to)], key, ct)).Try(out var signature, out var why))
             return why;
         Encoding.ASCII.GetBytes(Convert.ToHexString(signature), file.AsSpan(from + 1, digits));
         return file;

@@ -13,7 +13,7 @@ internal static class SesSignature
     private const string ClockOfVersion1 = "yyyy-MM-dd HH:mm:ss";
 
     /// <summary>The issued seal unchanged, or else a self-made one that its own key signs.</summary>
-    public static Task<Outcome<byte[]>> Seal(ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken stop)
+    public static Task<Outcome<byte[]>> Seal(ISigningKey key, SealMark mark, DateTimeOffset at, CancellationToken ct)
     {
         if (mark.Issued is { } issued)
             return Task.FromResult<Outcome<byte[]>>(issued);
@@ -29,21 +29,21 @@ internal static class SesSignature
         );
         var (width, height) = (DerInteger.ValueOf((int)Math.Round(mark.Width)), DerInteger.ValueOf((int)Math.Round(mark.Height)));
         var picture = new DerSequence(new DerIA5String("png"), new DerOctetString(mark.Png), width, height);
-        return Signed(new(header, new DerIA5String(mark.SealId), property, picture), key, stop);
+        return Signed(new(header, new DerIA5String(mark.SealId), property, picture), key, ct);
     }
 
     /// <summary>One use of the seal, in the seal's own version, on the description that lies at this path of the OFD.</summary>
-    public static async Task<Outcome<byte[]>> Make(byte[] sealFile, byte[] description, string path, ISigningKey key, DateTimeOffset at, CancellationToken stop)
+    public static async Task<Outcome<byte[]>> Make(byte[] sealFile, byte[] description, string path, ISigningKey key, DateTimeOffset at, CancellationToken ct)
     {
         var (seal, digest) = (Asn1Sequence.GetInstance(sealFile), new DerBitString(KeyAlgorithms.Sm3(description)));
         var version = DerInteger.ValueOf(VersionOf(seal));
         if (!version.HasValue(1))
-            return await Signed(new(version, seal, Time(at), digest, new DerIA5String(path)), key, stop);
+            return await Signed(new(version, seal, Time(at), digest, new DerIA5String(path)), key, ct);
         // Version 1 has the time as text, and the certificate inside what is signed.
         var clock = new DerBitString(Encoding.ASCII.GetBytes(BeijingTime.ClockOf(at).ToString(ClockOfVersion1, CultureInfo.InvariantCulture)));
         var certificate = new DerOctetString(key.Certificate.Own.GetEncoded());
         var content = new DerSequence(version, seal, clock, digest, new DerIA5String(path), certificate, key.Certificate.Algorithm.SignatureId().Algorithm);
-        return (await key.Sign(content.GetEncoded(), stop)).Try(out var signature, out var why)
+        return (await key.Sign(content.GetEncoded(), ct)).Try(out var signature, out var why)
             ? new DerSequence(content, new DerBitString(signature)).GetEncoded()
             : why;
     }
@@ -70,9 +70,9 @@ internal static class SesSignature
             ? BeijingTime.InstantOf(DateTime.ParseExact(Encoding.ASCII.GetString(clock.GetOctets()), ClockOfVersion1, CultureInfo.InvariantCulture))
             : new DateTimeOffset(Org.BouncyCastle.Asn1.X509.Time.GetInstance(time).ToDateTime().Ticks, TimeSpan.Zero);
 
-    private static async Task<Outcome<byte[]>> Signed(DerSequence content, ISigningKey key, CancellationToken stop)
+    private static async Task<Outcome<byte[]>> Signed(DerSequence content, ISigningKey key, CancellationToken ct)
     {
-        if (!(await key.Sign(content.GetEncoded(), stop)).Try(out var signature, out var why))
+        if (!(await key.Sign(content.GetEncoded(), ct)).Try(out var signature, out var why))
             return why;
         var certificate = new DerOctetString(key.Certificate.Own.GetEncoded());
         return new DerSequence(content, certificate, key.Certificate.Algorithm.SignatureId().Algorithm, new DerBitString(signature)).GetEncoded();

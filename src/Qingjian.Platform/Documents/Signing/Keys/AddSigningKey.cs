@@ -24,7 +24,7 @@ internal static class AddSigningKey
         PlatformDb db,
         SigningKeys keys,
         KeySigners signers,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(ask) is { } fault)
@@ -32,12 +32,12 @@ internal static class AddSigningKey
         if (!Enum.IsDefined(ask.Algorithm))
             return Refusal.OfField("field-unfit", "algorithm", "请选择算法。").ToProblem();
         if (ask.Trial)
-            return (await keys.MakeTrial(Typed.Line(ask.Name), db.Caller.DivisionCode, ask.Algorithm, stop)).ToAnswer();
+            return (await keys.MakeTrial(Typed.Line(ask.Name), db.Caller.DivisionCode, ask.Algorithm, ct)).ToAnswer();
         var row = db.Add(signers.RowOf(StoredKey.Make(ask.Algorithm), Typed.Line(ask.Name), db.Caller.DivisionCode)).Entity;
-        return TypedResults.Ok(await row.Commit(db, "make", "生成签名密钥", stop));
+        return TypedResults.Ok(await row.Commit(db, "make", "生成签名密钥", ct));
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Import(ToImport ask, PlatformDb db, KeySigners signers, CancellationToken stop)
+    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Import(ToImport ask, PlatformDb db, KeySigners signers, CancellationToken ct)
     {
         if (AskedFields.Fault(ask) is { } fault)
             return fault.ToProblem();
@@ -51,11 +51,11 @@ internal static class AddSigningKey
                 : "这把私钥不能使用。请向电子认证机构申请 SM2、ECDSA P-256 或者 2048 至 4096 位 RSA 的证书。"
         );
         foreach (var key in files.Keys.Select(each => Malformed.OrNull(() => StoredKey.Of(each))).OfType<StoredKey>())
-            if ((await CertificateChoice.Among(files.Certificates, null, key.Signer, db.Now, stop)).Try(out var certificate, out why))
+            if ((await CertificateChoice.Among(files.Certificates, null, key.Signer, db.Now, ct)).Try(out var certificate, out why))
             {
                 var row = db.Add(signers.RowOf(key, Typed.Line(ask.Name), db.Caller.DivisionCode)).Entity;
                 row.Take(certificate, db.Now);
-                return TypedResults.Ok(await row.Commit(db, "import", "导入签名密钥", stop));
+                return TypedResults.Ok(await row.Commit(db, "import", "导入签名密钥", ct));
             }
         return why.ToProblem();
     }

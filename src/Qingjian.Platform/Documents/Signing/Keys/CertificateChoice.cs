@@ -23,7 +23,7 @@ internal static class CertificateChoice
         SignerCertificate? known,
         SignMessage sign,
         DateTimeOffset now,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         List<X509Certificate> all = [.. offered.Union(known?.Chain ?? [])];
@@ -37,7 +37,7 @@ internal static class CertificateChoice
             .ThenByDescending(each => each.View.NotAfter)
             .ToList();
         foreach (var candidate in candidates.Take(MostTried))
-            if ((await new VerifiedKey(candidate, sign).Sign(Challenge(), stop)).Try(out _, out var why))
+            if ((await new VerifiedKey(candidate, sign).Sign(Challenge(), ct)).Try(out _, out var why))
                 return now > candidate.View.NotAfter ? candidate.FaultAt(now)! : candidate;
             else if (why != VerifiedKey.Wrong)
                 return why;

@@ -23,10 +23,10 @@ internal static class ChangeSigningKey
         Issued ask,
         PlatformDb db,
         KeySigners signers,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await Find(id, db, stop) is not { } row)
+        if (await Find(id, db, ct) is not { } row)
             return Problems.NotFound();
         db.Expect(row, ask.Version);
         if (!CertificateFiles.Read(ask.Files, ask.Password).Try(out var files, out var why))
@@ -35,16 +35,16 @@ internal static class ChangeSigningKey
         // The certificates of the issuers may come later than the key's own.
         if (known is not null && offered.Count > 0 && !offered.Except(CertificateChoice.WithIssuers(known.Own, [.. offered, .. known.Chain]).Chain).Any())
             offered.Add(known.Own);
-        if (!(await CertificateChoice.Among(offered, known, signers.Of(row), db.Now, stop)).Try(out var certificate, out why))
+        if (!(await CertificateChoice.Among(offered, known, signers.Of(row), db.Now, ct)).Try(out var certificate, out why))
             return why == CertificateChoice.Mismatch && files.Keys.Count > 0
                 ? Refusal.OfField(why.Code, "files", "这个文件里是另一把密钥。请用“添加密钥”导入它，再为印章换用新密钥。").ToProblem()
                 : why.ToProblem();
-        return row.Take(certificate, db.Now) is { } early ? early.ToProblem() : TypedResults.Ok(await row.Commit(db, "certify", "导入印章证书", stop));
+        return row.Take(certificate, db.Now) is { } early ? early.ToProblem() : TypedResults.Ok(await row.Commit(db, "certify", "导入印章证书", ct));
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Change(string id, Request ask, PlatformDb db, CancellationToken stop)
+    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Change(string id, Request ask, PlatformDb db, CancellationToken ct)
     {
-        if (await Find(id, db, stop) is not { } row)
+        if (await Find(id, db, ct) is not { } row)
             return Problems.NotFound();
         if (AskedFields.Fault(ask) is { } fault)
             return fault.ToProblem();
@@ -54,19 +54,19 @@ internal static class ChangeSigningKey
             : ask.Retired ? "停用签名密钥"
             : "恢复使用签名密钥";
         (row.Name, row.Retired) = (Typed.Line(ask.Name), ask.Retired);
-        return TypedResults.Ok(await row.Commit(db, "change", title, stop));
+        return TypedResults.Ok(await row.Commit(db, "change", title, ct));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Test(string id, PlatformDb db, SigningKeys keys, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Test(string id, PlatformDb db, SigningKeys keys, CancellationToken ct)
     {
-        if (await Find(id, db, stop) is not { } row)
+        if (await Find(id, db, ct) is not { } row)
             return Problems.NotFound();
-        if (!(await keys.Open(id, stop)).Try(out var key, out var why) || !(await key.Sign(CertificateChoice.Challenge(), stop)).Try(out _, out why))
+        if (!(await keys.Open(id, ct)).Try(out var key, out var why) || !(await key.Sign(CertificateChoice.Challenge(), ct)).Try(out _, out why))
             return why.ToProblem();
-        await db.Commit(new Act("signing-key.test", "signing-key", id, $"测试签名密钥：{row.Name}"), stop);
+        await db.Commit(new Act("signing-key.test", "signing-key", id, $"测试签名密钥：{row.Name}"), ct);
         return TypedResults.NoContent();
     }
 
-    private static Task<SigningKeyRow?> Find(string id, PlatformDb db, CancellationToken stop) =>
-        db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == id, stop);
+    private static Task<SigningKeyRow?> Find(string id, PlatformDb db, CancellationToken ct) =>
+        db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == id, ct);
 }

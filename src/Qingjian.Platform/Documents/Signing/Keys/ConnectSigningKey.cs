@@ -34,7 +34,7 @@ internal static class ConnectSigningKey
         PlatformDb db,
         KeySigners signers,
         SigningDevices devices,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         var row = new SigningKeyRow
@@ -43,9 +43,9 @@ internal static class ConnectSigningKey
             Name = "",
             Kind = ask.Kind,
         };
-        return await Connect(row, ask, signers, devices, db.Now, stop) is { } why
+        return await Connect(row, ask, signers, devices, db.Now, ct) is { } why
             ? why.ToProblem()
-            : TypedResults.Ok(await db.Add(row).Entity.Commit(db, "connect", "连接签名密钥", stop));
+            : TypedResults.Ok(await db.Add(row).Entity.Commit(db, "connect", "连接签名密钥", ct));
     }
 
     private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Again(
@@ -54,14 +54,14 @@ internal static class ConnectSigningKey
         PlatformDb db,
         KeySigners signers,
         SigningDevices devices,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == id, stop) is not { } row)
+        if (await db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } row)
             return Problems.NotFound();
         db.Expect(row, ask.Version);
-        if (await Connect(row, ask, signers, devices, db.Now, stop) is not { } why)
-            return TypedResults.Ok(await row.Commit(db, "connect", "重新连接签名密钥", stop));
+        if (await Connect(row, ask, signers, devices, db.Now, ct) is not { } why)
+            return TypedResults.Ok(await row.Commit(db, "connect", "重新连接签名密钥", ct));
         await db.Forget();
         return why.ToProblem();
     }
@@ -72,7 +72,7 @@ internal static class ConnectSigningKey
         KeySigners signers,
         SigningDevices devices,
         DateTimeOffset now,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(ask) is { } fault)
@@ -88,7 +88,7 @@ internal static class ConnectSigningKey
         row.Location = (row.Kind == SigningKeyKind.Device ? ask.Device : ask.Address)?.Trim() ?? "";
         if (row.Kind == SigningKeyKind.Device)
         {
-            if (!(await devices.Read(row.Location, new(ask.TokenLabel?.Trim() ?? "", secret, null), row.KeyName, stop)).Try(out var found, out why))
+            if (!(await devices.Read(row.Location, new(ask.TokenLabel?.Trim() ?? "", secret, null), row.KeyName, ct)).Try(out var found, out why))
                 return why;
             (row.TokenLabel, row.KeyName) = (found.Token, found.KeyName);
             offered.AddRange(found.Certificates);
@@ -96,7 +96,7 @@ internal static class ConnectSigningKey
         else if (SealServiceClient.Fault(row.Location, secret) is { } unfit)
             return unfit;
         signers.SetSecret(row, secret);
-        return (await CertificateChoice.Among(offered, known, signers.Of(row, typed: true), now, stop)).Try(out var chosen, out why)
+        return (await CertificateChoice.Among(offered, known, signers.Of(row, typed: true), now, ct)).Try(out var chosen, out why)
             ? row.Take(chosen, now)
             : why;
     }

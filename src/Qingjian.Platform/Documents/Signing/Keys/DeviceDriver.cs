@@ -40,9 +40,9 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
         );
 
     /// <summary>Runs the work in a session that is logged in; it also gets the label of the token.</summary>
-    public async Task<Outcome<T>> Use<T>(DeviceLogin login, Func<ISession, string, Outcome<T>> work, CancellationToken stop)
+    public async Task<Outcome<T>> Use<T>(DeviceLogin login, Func<ISession, string, Outcome<T>> work, CancellationToken ct)
     {
-        while (!await turn.WaitAsync(TimeSpan.FromMilliseconds(100), stop))
+        while (!await turn.WaitAsync(TimeSpan.FromMilliseconds(100), ct))
             if (!overdue.IsCompleted)
                 return Silent;
         var call = Task.Factory.StartNew(() => InTurn(login, work), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);

@@ -29,11 +29,11 @@ internal sealed class KeySigners(SecretBox box, SigningDevices devices, SealServ
             return service.Signer(row.Location, box.Open(row.Secret), row.KeyName);
         // The encrypted PIN differs each time that it is entered, so a refusal lasts until somebody enters it again.
         var sign = devices.Signer(row.Location, new(row.TokenLabel, box.Open(row.Secret), typed ? null : row.Secret), row.KeyName);
-        return async (certificate, message, stop) =>
+        return async (certificate, message, ct) =>
         {
             if (row.PinRefused)
                 return DeviceDriver.PinRefused;
-            var outcome = await sign(certificate, message, stop);
+            var outcome = await sign(certificate, message, ct);
             if (!outcome.Try(out _, out var why) && why == DeviceDriver.PinRefused)
                 await NoteRefusedPin(row);
             return outcome;

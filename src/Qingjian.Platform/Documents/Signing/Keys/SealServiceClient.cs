@@ -21,23 +21,23 @@ internal sealed class SealServiceClient(IOptions<SigningOptions> options) : IDis
         : null;
 
     public SignMessage Signer(string address, string token, string keyId) =>
-        (certificate, message, stop) => Send(address, token, new(keyId, certificate.Algorithm.StandardName(), certificate.DigestToSign(message)), stop);
+        (certificate, message, ct) => Send(address, token, new(keyId, certificate.Algorithm.StandardName(), certificate.DigestToSign(message)), ct);
 
     public void Dispose() => http.Dispose();
 
-    private async Task<Outcome<byte[]>> Send(string address, string token, Question question, CancellationToken stop)
+    private async Task<Outcome<byte[]>> Send(string address, string token, Question question, CancellationToken ct)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, address);
         request.Headers.Authorization = new("Bearer", token);
         request.Content = new StringContent(JsonSerializer.Serialize(question, JsonSerializerOptions.Web), Encoding.UTF8, "application/json");
         try
         {
-            using var answer = await http.SendAsync(request, stop);
+            using var answer = await http.SendAsync(request, ct);
             if (answer.StatusCode is HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden)
                 return Refusal.Of("signing-token", "签章服务不接受访问令牌。请向服务方核实，再在“签名密钥”中重新连接。");
             if (!answer.IsSuccessStatusCode)
                 return Away($"没有签名（状态码 {(int)answer.StatusCode}）");
-            var body = await answer.Content.ReadAsByteArrayAsync(stop);
+            var body = await answer.Content.ReadAsByteArrayAsync(ct);
             return Malformed.OrNull(() => JsonElement.Parse(body).GetProperty("signature").GetBytesFromBase64()) is { } signature
                 ? signature
                 : Away("的答复里没有签名");
@@ -46,7 +46,7 @@ internal sealed class SealServiceClient(IOptions<SigningOptions> options) : IDis
         {
             return Refusal.OfField("signing-address", "address", $"{refused.Message}（Signing:Networks）。");
         }
-        catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !stop.IsCancellationRequested)
+        catch (Exception fault) when (fault is HttpRequestException or OperationCanceledException && !ct.IsCancellationRequested)
         {
             return Away("连不上，或者没有按时答复");
         }

@@ -27,9 +27,9 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
     public List<string> Names => [.. options.Value.Devices.Keys.Order()];
 
     /// <summary>The labels of token and key, which may be left empty where there is only one, and the certificates on the token.</summary>
-    public Task<Outcome<Contents>> Read(string device, DeviceLogin login, string keyName, CancellationToken stop)
+    public Task<Outcome<Contents>> Read(string device, DeviceLogin login, string keyName, CancellationToken ct)
     {
-        return Use(device, login, Work, stop);
+        return Use(device, login, Work, ct);
 
         Outcome<Contents> Work(ISession session, string token)
         {
@@ -43,7 +43,7 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
     }
 
     public SignMessage Signer(string device, DeviceLogin login, string keyName) =>
-        (certificate, message, stop) => Use(device, login, (session, _) => Sign(session, options.Value.Devices[device], keyName, certificate, message), stop);
+        (certificate, message, ct) => Use(device, login, (session, _) => Sign(session, options.Value.Devices[device], keyName, certificate, message), ct);
 
     public void Dispose()
     {
@@ -51,8 +51,8 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
             driver.Dispose();
     }
 
-    private async Task<Outcome<T>> Use<T>(string device, DeviceLogin login, Func<ISession, string, Outcome<T>> work, CancellationToken stop) =>
-        options.Value.Devices.TryGetValue(device, out var known) ? await drivers[known.Module].Use(login, work, stop) : Unknown;
+    private async Task<Outcome<T>> Use<T>(string device, DeviceLogin login, Func<ISession, string, Outcome<T>> work, CancellationToken ct) =>
+        options.Value.Devices.TryGetValue(device, out var known) ? await drivers[known.Module].Use(login, work, ct) : Unknown;
 
     private static Outcome<byte[]> Sign(ISession session, SigningOptions.Device device, string keyName, SignerCertificate certificate, byte[] message)
     {

@@ -82,7 +82,7 @@ internal sealed class SigningKeyRow : IVersioned, IScoped
         new(Id, Version, Division, Name, Kind, Algorithm, Certificate()?.View, Retired, FaultAt(now)?.Message, Location, TokenLabel, KeyName);
 
     /// <summary>Commits a change of the key, and enters its state in the evidence log.</summary>
-    public async Task<SigningKeyView> Commit(PlatformDb db, string act, string title, CancellationToken stop)
+    public async Task<SigningKeyView> Commit(PlatformDb db, string act, string title, CancellationToken ct)
     {
         var state = new
         {
@@ -90,7 +90,7 @@ internal sealed class SigningKeyRow : IVersioned, IScoped
             Certificate = Certificate()?.View.Sha256,
             Retired,
         };
-        await db.Commit(new Act($"signing-key.{act}", "signing-key", Id, $"{title}：{Name}").Enter("config", state), stop);
+        await db.Commit(new Act($"signing-key.{act}", "signing-key", Id, $"{title}：{Name}").Enter("config", state), ct);
         return View(db.Now);
     }
 }

@@ -14,17 +14,17 @@ public sealed class SigningKeys
     private IQueryable<SigningKeyRow> OfAllAreas => db.Set<SigningKeyRow>().IgnoreQueryFilters().AsNoTracking();
 
     /// <summary>The keys of the caller's area.</summary>
-    public async Task<IReadOnlyList<SigningKeyView>> List(CancellationToken stop) =>
-        (await db.Set<SigningKeyRow>().AsNoTracking().OrderBy(row => row.Retired).ThenBy(row => row.Id).ToListAsync(stop)).ConvertAll(row => row.View(db.Now));
+    public async Task<IReadOnlyList<SigningKeyView>> List(CancellationToken ct) =>
+        (await db.Set<SigningKeyRow>().AsNoTracking().OrderBy(row => row.Retired).ThenBy(row => row.Id).ToListAsync(ct)).ConvertAll(row => row.View(db.Now));
 
     /// <summary>A key of any area.</summary>
-    public async Task<SigningKeyView?> Find(string id, CancellationToken stop) =>
-        (await OfAllAreas.FirstOrDefaultAsync(row => row.Id == id, stop))?.View(db.Now);
+    public async Task<SigningKeyView?> Find(string id, CancellationToken ct) =>
+        (await OfAllAreas.FirstOrDefaultAsync(row => row.Id == id, ct))?.View(db.Now);
 
     /// <summary>A key of any area, ready to sign. Sign outside a transaction: a device may be slow, and a refused PIN is committed by itself.</summary>
-    public async Task<Outcome<ISigningKey>> Open(string id, CancellationToken stop)
+    public async Task<Outcome<ISigningKey>> Open(string id, CancellationToken ct)
     {
-        if (await OfAllAreas.FirstOrDefaultAsync(each => each.Id == id, stop) is not { } row)
+        if (await OfAllAreas.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } row)
             return Refusal.Of("key-unknown", "没有找到这把签名密钥，请为印章重新选择。");
         if (row.FaultAt(db.Now) is { } fault)
             return fault;
@@ -39,18 +39,18 @@ public sealed class SigningKeys
     }
 
     /// <summary>Makes and commits a key with a self-signed certificate.</summary>
-    public async Task<Outcome<SigningKeyView>> MakeTrial(string name, string division, KeyAlgorithm algorithm, CancellationToken stop)
+    public async Task<Outcome<SigningKeyView>> MakeTrial(string name, string division, KeyAlgorithm algorithm, CancellationToken ct)
     {
         var key = StoredKey.Make(algorithm);
         var row = db.Add(signers.RowOf(key, name, division)).Entity;
         row.Take(key.TrialCertificate(name, db.Now), db.Now);
-        return await row.Commit(db, "make", "生成签名密钥和试用（自签名）证书", stop);
+        return await row.Commit(db, "make", "生成签名密钥和试用（自签名）证书", ct);
     }
 
     /// <summary>Checks a PDF or OFD, and that its certificate is or was one of this installation's.</summary>
-    public async Task<SignatureCheck> Check(byte[] file, CancellationToken stop)
+    public async Task<SignatureCheck> Check(byte[] file, CancellationToken ct)
     {
         var check = SignedFile.Check(file);
-        return check.Signer?.Sha256 is not { } used || await OfAllAreas.AnyAsync(row => row.Fingerprints.Contains(used), stop) ? check : SignatureCheck.Foreign;
+        return check.Signer?.Sha256 is not { } used || await OfAllAreas.AnyAsync(row => row.Fingerprints.Contains(used), ct) ? check : SignatureCheck.Foreign;
     }
 }

@@ -40,12 +40,12 @@ internal static class AskHouseCheck
         evidence.MapPost("/check", Ask).Requires(Duty.ReadAudit).WithSummary("发起存证自检");
     }
 
-    private static async Task<Ok<Newest>> Read(PlatformDb db, CancellationToken stop) =>
-        TypedResults.Ok(Newest.Of(await HouseCheck.NewestFirst(db).FirstOrDefaultAsync(stop)));
+    private static async Task<Ok<Newest>> Read(PlatformDb db, CancellationToken ct) =>
+        TypedResults.Ok(Newest.Of(await HouseCheck.NewestFirst(db).FirstOrDefaultAsync(ct)));
 
-    private static async Task<Results<Ok<Newest>, ProblemHttpResult>> Ask(PlatformDb db, CancellationToken stop)
+    private static async Task<Results<Ok<Newest>, ProblemHttpResult>> Ask(PlatformDb db, CancellationToken ct)
     {
-        if (await db.Set<HouseCheck>().AnyAsync(check => check.EndedAt == null, stop))
+        if (await db.Set<HouseCheck>().AnyAsync(check => check.EndedAt == null, ct))
             return Refusal.Of("check-running", "全面核验正在进行，请等它结束。").ToProblem();
         var asked = new HouseCheck
         {
@@ -54,7 +54,7 @@ internal static class AskHouseCheck
             AskedBy = db.Caller.Name,
         };
         db.Add(asked);
-        await db.Commit(new Act("evidence.check", "log", asked.Id, "发起全面核验"), stop);
+        await db.Commit(new Act("evidence.check", "log", asked.Id, "发起全面核验"), ct);
         return TypedResults.Ok(Newest.Of(asked));
     }
 }
@@ -65,19 +65,19 @@ internal sealed class RunHouseChecks(PlatformDb db, CheckHouse house, HouseLog l
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(10);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         // Of several programs the one that has the log checks it.
-        if (log.State == LogState.Waiting || await db.Set<HouseCheck>().Where(check => check.EndedAt == null).ToListAsync(stop) is not [var first, ..] asked)
+        if (log.State == LogState.Waiting || await db.Set<HouseCheck>().Where(check => check.EndedAt == null).ToListAsync(ct) is not [var first, ..] asked)
             return;
-        var report = await house.Run(stop);
+        var report = await house.Run(ct);
         foreach (var check in asked)
             (check.Result, check.EndedAt) = (report, db.Now);
         var outcome =
             report.FaultCount == 0
                 ? (report.Acknowledged.Count == 0 ? "全部相符" : "除已确认的损坏外相符")
                 : FormattableString.Invariant($"发现 {report.FaultCount} 处不符");
-        await db.Commit(new Act("evidence.checked", "log", first.Id, $"全面核验结束：{outcome}"), stop);
+        await db.Commit(new Act("evidence.checked", "log", first.Id, $"全面核验结束：{outcome}"), ct);
         live.Raise("evidence");
     }
 }

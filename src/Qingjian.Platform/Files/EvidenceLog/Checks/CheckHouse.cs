@@ -21,14 +21,14 @@ public sealed class CheckHouse
         (this.house, this.store, this.shared, this.scopes) = (house, store, shared, scopes);
 
     /// <summary>Reads everything once; takes about as long as reading the stored files does.</summary>
-    public async Task<HouseReport> Run(CancellationToken stop)
+    public async Task<HouseReport> Run(CancellationToken ct)
     {
         if (!store.LookIfShared())
-            return await Run(house.Folder, OnDisk, stop);
+            return await Run(house.Folder, OnDisk, ct);
         var copy = NewCopy();
         try
         {
-            return await Run(copy, keys => shared.Run(copy, keys, Second, stop), stop);
+            return await Run(copy, keys => shared.Run(copy, keys, Second, ct), ct);
         }
         finally
         {
@@ -37,12 +37,12 @@ public sealed class CheckHouse
     }
 
     /// <summary>Log and stored files of a cluster's house, without its rows, which may be those of an earlier version.</summary>
-    public VerificationReport InDatabase(CancellationToken stop)
+    public VerificationReport InDatabase(CancellationToken ct)
     {
         var copy = NewCopy();
         try
         {
-            return shared.Run(copy, Keys(), Second, stop);
+            return shared.Run(copy, Keys(), Second, ct);
         }
         finally
         {
@@ -60,28 +60,28 @@ public sealed class CheckHouse
             Directory.Delete(copy, recursive: true);
     }
 
-    private async Task<HouseReport> Run(string folder, Func<IReadOnlyCollection<INoteVerifier>, VerificationReport> verify, CancellationToken stop)
+    private async Task<HouseReport> Run(string folder, Func<IReadOnlyCollection<INoteVerifier>, VerificationReport> verify, CancellationToken ct)
     {
         await using var asking = scopes.AsHouse();
         var check = new RowCheck(asking.ServiceProvider.GetRequiredService<PlatformDb>());
         var keys = Keys();
         var dataKeys = asking.ServiceProvider.GetRequiredService<DataKeys>();
         var shut = dataKeys.Read().FindAll(key => !dataKeys.Opens(key));
-        var disk = await Task.Run(() => verify(keys), stop);
+        var disk = await Task.Run(() => verify(keys), ct);
         foreach (var fault in disk.Faults)
             check.Add(FaultOf(fault));
         foreach (var file in new[] { folder, house.SecondPlace }.SelectMany(Checkpoints))
             if (
-                !AllSigned(await File.ReadAllBytesAsync(file, stop), keys)
+                !AllSigned(await File.ReadAllBytesAsync(file, ct), keys)
                 && Shown(file, folder) is var place
                 && check.Faults.All(fault => fault.Place != place)
             )
                 check.Add(new HouseFault(place, null, "检查点的签名不成立"));
 
         await using var reading = scopes.AsHouse();
-        await new KeptEntries(reading.ServiceProvider.GetRequiredService<PlatformDb>(), folder, disk.Checkpoint?.Size ?? 0, keys).Check(check, stop);
+        await new KeptEntries(reading.ServiceProvider.GetRequiredService<PlatformDb>(), folder, disk.Checkpoint?.Size ?? 0, keys).Check(check, ct);
         foreach (var kept in reading.ServiceProvider.GetServices<IKeptEvidence>())
-            await kept.Check(check, stop);
+            await kept.Check(check, ct);
         // What cannot be decrypted looks changed, so the likely cause stands first.
         List<HouseFault> causes = [.. shut.Where(key => check.FaultCount > 0 || DataKeys.OpensAnywhere(key)).Select(Shut)];
         var count = causes.Count + check.FaultCount + disk.FaultCount - disk.Faults.Count;

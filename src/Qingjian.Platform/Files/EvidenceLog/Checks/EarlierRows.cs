@@ -14,34 +14,34 @@ internal sealed class EarlierRows(PlatformDb db, HouseStore store, IServiceProvi
     private sealed record Done(IReadOnlyList<string> Tables);
 
     /// <summary>Names of the tables in which every row has to have its entry.</summary>
-    public static async Task<HashSet<string>> CaughtUp(PlatformDb db, CancellationToken stop)
+    public static async Task<HashSet<string>> CaughtUp(PlatformDb db, CancellationToken ct)
     {
-        var texts = await db.Evidence.Where(row => row.ObjectType == Log && row.ObjectId == Rows).Select(row => row.Content).ToListAsync(stop);
+        var texts = await db.Evidence.Where(row => row.ObjectType == Log && row.ObjectId == Rows).Select(row => row.Content).ToListAsync(ct);
         // Read as plain words, so that a damaged record stops neither the start nor the check that names it.
         return [.. texts.SelectMany(text => text?.Split('"') ?? [])];
     }
 
-    public async Task<bool> Run(CancellationToken stop)
+    public async Task<bool> Run(CancellationToken ct)
     {
-        var caughtUp = await CaughtUp(db, stop);
+        var caughtUp = await CaughtUp(db, ct);
         var tables = VouchedTable.All(scope).Where(table => !caughtUp.Contains(table.Name)).ToList();
         if (tables.Count == 0)
             return true;
         foreach (var table in tables)
-        await foreach (var rows in table.Rows(store, stop).Chunk(AtOnce).WithCancellation(stop))
-            await Enter(table, rows, stop);
+        await foreach (var rows in table.Rows(store, ct).Chunk(AtOnce).WithCancellation(ct))
+            await Enter(table, rows, ct);
         var done = new Done(tables.ConvertAll(table => table.Name));
-        await db.Commit(new Act("evidence.catch-up", Log, Rows, "证据的数据行自此逐列存证").Enter(EntryTypes.Config, done), stop);
+        await db.Commit(new Act("evidence.catch-up", Log, Rows, "证据的数据行自此逐列存证").Enter(EntryTypes.Config, done), ct);
         return true;
     }
 
-    private async Task Enter(VouchedTable table, (string Owner, RowRecord Record)[] rows, CancellationToken stop)
+    private async Task Enter(VouchedTable table, (string Owner, RowRecord Record)[] rows, CancellationToken ct)
     {
         var owners = rows.Select(row => row.Owner).Distinct().ToList();
         var beside = await db
             .Evidence.AsNoTracking()
             .Where(entry => (entry.ObjectType == table.OwnerType || entry.ObjectType == RowRecord.ObjectType) && owners.Contains(entry.ObjectId))
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         // A start that was cut off has entered some.
         var entered = beside.Where(entry => entry.ObjectType == RowRecord.ObjectType).Select(entry => RowRecord.Read(entry.Content)?.Row).ToHashSet();
         var areas = beside.DistinctBy(entry => entry.ObjectId).ToDictionary(entry => entry.ObjectId, entry => (entry.Division, entry.EnterpriseId));
@@ -52,6 +52,6 @@ internal sealed class EarlierRows(PlatformDb db, HouseStore store, IServiceProvi
         act.Evidence.AddRange(
             late.Select(row => (row.Record with { Late = true }).AsItem(row.Owner) with { Area = areas.TryGetValue(row.Owner, out var area) ? area : null })
         );
-        await db.Commit(act, stop);
+        await db.Commit(act, ct);
     }
 }

@@ -17,12 +17,12 @@ internal sealed class AuditPlace
 /// <summary>The audit records of each batch give the root that was entered.</summary>
 internal sealed class KeptAudit(PlatformDb db) : IKeptEvidence
 {
-    public async Task Check(RowCheck check, CancellationToken stop)
+    public async Task Check(RowCheck check, CancellationToken ct)
     {
-        var batches = await db.Evidence.Where(row => row.Type == EntryTypes.AuditBatch).Select(row => new { row.ObjectId, row.Sha256 }).ToListAsync(stop);
+        var batches = await db.Evidence.Where(row => row.Type == EntryTypes.AuditBatch).Select(row => new { row.ObjectId, row.Sha256 }).ToListAsync(ct);
         foreach (var batch in batches)
         {
-            var places = await db.Set<AuditPlace>().AsNoTracking().Where(each => each.Batch == batch.ObjectId).OrderBy(each => each.Place).ToListAsync(stop);
+            var places = await db.Set<AuditPlace>().AsNoTracking().Where(each => each.Batch == batch.ObjectId).OrderBy(each => each.Place).ToListAsync(ct);
             var positions = places.ConvertAll(each => each.RowPosition);
             var today = new Dictionary<long, string>();
             await check.Each(
@@ -30,7 +30,7 @@ internal sealed class KeptAudit(PlatformDb db) : IKeptEvidence
                 db.Audit.Where(row => positions.Contains(row.Position)).OrderBy(row => row.Position),
                 row => row.Position,
                 (row, _) => Task.FromResult(today[row.Position] = AuditBatches.DigestOf(row)),
-                stop
+                ct
             );
             var root = BatchRoot.Of(positions.Where(today.ContainsKey).Select(position => today[position]));
             if (root == batch.Sha256)

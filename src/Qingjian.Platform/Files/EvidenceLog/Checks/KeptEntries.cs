@@ -15,14 +15,14 @@ namespace Qingjian.Platform.EvidenceLog;
 /// <param name="keys">All keys of the log.</param>
 internal sealed class KeptEntries(PlatformDb db, string folder, long signed, IReadOnlyCollection<INoteVerifier> keys) : IKeptEvidence
 {
-    public async Task Check(RowCheck check, CancellationToken stop)
+    public async Task Check(RowCheck check, CancellationToken ct)
     {
         using var entries =
             File.Exists(Path.Combine(folder, LogLayout.Entries)) && File.Exists(Path.Combine(folder, LogLayout.Index))
                 ? EntriesFile.Open(folder, writable: false)
                 : null;
         var claimed = new System.Collections.BitArray(checked((int)signed));
-        await check.Each("platform_evidence", db.Evidence.OrderBy(row => row.Position), row => row.Position, Look, stop);
+        await check.Each("platform_evidence", db.Evidence.OrderBy(row => row.Position), row => row.Position, Look, ct);
         for (var index = 0; index < claimed.Length; index++)
             if (!claimed[index])
                 check.Add(
@@ -32,7 +32,7 @@ internal sealed class KeptEntries(PlatformDb db, string folder, long signed, IRe
                         "日志中有这一条，数据库里没有它的行"
                     )
                 );
-        await check.Each("platform_checkpoint", db.Set<KeptCheckpoint>().OrderBy(kept => kept.Hour), kept => kept.Hour, LookAtCheckpoint, stop);
+        await check.Each("platform_checkpoint", db.Set<KeptCheckpoint>().OrderBy(kept => kept.Hour), kept => kept.Hour, LookAtCheckpoint, ct);
 
         Task Look(EvidenceRow row, string place)
         {

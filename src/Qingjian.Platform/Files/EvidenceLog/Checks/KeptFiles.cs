@@ -5,7 +5,7 @@ namespace Qingjian.Platform.EvidenceLog;
 /// <summary>The row of a stored file names the digest, size and sender with which it entered.</summary>
 internal sealed class KeptFiles(PlatformDb db) : IKeptEvidence
 {
-    public Task Check(RowCheck check, CancellationToken stop) =>
+    public Task Check(RowCheck check, CancellationToken ct) =>
         check.Each(
             "platform_file",
             from file in db.Files
@@ -21,6 +21,6 @@ internal sealed class KeptFiles(PlatformDb db) : IKeptEvidence
                 check.Add(new HouseFault(place, $"file/{file.Id}", "文件的摘要、大小或者上传人与存证时不同", null, file.Sha256));
                 return Task.CompletedTask;
             },
-            stop
+            ct
         );
 }

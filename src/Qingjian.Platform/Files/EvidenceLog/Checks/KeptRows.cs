@@ -7,7 +7,7 @@ internal sealed class KeptRows(PlatformDb db, HouseStore store, IServiceProvider
 {
     private sealed record Entered(string Owner, int Records, bool Removed);
 
-    public async Task Check(RowCheck check, CancellationToken stop)
+    public async Task Check(RowCheck check, CancellationToken ct)
     {
         // Counted before the rows are read and again after: a row that is written meanwhile is left to the next check.
         var known = new Dictionary<string, Entered>();
@@ -15,37 +15,37 @@ internal sealed class KeptRows(PlatformDb db, HouseStore store, IServiceProvider
             .Evidence.Where(row => row.ObjectType == RowRecord.ObjectType)
             .OrderBy(row => row.Position)
             .Select(row => new { row.ObjectId, row.Content });
-        await foreach (var entry in entries.AsAsyncEnumerable().WithCancellation(stop))
+        await foreach (var entry in entries.AsAsyncEnumerable().WithCancellation(ct))
             if (RowRecord.Read(entry.Content) is { } record)
                 known[record.Row] = new(entry.ObjectId, (known.GetValueOrDefault(record.Row)?.Records ?? 0) + 1, record.Columns is null);
 
-        var caughtUp = await EarlierRows.CaughtUp(db, stop);
+        var caughtUp = await EarlierRows.CaughtUp(db, ct);
         foreach (var table in VouchedTable.All(scope))
         {
-            await foreach (var (owner, today) in table.Rows(store, stop))
+            await foreach (var (owner, today) in table.Rows(store, ct))
             {
                 check.Rows++;
                 var entered = known.Remove(today.Row, out var found) ? found : new(owner, 0, true);
-                var records = await Records(entered.Owner, today.Row, stop);
+                var records = await Records(entered.Owner, today.Row, ct);
                 if (records.Count != entered.Records || (records.Count == 0 && !caughtUp.Contains(table.Name)))
                     continue;
                 if ((entered.Removed ? "这一行没有存证条目" : Differs(records, today)) is { } fault)
                     check.Add(new HouseFault(today.Row, $"{table.OwnerType}/{entered.Owner}", fault));
             }
             foreach (var (row, entered) in known.Where(each => !each.Value.Removed && each.Key.StartsWith($"{table.Name}/", StringComparison.Ordinal)))
-                if ((await Records(entered.Owner, row, stop)).Count == entered.Records)
+                if ((await Records(entered.Owner, row, ct)).Count == entered.Records)
                     check.Add(new HouseFault(row, $"{table.OwnerType}/{entered.Owner}", "存证过的这一行已被删除"));
         }
     }
 
-    private async Task<List<RowRecord>> Records(string owner, string row, CancellationToken stop)
+    private async Task<List<RowRecord>> Records(string owner, string row, CancellationToken ct)
     {
         var opening = RowRecord.Opening(row);
         var texts = await db
             .Evidence.Where(entry => entry.ObjectType == RowRecord.ObjectType && entry.ObjectId == owner && entry.Content!.StartsWith(opening))
             .OrderBy(entry => entry.Position)
             .Select(entry => entry.Content)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         return [.. texts.Select(RowRecord.Read).OfType<RowRecord>().Where(record => record.Row == row)];
     }
 

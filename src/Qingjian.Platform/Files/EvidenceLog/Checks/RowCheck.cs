@@ -9,7 +9,7 @@ namespace Qingjian.Platform.EvidenceLog;
 public interface IKeptEvidence
 {
     /// <summary>Holds each such row against the log, and tells <paramref name="check"/> what differs.</summary>
-    Task Check(RowCheck check, CancellationToken stop);
+    Task Check(RowCheck check, CancellationToken ct);
 }
 
 /// <summary>Gathers what a check of the house finds. It asks the log's rows on a connection of its own, so a module may read on meanwhile.</summary>
@@ -39,14 +39,14 @@ public sealed class RowCheck
     /// <param name="rows">The rows, ordered by their key.</param>
     /// <param name="key">Key of a row.</param>
     /// <param name="look">Gets a row and its place.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task Each<T>(string table, IQueryable<T> rows, Func<T, object> key, Func<T, string, Task> look, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task Each<T>(string table, IQueryable<T> rows, Func<T, object> key, Func<T, string, Task> look, CancellationToken ct)
         where T : class
     {
         string? place = null;
         try
         {
-            await foreach (var row in rows.AsNoTracking().AsAsyncEnumerable().WithCancellation(stop))
+            await foreach (var row in rows.AsNoTracking().AsAsyncEnumerable().WithCancellation(ct))
             {
                 Rows++;
                 await look(row, place = FormattableString.Invariant($"{table}/{key(row)}"));
@@ -85,10 +85,10 @@ public sealed class RowCheck
     /// <param name="what">The content, in Chinese.</param>
     /// <param name="sha256">Its plain digest.</param>
     /// <param name="objectId">The object under which it entered; null for any.</param>
-    /// <param name="stop">Cancels.</param>
-    public async Task Entered(string place, string subject, string what, string? sha256, string? objectId, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public async Task Entered(string place, string subject, string what, string? sha256, string? objectId, CancellationToken ct)
     {
-        if (!await db.Evidence.AnyAsync(row => row.Sha256 == sha256 && (objectId == null || row.ObjectId == objectId), stop))
+        if (!await db.Evidence.AnyAsync(row => row.Sha256 == sha256 && (objectId == null || row.ObjectId == objectId), ct))
             Add(new HouseFault(place, subject, $"{what}的摘要不在存证日志里", null, sha256));
     }
 

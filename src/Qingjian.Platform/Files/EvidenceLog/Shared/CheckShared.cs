@@ -16,8 +16,8 @@ internal sealed class CheckShared(HouseStore house, SharedContents contents)
     /// <param name="folder">Gets the copy of the log.</param>
     /// <param name="keys">To trust.</param>
     /// <param name="second">File of a checkpoint that the log must extend, if it is there.</param>
-    /// <param name="stop">Cancels.</param>
-    public VerificationReport Run(string folder, IReadOnlyCollection<INoteVerifier> keys, string second, CancellationToken stop)
+    /// <param name="ct">Cancels.</param>
+    public VerificationReport Run(string folder, IReadOnlyCollection<INoteVerifier> keys, string second, CancellationToken ct)
     {
         var kept = File.Exists(second) ? File.ReadAllBytes(second) : null;
         WriteOut(folder);
@@ -25,7 +25,7 @@ internal sealed class CheckShared(HouseStore house, SharedContents contents)
         LogVerification.Run(folder, keys, kept, second, [Sm3TreeHash.Instance], report, awaited.Read);
         foreach (var named in contents.All())
         {
-            stop.ThrowIfCancellationRequested();
+            ct.ThrowIfCancellationRequested();
             report.Files++;
             var subject = TreeDigest.TryParseHex(named, out var digest) ? awaited.Found(digest) : null;
             if (DigestOf(named) is var found && found != named)

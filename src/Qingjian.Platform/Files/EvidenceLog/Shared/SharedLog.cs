@@ -30,11 +30,11 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
 
     /// <summary>Enters waiting rows in their order and marks them; nothing, where another program was quicker with one of them.</summary>
     /// <exception cref="EvidenceLogBrokenException">Entries are gone whose rows have their places.</exception>
-    public async Task Append(IReadOnlyList<EvidenceRow> rows, CancellationToken stop)
+    public async Task Append(IReadOnlyList<EvidenceRow> rows, CancellationToken ct)
     {
         var (positions, entries) = (rows.Select(static row => row.Position).ToArray(), rows.Select(static row => LogEntries.Of(row).ToBytes()).ToArray());
-        await using var session = await house.Postgres.OpenConnectionAsync(stop);
-        await using var transaction = await Begin(session, stop);
+        await using var session = await house.Postgres.OpenConnectionAsync(ct);
+        await using var transaction = await Begin(session, ct);
         var size = new SharedView(session.Sql).Size;
         if (session.Sql("SELECT max(log_index) FROM platform_evidence").Value() is long claimed && claimed >= size)
             throw new EvidenceLogBrokenException($"The log has {size} entries, and a row has the place {claimed}.");
@@ -42,30 +42,30 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
             UPDATE platform_evidence SET log_index = $1 + n - 1 FROM unnest($2) WITH ORDINALITY taken (row_position, n)
             WHERE position = row_position AND log_index IS NULL
             """;
-        if (await session.Sql(mark, size, positions).Run(stop) != rows.Count)
+        if (await session.Sql(mark, size, positions).Run(ct) != rows.Count)
             return;
-        await Insert(session, size, entries, stop);
-        await transaction.CommitAsync(stop);
+        await Insert(session, size, entries, ct);
+        await transaction.CommitAsync(ct);
     }
 
     /// <summary>Signs the log as it is, going on from the root that was last signed.</summary>
     /// <exception cref="EvidenceLogBrokenException">It is no extension of that.</exception>
-    public async Task Sign(CancellationToken stop)
+    public async Task Sign(CancellationToken ct)
     {
         AwaitStandby();
-        await using (var session = await house.Postgres.OpenConnectionAsync(stop))
+        await using (var session = await house.Postgres.OpenConnectionAsync(ct))
         {
-            await using var transaction = await Begin(session, stop);
+            await using var transaction = await Begin(session, ct);
             var log = new SharedView(session.Sql);
             foreach (var tree in TreesOf(log))
             {
                 var last = Vouched(log, tree, ReadSecond(tree.Hash.Name));
                 if (last?.Size == log.Size)
                     continue;
-                var now = await Grow(session, log, tree, last, stop);
-                await Keep(session, tree, new(now, now.Sign(tree.Signers)), stop);
+                var now = await Grow(session, log, tree, last, ct);
+                await Keep(session, tree, new(now, now.Sign(tree.Signers)), ct);
             }
-            await transaction.CommitAsync(stop);
+            await transaction.CommitAsync(ct);
         }
         Witness();
     }
@@ -92,21 +92,21 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
     }
 
     /// <summary>Takes over the signed log of a house that was served alone, with its checkpoints; its keys are here already.</summary>
-    public async Task Import(TransparencyLog own, CancellationToken stop)
+    public async Task Import(TransparencyLog own, CancellationToken ct)
     {
-        await using var session = await house.Postgres.OpenConnectionAsync(stop);
-        await using var transaction = await Begin(session, stop);
+        await using var session = await house.Postgres.OpenConnectionAsync(ct);
+        await using var transaction = await Begin(session, ct);
         for (var first = 0L; first < own.Size; first += MoveEntries.Batch)
-            await Insert(session, first, [.. Enumerable.Range(0, (int)Math.Min(MoveEntries.Batch, own.Size - first)).Select(n => own.Entry(first + n))], stop);
+            await Insert(session, first, [.. Enumerable.Range(0, (int)Math.Min(MoveEntries.Batch, own.Size - first)).Select(n => own.Entry(first + n))], ct);
         var log = new SharedView(session.Sql);
         foreach (var tree in TreesOf(log))
         {
             var signed = own.Head(tree.Hash.Name)!;
-            if ((await Grow(session, log, tree, null, stop)).Root != signed.Checkpoint.Root)
+            if ((await Grow(session, log, tree, null, ct)).Root != signed.Checkpoint.Root)
                 throw new DataFolderException("存证日志里有条目与签过的检查点不符，不能搬入数据库。请用命令 check 查明原因。");
-            await Keep(session, tree, signed, stop);
+            await Keep(session, tree, signed, ct);
         }
-        await transaction.CommitAsync(stop);
+        await transaction.CommitAsync(ct);
     }
 
     // A primary that is cut off shows rows that no standby has and a promotion takes back. This commit ends only when one has all before it.
@@ -148,7 +148,7 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
         : Checkpoint.Open(note, tree.Known, out var head, tree.Origin) is var refusal && refusal == NoteRefusal.None ? head
         : throw new EvidenceLogBrokenException($"{place} holds no checkpoint of {tree.Origin}: {refusal}.");
 
-    private static async Task<Checkpoint> Grow(NpgsqlConnection session, SharedView log, LogTree tree, Checkpoint? last, CancellationToken stop)
+    private static async Task<Checkpoint> Grow(NpgsqlConnection session, SharedView log, LogTree tree, Checkpoint? last, CancellationToken ct)
     {
         var tiles = new SharedTiles(session.Sql, tree.Hash);
         var edge = CompactRange.At(tiles, last?.Size ?? 0);
@@ -160,12 +160,12 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
             if (entries is not [.., var end] || end.Place != edge.Size + entries.Count - 1)
                 throw new EvidenceLogBrokenException($"An entry of the log is missing after the first {edge.Size}.");
             entries.ForEach(entry => edge.Add(tree.Hash.Leaf(entry.Bytes), tiles.Take));
-            await tiles.Write(stop);
+            await tiles.Write(ct);
         }
         return new(tree.Origin, edge.Size, edge.Root());
     }
 
-    private Task<int> Keep(NpgsqlConnection session, LogTree tree, SignedCheckpoint signed, CancellationToken stop) =>
+    private Task<int> Keep(NpgsqlConnection session, LogTree tree, SignedCheckpoint signed, CancellationToken ct) =>
         session
             .Sql(
                 """
@@ -178,16 +178,16 @@ internal sealed class SharedLog(HouseStore house, SharedKeys keys, MasterKey mas
                 KeysOf(tree),
                 clock.GetUtcNow().ToUnixTimeMilliseconds()
             )
-            .Run(stop);
+            .Run(ct);
 
-    private static Task<int> Insert(NpgsqlConnection session, long first, byte[][] entries, CancellationToken stop) =>
-        session.Sql("INSERT INTO platform_log_entry SELECT $1 + n - 1, entry FROM unnest($2) WITH ORDINALITY taken (entry, n)", first, entries).Run(stop);
+    private static Task<int> Insert(NpgsqlConnection session, long first, byte[][] entries, CancellationToken ct) =>
+        session.Sql("INSERT INTO platform_log_entry SELECT $1 + n - 1, entry FROM unnest($2) WITH ORDINALITY taken (entry, n)", first, entries).Run(ct);
 
-    private static async Task<NpgsqlTransaction> Begin(NpgsqlConnection session, CancellationToken stop)
+    private static async Task<NpgsqlTransaction> Begin(NpgsqlConnection session, CancellationToken ct)
     {
-        var transaction = await session.BeginTransactionAsync(stop);
+        var transaction = await session.BeginTransactionAsync(ct);
         // A program that freezes in the middle must not keep the lock from the one that takes over.
-        await session.Sql("SELECT set_config('idle_in_transaction_session_timeout', '20s', true), pg_advisory_xact_lock($1)", WriterLock).Run(stop);
+        await session.Sql("SELECT set_config('idle_in_transaction_session_timeout', '20s', true), pg_advisory_xact_lock($1)", WriterLock).Run(ct);
         return transaction;
     }
 }

@@ -35,16 +35,16 @@ internal sealed class SharedSequencer(
     private long? _keptHour;
 
     /// <summary>Waits until what waits now has entered, or no worker seems to be there.</summary>
-    public async Task CatchUp(CancellationToken stop)
+    public async Task CatchUp(CancellationToken ct)
     {
         const string waiting = "SELECT max(position) FROM platform_evidence WHERE log_index IS NULL AND position <= $1";
         if (house.Postgres.Sql(waiting, long.MaxValue).Value() is long last)
-            await Until(() => house.Postgres.Sql(waiting, last).Value() is null, stop);
+            await Until(() => house.Postgres.Sql(waiting, last).Value() is null, ct);
     }
 
     /// <summary>A checkpoint that covers an index; null when the entry has not entered, or nobody signed.</summary>
-    public async Task<SignedCheckpoint?> SignUpTo(long index, CancellationToken stop) =>
-        index < shared.Read().Size && await Until(() => index < shared.Read().Head()?.Checkpoint.Size || Ask(), stop) ? shared.Read().Head() : null;
+    public async Task<SignedCheckpoint?> SignUpTo(long index, CancellationToken ct) =>
+        index < shared.Read().Size && await Until(() => index < shared.Read().Head()?.Checkpoint.Size || Ask(), ct) ? shared.Read().Head() : null;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -70,12 +70,12 @@ internal sealed class SharedSequencer(
     }
 
     // A worker that finds the log broken leaves it alone until it is started again.
-    private async Task Repeat(Func<CancellationToken, Task> round, CancellationTokenSource whole, CancellationToken stop)
+    private async Task Repeat(Func<CancellationToken, Task> round, CancellationTokenSource whole, CancellationToken ct)
     {
-        while (!stop.IsCancellationRequested)
+        while (!ct.IsCancellationRequested)
             try
             {
-                await round(stop);
+                await round(ct);
             }
             catch (EvidenceLogBrokenException fault)
             {
@@ -83,27 +83,27 @@ internal sealed class SharedSequencer(
                 shared.Fault = fault.Message;
                 await whole.CancelAsync();
             }
-            catch (Exception fault) when (!stop.IsCancellationRequested)
+            catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 log.LogError(fault, "The evidence log could not go on; trying again.");
-                await Task.Delay(LookAgain, stop);
+                await Task.Delay(LookAgain, ct);
             }
     }
 
-    private Task Witness(CancellationToken stop)
+    private Task Witness(CancellationToken ct)
     {
         shared.Witness();
-        return Task.Delay(LookAgain, stop);
+        return Task.Delay(LookAgain, ct);
     }
 
-    private async Task Round(CancellationToken stop)
+    private async Task Round(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var wanted = Interlocked.Exchange(ref _wanted, 0) == 1;
-        var rows = await db.Evidence.AsNoTracking().Where(row => row.LogIndex == null).OrderBy(row => row.Position).Take(MoveEntries.Batch).ToListAsync(stop);
+        var rows = await db.Evidence.AsNoTracking().Where(row => row.LogIndex == null).OrderBy(row => row.Position).Take(MoveEntries.Batch).ToListAsync(ct);
         if (rows.Count > 0)
-            await shared.Append(rows, stop);
+            await shared.Append(rows, ct);
         var now = shared.Read();
         var age = clock.GetUtcNow() - (now.SignedAt ?? DateTimeOffset.MinValue);
         var due =
@@ -111,18 +111,18 @@ internal sealed class SharedSequencer(
             && (wanted || rows.Exists(row => row.Type == EntryTypes.Decision) || age >= options.Value.CheckpointEvery || age < TimeSpan.Zero);
         if (due)
         {
-            await shared.Sign(stop);
+            await shared.Sign(ct);
             now = shared.Read();
         }
         if (now.Head() is { Checkpoint.Size: > 0 } head && now.SignedAt is { } at && KeptCheckpoints.HourOf(at) != _keptHour)
         {
-            await KeptCheckpoints.Keep(db, head, at, stop);
+            await KeptCheckpoints.Keep(db, head, at, ct);
             _keptHour = KeptCheckpoints.HourOf(at);
         }
         if (rows.Count > 0 || due)
             live.Raise("evidence");
         if (rows.Count < MoveEntries.Batch)
-            await house.Committed.Evidence.Wait(LookAgain, stop);
+            await house.Committed.Evidence.Wait(LookAgain, ct);
     }
 
     // Never the answer yet. News does not come back to its teller, who may be the sequencer himself.
@@ -139,9 +139,9 @@ internal sealed class SharedSequencer(
         house.Committed.Evidence.Ring();
     }
 
-    private static async Task<bool> Until(Func<bool> done, CancellationToken stop)
+    private static async Task<bool> Until(Func<bool> done, CancellationToken ct)
     {
-        for (var since = Stopwatch.GetTimestamp(); !done(); await Task.Delay(Glance, stop))
+        for (var since = Stopwatch.GetTimestamp(); !done(); await Task.Delay(Glance, ct))
             if (Stopwatch.GetElapsedTime(since) > Patience)
                 return false;
         return true;

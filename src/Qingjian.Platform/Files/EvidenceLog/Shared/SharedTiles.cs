@@ -33,14 +33,14 @@ internal sealed class SharedTiles(Func<string, object[], NpgsqlCommand> sql, ITr
         _grown.Add(tile);
     }
 
-    public async Task Write(CancellationToken stop)
+    public async Task Write(CancellationToken ct)
     {
         const string keep = """
             INSERT INTO platform_log_tile (tree, level, place, hashes) VALUES ($1, $2, $3, $4)
             ON CONFLICT (tree, level, place) DO UPDATE SET hashes = excluded.hashes
             """;
         foreach (var tile in _grown)
-            await sql(keep, [hash.Name, tile.Level, tile.Place, _read[tile]]).Run(stop);
+            await sql(keep, [hash.Name, tile.Level, tile.Place, _read[tile]]).Run(ct);
         _grown.Clear();
         _read.Clear();
     }

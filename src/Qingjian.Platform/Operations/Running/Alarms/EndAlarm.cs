@@ -8,7 +8,7 @@ internal sealed class EndAlarm(TellAlarm tell) : ActOn<SystemAlarm, Plain>
     public override async Task<Refusal?> Do(SystemAlarm thing, Plain ask, Work work)
     {
         thing.EndedAt = work.Now;
-        await tell.Add(thing, work.Stop);
+        await tell.Add(thing, work.Cancellation);
         return null;
     }
 }

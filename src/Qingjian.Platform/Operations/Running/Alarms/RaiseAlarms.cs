@@ -13,27 +13,27 @@ internal sealed class RaiseAlarms(PlatformDb db, Desk<SystemAlarm> desk, TellAla
 {
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        await using (var turn = await leases.TryTake("system alarms", stop))
+        await using (var turn = await leases.TryTake("system alarms", ct))
             if (turn is not null)
-                await Agree(stop);
+                await Agree(ct);
         if (node.Plays(NodeRoles.Web) && !node.Plays(NodeRoles.Worker))
-            await SendForWorkers(stop);
+            await SendForWorkers(ct);
     }
 
-    private async Task Agree(CancellationToken stop)
+    private async Task Agree(CancellationToken ct)
     {
-        var reports = await Pulse.Stored(db, stop);
+        var reports = await Pulse.Stored(db, ct);
         // After a long stop nothing is known until the first beat.
         if (reports.TrueForAll(report => report.IsSilent(db.Now)))
             return;
         var troubles = Trouble.In(reports, db.Now);
-        foreach (var alarm in await db.Set<SystemAlarm>().Where(alarm => alarm.EndedAt == null).ToListAsync(stop))
+        foreach (var alarm in await db.Set<SystemAlarm>().Where(alarm => alarm.EndedAt == null).ToListAsync(ct))
             if (!troubles.Remove(alarm.Part, out var trouble))
-                await desk.Take<EndAlarm, Plain>(alarm, new(alarm.Version), stop);
+                await desk.Take<EndAlarm, Plain>(alarm, new(alarm.Version), ct);
             else if (alarm.IsOutgrownBy(trouble))
-                await desk.Take<WidenAlarm, Trouble>(alarm, trouble, stop);
+                await desk.Take<WidenAlarm, Trouble>(alarm, trouble, ct);
         foreach (var (part, trouble) in troubles)
         {
             var alarm = new SystemAlarm
@@ -43,19 +43,19 @@ internal sealed class RaiseAlarms(PlatformDb db, Desk<SystemAlarm> desk, TellAla
                 BeganAt = db.Now,
             };
             alarm.Learn(trouble);
-            await tell.Add(alarm, stop);
-            await desk.Commit(alarm, desk.Begin(alarm, "raise", "发出告警", stop));
+            await tell.Add(alarm, ct);
+            await desk.Commit(alarm, desk.Begin(alarm, "raise", "发出告警", ct));
         }
     }
 
     // That the last worker is gone must be told by somebody else. Web programs reach the channels: they test them.
-    private async Task SendForWorkers(CancellationToken stop)
+    private async Task SendForWorkers(CancellationToken ct)
     {
         var now = db.Now;
-        if (!await db.Messages.AnyAsync(message => message.NextAt != null && message.NextAt <= now && message.Kind == TellAlarm.Kind, stop))
+        if (!await db.Messages.AnyAsync(message => message.NextAt != null && message.NextAt <= now && message.Kind == TellAlarm.Kind, ct))
             return;
-        await using var free = await leases.TryTake(SendMessages.Work, stop);
+        await using var free = await leases.TryTake(SendMessages.Work, ct);
         if (free is not null)
-            await messages.Step(stop);
+            await messages.Step(ct);
     }
 }

@@ -11,7 +11,7 @@ internal sealed class WidenAlarm(TellAlarm tell) : ActOn<SystemAlarm, Trouble>
         work.Say(graver ? "升为最高级别" : $"也出现在 {string.Join("、", ask.Programs.Except(thing.Programs))}");
         thing.Learn(ask);
         if (graver)
-            await tell.Add(thing, work.Stop);
+            await tell.Add(thing, work.Cancellation);
         return null;
     }
 }

@@ -18,8 +18,8 @@ internal static class ConfirmIdentity
         Refusal.Of("confirm-wanted", "这一步须再次验证身份，请输入口令或动态码后再办理。").ToProblem(StatusCodes.Status428PreconditionRequired);
 
     /// <summary>As <see cref="AskAgain.ByPolicy"/>, for an endpoint of which only some calls give rights; null when nothing is owed.</summary>
-    public static async Task<ProblemHttpResult?> Owed(Sessions sessions, Policies policies, DateTimeOffset now, CancellationToken stop) =>
-        AskAgain.ByPolicy.Stops(sessions.InUse, await policies.InForce(stop), now) ? Wanted() : null;
+    public static async Task<ProblemHttpResult?> Owed(Sessions sessions, Policies policies, DateTimeOffset now, CancellationToken ct) =>
+        AskAgain.ByPolicy.Stops(sessions.InUse, await policies.InForce(ct), now) ? Wanted() : null;
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         Request request,
@@ -27,13 +27,13 @@ internal static class ConfirmIdentity
         Sessions sessions,
         CredentialChecker door,
         AuditTrail audit,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        using var turn = await HashingLine.Enter(stop);
+        using var turn = await HashingLine.Enter(ct);
         if (turn is null)
             return Problems.Make429();
-        var account = await sessions.Owner(stop);
+        var account = await sessions.Owner(ct);
         var act = new Act("session.confirm", "account", account.Id, "再次验证身份");
         // No password is as short as a code.
         if (account.TwoFactorEnabled && Typed.Narrow(request.Secret).Length <= OneTimeCodes.Digits + 1)
@@ -49,8 +49,8 @@ internal static class ConfirmIdentity
             return Refusal.Of("password-current", "口令不对，请重新输入；连续输错会暂时锁定。").ToProblem();
         }
         var hash = sessions.InUse.Hash;
-        (await db.Sessions.SingleAsync(session => session.Hash == hash, stop)).ProvenAt = db.Now;
-        await db.Commit(act, stop);
+        (await db.Sessions.SingleAsync(session => session.Hash == hash, ct)).ProvenAt = db.Now;
+        await db.Commit(act, ct);
         return TypedResults.NoContent();
     }
 }

@@ -34,21 +34,21 @@ internal static class KeepOwnFactor
         factor.MapPost("/recovery-codes", Renew).WithMetadata(AskAgain.Always).WithSummary("重新生成恢复码");
     }
 
-    private static async Task<Ok<View>> Show(SignInDb db, Sessions sessions, Policies policies, CancellationToken stop)
+    private static async Task<Ok<View>> Show(SignInDb db, Sessions sessions, Policies policies, CancellationToken ct)
     {
         var id = sessions.InUse.AccountId;
         return TypedResults.Ok(
             new View(
-                await db.Factors.Where(factor => factor.AccountId == id).Select(factor => (DateTimeOffset?)factor.Since).SingleOrDefaultAsync(stop),
-                await db.RecoveryCodes.CountAsync(code => code.AccountId == id, stop),
-                (await policies.InForce(stop)).WantsFactor(db.Caller.Role!.Value, db.Caller.Address)
+                await db.Factors.Where(factor => factor.AccountId == id).Select(factor => (DateTimeOffset?)factor.Since).SingleOrDefaultAsync(ct),
+                await db.RecoveryCodes.CountAsync(code => code.AccountId == id, ct),
+                (await policies.InForce(ct)).WantsFactor(db.Caller.Role!.Value, db.Caller.Address)
             )
         );
     }
 
-    private static async Task<Ok<Offer>> MakeOffer(Sessions sessions, Policies policies, IDataProtectionProvider protection, CancellationToken stop)
+    private static async Task<Ok<Offer>> MakeOffer(Sessions sessions, Policies policies, IDataProtectionProvider protection, CancellationToken ct)
     {
-        var (account, hash) = (await sessions.Owner(stop), (await policies.InForce(stop)).CodeHash);
+        var (account, hash) = (await sessions.Owner(ct), (await policies.InForce(ct)).CodeHash);
         // As long as the output of the hash (RFC 6238, 5.1).
         var secret = Base32Encoding.ToString(RandomNumberGenerator.GetBytes(hash == CodeHash.Sha1 ? 20 : 32)).TrimEnd('=');
         var (issuer, name) = (Uri.EscapeDataString(Issuer), Uri.EscapeDataString(account.UserName!));
@@ -68,10 +68,10 @@ internal static class KeepOwnFactor
         SecondFactors factors,
         SecretBox box,
         IDataProtectionProvider protection,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var account = await sessions.Owner(stop);
+        var account = await sessions.Owner(ct);
         if (account.TwoFactorEnabled)
             return Refusal.Of("factor-set", "这个账号已经设置了动态码。换手机的，请先解除再设置。").ToProblem();
         if (Opened(Tickets(protection, sessions), request.Ticket) is not var (hash, secret))
@@ -91,27 +91,27 @@ internal static class KeepOwnFactor
         account.TwoFactorEnabled = true;
         // They were opened without it.
         var mine = sessions.InUse.Hash;
-        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Sessions.Browser && s.Hash != mine).ToListAsync(stop));
-        var codes = await factors.Renew(account, stop);
-        await db.Commit(new Act("factor.set-up", "account", account.Id, "设置动态码"), stop);
+        db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Sessions.Browser && s.Hash != mine).ToListAsync(ct));
+        var codes = await factors.Renew(account, ct);
+        await db.Commit(new Act("factor.set-up", "account", account.Id, "设置动态码"), ct);
         return TypedResults.Ok(new Recovery(codes));
     }
 
-    private static async Task<NoContent> Remove(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken stop)
+    private static async Task<NoContent> Remove(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken ct)
     {
-        var account = await sessions.Owner(stop);
-        await factors.Remove(account, stop);
-        await db.Commit(new Act("factor.remove", "account", account.Id, "解除本人的动态码"), stop);
+        var account = await sessions.Owner(ct);
+        await factors.Remove(account, ct);
+        await db.Commit(new Act("factor.remove", "account", account.Id, "解除本人的动态码"), ct);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<Ok<Recovery>, ProblemHttpResult>> Renew(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken stop)
+    private static async Task<Results<Ok<Recovery>, ProblemHttpResult>> Renew(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken ct)
     {
-        var account = await sessions.Owner(stop);
+        var account = await sessions.Owner(ct);
         if (!account.TwoFactorEnabled)
             return Refusal.Of("factor-missing", "这个账号还没有设置动态码，请先设置。").ToProblem();
-        var codes = await factors.Renew(account, stop);
-        await db.Commit(new Act("factor.recovery-codes", "account", account.Id, "重新生成恢复码"), stop);
+        var codes = await factors.Renew(account, ct);
+        await db.Commit(new Act("factor.recovery-codes", "account", account.Id, "重新生成恢复码"), ct);
         return TypedResults.Ok(new Recovery(codes));
     }
 

@@ -68,19 +68,19 @@ internal sealed class SecondFactors(SignInDb db, SecretBox box, ILogger<SecondFa
     }
 
     /// <summary>Puts new recovery codes in the place of the old ones; the caller commits.</summary>
-    public async Task<IReadOnlyList<string>> Renew(Account account, CancellationToken stop)
+    public async Task<IReadOnlyList<string>> Renew(Account account, CancellationToken ct)
     {
-        await DropRecoveries(account, stop);
+        await DropRecoveries(account, ct);
         var codes = Enumerable.Range(0, Recoveries).Select(_ => RandomNumberGenerator.GetString(Signs, 16)).ToList();
         db.RecoveryCodes.AddRange(codes.Select(code => new RecoveryCode { AccountId = account.Id, Hash = HashOf(account, code) }));
         return codes.ConvertAll(code => string.Join('-', code.Chunk(4).Select(part => new string(part))));
     }
 
     /// <summary>Takes the second factor off an account; the caller commits.</summary>
-    public async Task Remove(Account account, CancellationToken stop)
+    public async Task Remove(Account account, CancellationToken ct)
     {
-        db.Factors.RemoveRange(await db.Factors.Where(factor => factor.AccountId == account.Id).ToListAsync(stop));
-        await DropRecoveries(account, stop);
+        db.Factors.RemoveRange(await db.Factors.Where(factor => factor.AccountId == account.Id).ToListAsync(ct));
+        await DropRecoveries(account, ct);
         account.TwoFactorEnabled = false;
     }
 
@@ -97,8 +97,8 @@ internal sealed class SecondFactors(SignInDb db, SecretBox box, ILogger<SecondFa
         }
     }
 
-    private async Task DropRecoveries(Account account, CancellationToken stop) =>
-        db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(each => each.AccountId == account.Id).ToListAsync(stop));
+    private async Task DropRecoveries(Account account, CancellationToken ct) =>
+        db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(each => each.AccountId == account.Id).ToListAsync(ct));
 
     private static string HashOf(Account account, string code) => Sessions.HashOf($"{account.Id} {code}");
 }

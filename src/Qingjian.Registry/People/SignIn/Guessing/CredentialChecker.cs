@@ -128,16 +128,16 @@ internal sealed class CredentialChecker(
     }
 
     /// <summary>Which of these names, as they are counted, stand behind a lock somewhere.</summary>
-    public async Task<List<string>> Locked(List<string> subjects, CancellationToken stop)
+    public async Task<List<string>> Locked(List<string> subjects, CancellationToken ct)
     {
-        var policy = await policies.InForce(stop);
+        var policy = await policies.InForce(ct);
         var (some, all) = (policy.Tries, policy.TriesOfAccount);
         return await tallies
             .Standing()
             .Where(tally => Locking.Contains(tally.Kind) && subjects.Contains(tally.Subject) && tally.Count >= (tally.Kind == TallyKind.Account ? all : some))
             .Select(tally => tally.Subject)
             .Distinct()
-            .ToListAsync(stop);
+            .ToListAsync(ct);
     }
 
     /// <summary>Lifts the locks of an account and takes its alarm back.</summary>

@@ -9,7 +9,7 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         if (box != InboxBox.Todo || !db.Caller.May(Duty.ManagePeople))
             return InboxSlice.Empty;
@@ -17,7 +17,7 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
         var accounts = await alarms
             .Join(AccountEndpoints.Mine(db), tally => tally.Subject, account => account.NormalizedUserName, (tally, account) => new { tally, account })
             .OrderBy(each => each.tally.Until)
-            .ToListAsync(stop);
+            .ToListAsync(ct);
         var lines = accounts.ConvertAll(each =>
             Line(
                 each.account.Id,
@@ -28,11 +28,11 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
             )
         );
         var addresses = alarms.Where(tally => tally.Subject == "");
-        if (await addresses.OrderByDescending(tally => tally.Until).FirstOrDefaultAsync(stop) is { } last)
+        if (await addresses.OrderByDescending(tally => tally.Until).FirstOrDefaultAsync(ct) is { } last)
             lines.Add(
                 Line(
                     "addresses",
-                    $"{await addresses.CountAsync(stop)}个地址因登录失败太多被暂时拒绝，最近的是{last.Source}",
+                    $"{await addresses.CountAsync(ct)}个地址因登录失败太多被暂时拒绝，最近的是{last.Source}",
                     "核对登录策略",
                     last,
                     "/sign-in-policy"

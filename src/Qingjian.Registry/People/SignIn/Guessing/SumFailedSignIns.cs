@@ -6,15 +6,15 @@ namespace Qingjian.Registry.People.SignIn;
 [Job("汇总登录失败的次数")]
 internal sealed class SumFailedSignIns(SignInDb db, Tallies tallies, AuditTrail audit) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
-        foreach (var untold in await db.Tallies.AsNoTracking().Where(tally => tally.Kind == TallyKind.Untold && tally.Count > 0).ToListAsync(stop))
+        foreach (var untold in await db.Tallies.AsNoTracking().Where(tally => tally.Kind == TallyKind.Untold && tally.Count > 0).ToListAsync(ct))
         {
-            var name = await db.Accounts.Where(account => account.Id == untold.Subject).Select(account => account.UserName).FirstOrDefaultAsync(stop);
+            var name = await db.Accounts.Where(account => account.Id == untold.Subject).Select(account => account.UserName).FirstOrDefaultAsync(ct);
             await audit.Refused(
                 new Act("session.failures", "account", untold.Subject, $"登录失败{untold.Count}次：{name ?? "不存在的账号或已被拒绝的地址"}"),
                 "失败太多，没有逐条记录",
-                stop
+                ct
             );
             await tallies.GiveBack(new(TallyKind.Untold, untold.Subject), untold.Count);
         }
@@ -24,6 +24,6 @@ internal sealed class SumFailedSignIns(SignInDb db, Tallies tallies, AuditTrail 
             .Tallies.Where(tally =>
                 tally.Until <= (tally.Count > 1 || tally.Locks > 0 ? yesterday : now) || (tally.Kind == TallyKind.Untold && tally.Count == 0)
             )
-            .ExecuteDeleteAsync(stop);
+            .ExecuteDeleteAsync(ct);
     }
 }

@@ -59,12 +59,12 @@ internal static class ApiKeyEndpoints
     private static Ok<List<Right>> Rights() =>
         TypedResults.Ok(KeyRights.Offered.Select(duty => new Right(duty, KeyRights.WordsOf(duty), KeyRights.Writes(duty))).ToList());
 
-    private static async Task<Results<Ok<Use>, ProblemHttpResult>> ShowUse(string id, RegistryDb registry, SignInDb db, KeyUse use, CancellationToken stop)
+    private static async Task<Results<Ok<Use>, ProblemHttpResult>> ShowUse(string id, RegistryDb registry, SignInDb db, KeyUse use, CancellationToken ct)
     {
-        if (!await registry.ApiKeys.AnyAsync(key => key.Id == id, stop))
+        if (!await registry.ApiKeys.AnyAsync(key => key.Id == id, ct))
             return Problems.NotFound();
         await use.Write();
-        var used = await db.KeyDays.AsNoTracking().Where(day => day.KeyId == id).OrderByDescending(day => day.Day).Take(DaysShown).ToListAsync(stop);
+        var used = await db.KeyDays.AsNoTracking().Where(day => day.KeyId == id).OrderByDescending(day => day.Day).Take(DaysShown).ToListAsync(ct);
         var days =
             from ago in Enumerable.Range(0, DaysShown).Reverse()
             let day = db.Today.AddDays(-ago)

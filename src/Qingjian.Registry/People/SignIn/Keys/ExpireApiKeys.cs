@@ -4,10 +4,10 @@ namespace Qingjian.Registry.People.SignIn;
 [Job("结束到期的接口密钥")]
 internal sealed class ExpireApiKeys(RegistryDb db, Desk<ApiKey> desk) : IRecurring
 {
-    public async Task Run(CancellationToken stop)
+    public async Task Run(CancellationToken ct)
     {
         var today = db.Today;
-        var over = await db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay < today).Select(key => key.Id).ToListAsync(stop);
-        await desk.Each<Moves<ApiKey, Plain>, Plain>(over, key => key.LastDay < today ? new(key.Version) : null, stop);
+        var over = await db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay < today).Select(key => key.Id).ToListAsync(ct);
+        await desk.Each<Moves<ApiKey, Plain>, Plain>(over, key => key.LastDay < today ? new(key.Version) : null, ct);
     }
 }

@@ -25,7 +25,7 @@ internal static class IssueApiKey
         RegistryDb db,
         Desk<ApiKey> desk,
         IDivisions divisions,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -47,7 +47,7 @@ internal static class IssueApiKey
         if ((RenewApiKey.Set(key, request.LastDay, db.Today) ?? LimitApiKey.Set(key, request.Networks, request.PerMinute, request.PerDay)) is { } why)
             return why.ToProblem();
         key.AwaitDrawing();
-        var work = desk.Begin(key, "issue", "签发，待系统管理员领取", stop);
+        var work = desk.Begin(key, "issue", "签发，待系统管理员领取", ct);
         await desk.Commit(key, work.Because($"{divisions.NameOf(key.Division)}：{string.Join('；', key.Duties.Select(KeyRights.WordsOf))}"));
         return TypedResults.Ok(new Issued(key.Id));
     }

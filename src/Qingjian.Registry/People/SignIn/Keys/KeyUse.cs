@@ -45,9 +45,9 @@ internal sealed class KeyUse(IServiceScopeFactory scopes, TimeProvider clock, IL
         }
     }
 
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    public override async Task StopAsync(CancellationToken ct)
     {
-        await base.StopAsync(cancellationToken);
+        await base.StopAsync(ct);
         await Write();
     }
 

@@ -16,8 +16,8 @@ internal sealed class OfficeChoice : IVersioned
 /// <inheritdoc cref="IOffice"/>
 internal sealed class OfficeQuestions(SignInDb db, RegistryDb registry) : IOffice
 {
-    public Task<bool> IsSmall(CancellationToken stop) => db.IsSmallOffice(stop);
+    public Task<bool> IsSmall(CancellationToken ct) => db.IsSmallOffice(ct);
 
-    public async Task<bool> HasNoLoggers(CancellationToken stop) =>
-        await db.Office.AnyAsync(office => office.NoLoggers, stop) && !await registry.Outlets.IgnoreQueryFilters().AnyAsync(stop);
+    public async Task<bool> HasNoLoggers(CancellationToken ct) =>
+        await db.Office.AnyAsync(office => office.NoLoggers, ct) && !await registry.Outlets.IgnoreQueryFilters().AnyAsync(ct);
 }

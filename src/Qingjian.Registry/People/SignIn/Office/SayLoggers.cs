@@ -10,17 +10,17 @@ internal static class SayLoggers
         SignInDb db,
         RegistryDb registry,
         IInstallationArea area,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await area.NotCovered("这项设置", "安全管理员办理", stop) is { } beyond)
+        if (await area.NotCovered("这项设置", "安全管理员办理", ct) is { } beyond)
             return beyond.ToProblem();
-        if (request.None && await registry.Outlets.IgnoreQueryFilters().AnyAsync(stop))
+        if (request.None && await registry.Outlets.IgnoreQueryFilters().AnyAsync(ct))
             return Refusal.Of("outlets-exist", "已经登记了排放口。不用在线监控的，请系统管理员在“系统设置”里停用这项功能。").ToProblem();
-        (await db.OfficeToChange(stop)).NoLoggers = request.None;
+        (await db.OfficeToChange(ct)).NoLoggers = request.None;
         await db.Commit(
             new Act("office.loggers", "account", OfficeChoice.OnlyId, request.None ? "登记本局不接收自动监测数据" : "登记本局接收自动监测数据"),
-            stop
+            ct
         );
         return TypedResults.NoContent();
     }

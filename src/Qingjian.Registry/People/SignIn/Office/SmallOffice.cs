@@ -59,23 +59,23 @@ internal static class SmallOffice
     }
 
     /// <summary>The posts that wait for the calling head: those in his area, and all of them where that is the whole installation.</summary>
-    public static async Task<List<Post>> WaitingFor(SignInDb db, IInstallationArea area, CancellationToken stop)
+    public static async Task<List<Post>> WaitingFor(SignInDb db, IInstallationArea area, CancellationToken ct)
     {
         var today = db.Today;
         var all = await db
             .Posts.Where(post => post.AskedFrom != null && (post.Until == null || post.Until >= today))
             .OrderBy(post => post.Id)
-            .ToListAsync(stop);
-        var whole = all.Count > 0 && await area.NotCovered("", "", stop) is null;
+            .ToListAsync(ct);
+        var whole = all.Count > 0 && await area.NotCovered("", "", ct) is null;
         return all.FindAll(post => !db.Caller.Is(post.PersonId) && (whole || post.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal)));
     }
 
-    private static async Task<Ok<View>> Show(SignInDb db, IInstallationArea area, CancellationToken stop)
+    private static async Task<Ok<View>> Show(SignInDb db, IInstallationArea area, CancellationToken ct)
     {
-        var (small, waiting) = (await db.IsSmallOffice(stop), await WaitingFor(db, area, stop));
-        var held = await HeldByAdministrators(db, stop);
+        var (small, waiting) = (await db.IsSmallOffice(ct), await WaitingFor(db, area, ct));
+        var held = await HeldByAdministrators(db, ct);
         List<string> people = [.. waiting.Select(post => post.PersonId), .. held.Select(his => his.Key)];
-        var accounts = (await db.Accounts.AsNoTracking().Where(each => people.Contains(each.PersonId)).ToListAsync(stop)).ToLookup(each => each.PersonId);
+        var accounts = (await db.Accounts.AsNoTracking().Where(each => people.Contains(each.PersonId)).ToListAsync(ct)).ToLookup(each => each.PersonId);
         var asked =
             from post in waiting
             from account in accounts[post.PersonId].Take(1)
@@ -91,18 +91,18 @@ internal static class SmallOffice
         return TypedResults.Ok(new View(small, [.. asked], [.. administrators]));
     }
 
-    private static async Task<ILookup<string, Post>> HeldByAdministrators(SignInDb db, CancellationToken stop)
+    private static async Task<ILookup<string, Post>> HeldByAdministrators(SignInDb db, CancellationToken ct)
     {
         var (serving, roles) = (db.Serving(), Accounts.Administrators.ToList());
-        var posts = await serving.Where(post => serving.Any(his => his.PersonId == post.PersonId && roles.Contains(his.Role))).ToListAsync(stop);
+        var posts = await serving.Where(post => serving.Any(his => his.PersonId == post.PersonId && roles.Contains(his.Role))).ToListAsync(ct);
         return posts.OrderBy(post => post.Role).ToLookup(post => post.PersonId);
     }
 
     // The line of a new password or post does not say whose it is.
-    private static async Task<List<ActRow>> Rows(IReadOnlyList<AuditRow> records, SignInDb db, CancellationToken stop)
+    private static async Task<List<ActRow>> Rows(IReadOnlyList<AuditRow> records, SignInDb db, CancellationToken ct)
     {
         var ids = records.Select(row => row.ObjectId).ToList();
-        var owners = await db.Accounts.Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.DisplayName, stop);
+        var owners = await db.Accounts.Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, each => each.DisplayName, ct);
         return
         [
             .. from row in records
@@ -121,10 +121,10 @@ internal static class SmallOffice
     }
 
     // A record names the title of the post. Posts that have ended count too, and so does whatever id their holder had then.
-    private static async Task<IQueryable<AuditRow>> ActsOfAdministrators(SignInDb db, CancellationToken stop)
+    private static async Task<IQueryable<AuditRow>> ActsOfAdministrators(SignInDb db, CancellationToken ct)
     {
-        var roles = await db.IsSmallOffice(stop) ? Accounts.Administrators.ToList() : [];
-        var titles = await db.Posts.Where(post => roles.Contains(post.Role)).Select(post => post.Title).Distinct().ToListAsync(stop);
+        var roles = await db.IsSmallOffice(ct) ? Accounts.Administrators.ToList() : [];
+        var titles = await db.Posts.Where(post => roles.Contains(post.Role)).Select(post => post.Title).Distinct().ToListAsync(ct);
         return db.Set<AuditRow>().AsNoTracking().Where(row => titles.Contains(row.Post) && row.ObjectType != "file" && !row.Kind.StartsWith("session."));
     }
 
@@ -133,17 +133,17 @@ internal static class SmallOffice
         SignInDb db,
         IInstallationArea area,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await area.NotCovered("管理员兼任", "局领导决定", stop) is { } beyond)
+        if (await area.NotCovered("管理员兼任", "局领导决定", ct) is { } beyond)
             return beyond.ToProblem();
         var today = db.Today;
-        var posts = await db.Posts.AsNoTracking().Where(post => post.EnterpriseId == null && (post.Until == null || post.Until >= today)).ToListAsync(stop);
+        var posts = await db.Posts.AsNoTracking().Where(post => post.EnterpriseId == null && (post.Until == null || post.Until >= today)).ToListAsync(ct);
         if (!request.Small && posts.GroupBy(post => post.PersonId).Any(his => Accounts.AreJoined(his.Select(post => post.Role))))
             return Refusal.Of("posts-joined", "还有管理员兼任或者申请兼任其他岗位。请安全管理员先把这些岗位交给别人并结束，再办理。").ToProblem();
-        (await db.OfficeToChange(stop)).Small = request.Small;
-        await db.Commit(new Act("office.small", "account", OfficeChoice.OnlyId, request.Small ? "允许管理员经批准兼任其他岗位" : "不再允许管理员兼任"), stop);
+        (await db.OfficeToChange(ct)).Small = request.Small;
+        await db.Commit(new Act("office.small", "account", OfficeChoice.OnlyId, request.Small ? "允许管理员经批准兼任其他岗位" : "不再允许管理员兼任"), ct);
         live.Raise("people");
         return TypedResults.NoContent();
     }
@@ -153,16 +153,16 @@ internal static class SmallOffice
         SignInDb db,
         IInstallationArea area,
         LiveSignals live,
-        CancellationToken stop
-    ) => Answer(id, true, db, area, live, stop);
+        CancellationToken ct
+    ) => Answer(id, true, db, area, live, ct);
 
     private static Task<Results<NoContent, ProblemHttpResult>> Refuse(
         string id,
         SignInDb db,
         IInstallationArea area,
         LiveSignals live,
-        CancellationToken stop
-    ) => Answer(id, false, db, area, live, stop);
+        CancellationToken ct
+    ) => Answer(id, false, db, area, live, ct);
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Answer(
         string id,
@@ -170,18 +170,18 @@ internal static class SmallOffice
         SignInDb db,
         IInstallationArea area,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if ((await WaitingFor(db, area, stop)).Find(post => post.Id == id) is not { AskedFrom: { } from } post)
+        if ((await WaitingFor(db, area, ct)).Find(post => post.Id == id) is not { AskedFrom: { } from } post)
             return Problems.NotFound();
-        var account = await db.Accounts.AsNoTracking().OrderBy(each => each.Disabled).FirstAsync(each => each.PersonId == post.PersonId, stop);
+        var account = await db.Accounts.AsNoTracking().OrderBy(each => each.Disabled).FirstAsync(each => each.PersonId == post.PersonId, ct);
         if (approved)
             (post.Since, post.AskedFrom) = (from > db.Today ? from : db.Today, null);
         else
             post.Until = db.Today.AddDays(-1);
         var title = $"{(approved ? "批准" : "不批准")}{account.DisplayName}（{account.UserName}）担任 {post.Title}";
-        await db.Commit(new Act(approved ? "post.approve" : "post.refuse", "account", account.Id, title), stop);
+        await db.Commit(new Act(approved ? "post.approve" : "post.refuse", "account", account.Id, title), ct);
         live.Raise("people");
         live.Raise("inbox");
         return TypedResults.NoContent();
@@ -196,17 +196,17 @@ internal static class SmallOffice
         SecondFactors factors,
         FirstPasswords passwords,
         CredentialChecker door,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        var (held, account) = (await HeldByAdministrators(db, stop), await db.Accounts.FirstOrDefaultAsync(each => each.Id == id && !each.Disabled, stop));
-        if (account is null || !held.Contains(account.PersonId) || !await db.IsSmallOffice(stop))
+        var (held, account) = (await HeldByAdministrators(db, ct), await db.Accounts.FirstOrDefaultAsync(each => each.Id == id && !each.Disabled, ct));
+        if (account is null || !held.Contains(account.PersonId) || !await db.IsSmallOffice(ct))
             return Problems.NotFound();
-        if ((await area.NotCovered("管理员的账号", "局领导办理", stop) ?? AskedFields.Fault(request)) is { } why)
+        if ((await area.NotCovered("管理员的账号", "局领导办理", ct) ?? AskedFields.Fault(request)) is { } why)
             return why.ToProblem();
-        await RestoreAccess.ForgetFactor(account, db, factors, stop);
-        var slip = await passwords.Draw(account, [.. held[account.PersonId]], stop);
-        await db.Commit(new Act("factor.reset", "account", id, $"重设管理员的口令和动态码 {account.UserName}") { Reason = request.Reason }, stop);
+        await RestoreAccess.ForgetFactor(account, db, factors, ct);
+        var slip = await passwords.Draw(account, [.. held[account.PersonId]], ct);
+        await db.Commit(new Act("factor.reset", "account", id, $"重设管理员的口令和动态码 {account.UserName}") { Reason = request.Reason }, ct);
         await door.Unlock(account);
         return TypedResults.Ok(slip);
     }

@@ -9,12 +9,12 @@ internal sealed class WaitingPostInbox(SignInDb db, IInstallationArea area) : II
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.DecideCases) || await SmallOffice.WaitingFor(db, area, stop) is not [_, ..] posts)
+        if (box != InboxBox.Todo || !db.Caller.May(Duty.DecideCases) || await SmallOffice.WaitingFor(db, area, ct) is not [_, ..] posts)
             return InboxSlice.Empty;
         var people = posts.ConvertAll(post => post.PersonId);
-        var accounts = await db.Accounts.AsNoTracking().Where(each => people.Contains(each.PersonId)).ToListAsync(stop);
+        var accounts = await db.Accounts.AsNoTracking().Where(each => people.Contains(each.PersonId)).ToListAsync(ct);
         var lines = posts.ConvertAll(post =>
         {
             var title = $"{accounts.Find(each => each.PersonId == post.PersonId)?.DisplayName}担任{post.Title}，须经您批准";

@@ -30,16 +30,16 @@ internal static class BindIdentity
         Tallies tallies,
         HttpContext http,
         IOptions<IdentityServiceOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (await IdentityService.Read(http, options.Value) is not { } seen)
             return SignInFromOutside.Lapsed.ToProblem();
-        var (account, provider) = (await sessions.Owner(stop), seen.Provider);
-        if (await db.Bindings.AnyAsync(binding => binding.UserId == account.Id && binding.LoginProvider == provider, stop))
+        var (account, provider) = (await sessions.Owner(ct), seen.Provider);
+        if (await db.Bindings.AnyAsync(binding => binding.UserId == account.Id && binding.LoginProvider == provider, ct))
             return Refusal.Of("outside-other", "这个账号已经绑定了统一身份。要更换，请安全管理员先解除。").ToProblem();
         return await SignInFromOutside.Spend(seen, tallies, db, http)
-            ? await Keep(account, provider, seen.Subject, db, stop)
+            ? await Keep(account, provider, seen.Subject, db, ct)
             : SignInFromOutside.Lapsed.ToProblem();
     }
 
@@ -48,24 +48,24 @@ internal static class BindIdentity
         Request request,
         SignInDb db,
         IOptions<IdentityServiceOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, stop) is not { } account)
+        if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
             return Problems.NotFound();
         if (db.Caller.Is(account.PersonId))
             return Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。").ToProblem();
         if (options.Value.Service is not { } service)
             return Refusal.Of("outside-missing", "本系统没有接入统一身份认证，请先在“统一身份认证”页设置。").ToProblem();
-        return AskedFields.Fault(request) is { } fault ? fault.ToProblem() : await Keep(account, service.Key, Typed.Line(request.Subject), db, stop);
+        return AskedFields.Fault(request) is { } fault ? fault.ToProblem() : await Keep(account, service.Key, Typed.Line(request.Subject), db, ct);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(Account account, string provider, string subject, SignInDb db, CancellationToken stop)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(Account account, string provider, string subject, SignInDb db, CancellationToken ct)
     {
-        if (await db.Bindings.AnyAsync(binding => binding.LoginProvider == provider && binding.ProviderKey == subject, stop))
+        if (await db.Bindings.AnyAsync(binding => binding.LoginProvider == provider && binding.ProviderKey == subject, ct))
             return Refusal.OfField("outside-taken", "subject", "这个统一身份已经绑定了账号。要改绑，请先在那个账号上解除。").ToProblem();
-        db.Bindings.RemoveRange(await db.Bindings.Where(binding => binding.UserId == account.Id).ToListAsync(stop));
-        db.Sessions.RemoveRange(await db.Sessions.Where(session => session.AccountId == account.Id && session.Outside).ToListAsync(stop));
+        db.Bindings.RemoveRange(await db.Bindings.Where(binding => binding.UserId == account.Id).ToListAsync(ct));
+        db.Sessions.RemoveRange(await db.Sessions.Where(session => session.AccountId == account.Id && session.Outside).ToListAsync(ct));
         if (subject.Length > 0)
             db.Bindings.Add(
                 new()
@@ -76,7 +76,7 @@ internal static class BindIdentity
                 }
             );
         var act = new Act("account.outside", "account", account.Id, $"{(subject.Length > 0 ? "绑定" : "解除")}统一身份 {account.UserName}");
-        await db.Commit(act with { Reason = subject.Length > 0 ? $"{provider} {subject}" : null }, stop);
+        await db.Commit(act with { Reason = subject.Length > 0 ? $"{provider} {subject}" : null }, ct);
         return TypedResults.NoContent();
     }
 }

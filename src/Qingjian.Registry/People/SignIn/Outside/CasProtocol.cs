@@ -14,12 +14,12 @@ internal static class CasProtocol
 
     public static string Login(IdentityProvider service, string back) => $"{service.Address}/login?service={Uri.EscapeDataString(back)}";
 
-    public static async Task<IdentityFields> Validate(IdentityProvider service, string back, string ticket, HttpClient line, CancellationToken stop)
+    public static async Task<IdentityFields> Validate(IdentityProvider service, string back, string ticket, HttpClient line, CancellationToken ct)
     {
         var path = service.Protocol == IdentityProtocol.Cas3 ? "p3/serviceValidate" : "serviceValidate";
         var address = new Uri($"{service.Address}/{path}?service={Uri.EscapeDataString(back)}&ticket={Uri.EscapeDataString(ticket)}");
-        using var answer = await line.GetAsync(address, stop);
-        var result = ResultOf(await answer.Content.ReadAsStringAsync(stop));
+        using var answer = await line.GetAsync(address, ct);
+        var result = ResultOf(await answer.Content.ReadAsStringAsync(ct));
         if (result?.Name == Cas + "authenticationFailure")
             throw new AuthenticationFailureException(
                 $"认证服务不承认这张票据。对方答复：{result.Attribute("code")?.Value} {result.Value.Trim().Replace(ticket, "…", StringComparison.Ordinal)}"

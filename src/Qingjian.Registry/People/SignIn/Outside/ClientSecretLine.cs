@@ -13,17 +13,17 @@ internal sealed class ClientSecretLine(HttpMessageHandler inner) : DelegatingHan
     public static AuthenticationHeaderValue Basic(string client, string secret) =>
         new("Basic", Convert.ToBase64String(Encoding.ASCII.GetBytes($"{Uri.EscapeDataString(client)}:{Uri.EscapeDataString(secret)}")));
 
-    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken ct)
     {
         if (InHeader && request.Content is FormUrlEncodedContent content)
         {
-            var form = QueryHelpers.ParseQuery(await content.ReadAsStringAsync(cancellationToken)).ToDictionary(each => each.Key, each => $"{each.Value}");
+            var form = QueryHelpers.ParseQuery(await content.ReadAsStringAsync(ct)).ToDictionary(each => each.Key, each => $"{each.Value}");
             if (form.Remove("client_secret", out var secret))
             {
                 request.Headers.Authorization = Basic(form["client_id"], secret);
                 request.Content = new FormUrlEncodedContent(form);
             }
         }
-        return await base.SendAsync(request, cancellationToken);
+        return await base.SendAsync(request, ct);
     }
 }

@@ -58,12 +58,12 @@ internal sealed class CodeExchangeHandler(
 
     private Task<IdentityFields> Exchange(string state, AuthenticationProperties way)
     {
-        var (service, line, stop) = (Options.Service, Options.Backchannel, Context.RequestAborted);
+        var (service, line, ct) = (Options.Service, Options.Backchannel, Context.RequestAborted);
         if (Request.Query[service.IsCas ? "ticket" : "code"] is not [{ Length: > 0 } code])
             throw new IdentityFields(Request.Query.Select(each => (each.Key, each.Value.ToString()))).Lacks(service.IsCas ? "票据" : "授权码");
         return service.IsCas
-            ? CasProtocol.Validate(service, $"{Back}?state={state}", code, line, stop)
-            : OauthProtocol.Redeem(service, Options.Secret, Back, code, way.GetString(Verifier)!, line, stop);
+            ? CasProtocol.Validate(service, $"{Back}?state={state}", code, line, ct)
+            : OauthProtocol.Redeem(service, Options.Secret, Back, code, way.GetString(Verifier)!, line, ct);
     }
 
     private ClaimsPrincipal PersonOf(IdentityFields fields)

@@ -31,14 +31,14 @@ internal static class IdentitySettings
         settings.MapGet("/trial", Try).Requires(Duty.ManagePeople).ExcludeFromDescription();
     }
 
-    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<IdentityServiceOptions> options, SignInDb db, HttpContext http, CancellationToken stop)
+    private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<IdentityServiceOptions> options, SignInDb db, HttpContext http, CancellationToken ct)
     {
-        var state = await desk.StateOf(Group, stop);
+        var state = await desk.StateOf(Group, ct);
         var now = options.Value;
         var trial = (await http.AuthenticateAsync(IdentityService.Trial)).Principal is { } seen
             ? new Tried(seen.FindFirstValue("sub"), seen.FindFirstValue("name"), seen.FindFirstValue("fault"))
             : null;
-        return TypedResults.Ok(new View(state, now.Service, now.ClientSecret.Length > 0, await Bound(now.Service?.Key, db, stop), trial));
+        return TypedResults.Ok(new View(state, now.Service, now.ClientSecret.Length > 0, await Bound(now.Service?.Key, db, ct), trial));
     }
 
     private static async Task<IResult> Try(HttpContext http, IOptions<IdentityServiceOptions> options) =>
@@ -50,17 +50,17 @@ internal static class IdentitySettings
         IOptions<IdentityServiceOptions> options,
         SignInDb db,
         HttpContext http,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await desk.Barred(Group, choice.Version, stop) is { } barred)
+        if (await desk.Barred(Group, choice.Version, ct) is { } barred)
             return barred;
         var (now, service) = (options.Value, choice.Service?.Tidied());
         if (service?.Fault() is { } fault)
             return fault.ToProblem();
         if (!SecretOf(service, choice.Secret?.Trim() ?? "", now).Try(out var secret, out var why))
             return why.ToProblem();
-        if (!choice.Rebind && service?.Key != now.Service?.Key && await Bound(now.Service?.Key, db, stop) is > 0 and var bound)
+        if (!choice.Rebind && service?.Key != now.Service?.Key && await Bound(now.Service?.Key, db, ct) is > 0 and var bound)
             return Refusal
                 .Of("identity-rebind", $"换了认证服务或标识字段，已绑定的 {bound} 个账号须用口令登录一次，重新绑定。确定的请勾选后再保存。")
                 .ToProblem();
@@ -75,7 +75,7 @@ internal static class IdentitySettings
         }
         // A trial says nothing of other settings.
         await http.SignOutAsync(IdentityService.Trial);
-        return await desk.Save(Group, change, stop);
+        return await desk.Save(Group, change, ct);
     }
 
     // Whoever changes where the secret goes has to know it: else he could have it sent to himself.
@@ -92,5 +92,5 @@ internal static class IdentitySettings
             : Refusal.OfField("identity-secret", "secret", "改了协议或地址，请重新填写应用密钥。");
     }
 
-    private static Task<int> Bound(string? key, SignInDb db, CancellationToken stop) => db.Bindings.CountAsync(binding => binding.LoginProvider == key, stop);
+    private static Task<int> Bound(string? key, SignInDb db, CancellationToken ct) => db.Bindings.CountAsync(binding => binding.LoginProvider == key, ct);
 }

@@ -32,11 +32,11 @@ internal static partial class OauthProtocol
         string code,
         string verifier,
         HttpClient line,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         using var forToken = TokenRequest(service, secret, back, code, verifier);
-        var granted = await Ask(forToken, "令牌地址", [secret, code], line, stop);
+        var granted = await Ask(forToken, "令牌地址", [secret, code], line, ct);
         var token = Granted("access_token") ?? Granted("accessToken") ?? throw granted.Lacks("令牌");
         var address = Placeholder()
             .Replace(service.UserAddress, name => Uri.EscapeDataString(Granted(name.Groups[1].Value) ?? throw granted.Lacks(name.Value)));
@@ -46,7 +46,7 @@ internal static partial class OauthProtocol
             TokenPlace.Form => new(HttpMethod.Post, address) { Content = new FormUrlEncodedContent([new("access_token", token)]) },
             _ => new(HttpMethod.Get, address) { Headers = { Authorization = new("Bearer", token) } },
         };
-        return await Ask(forUser, "用户信息地址", [token], line, stop);
+        return await Ask(forUser, "用户信息地址", [token], line, ct);
 
         string? Granted(string name) => granted.First(Envelopes.Select(envelope => envelope + name));
     }
@@ -76,11 +76,11 @@ internal static partial class OauthProtocol
         };
     }
 
-    private static async Task<IdentityFields> Ask(HttpRequestMessage request, string called, string[] secrets, HttpClient line, CancellationToken stop)
+    private static async Task<IdentityFields> Ask(HttpRequestMessage request, string called, string[] secrets, HttpClient line, CancellationToken ct)
     {
         request.Headers.Accept.Add(new("application/json"));
-        using var answer = await line.SendAsync(request, stop);
-        var read = FieldsOf((await answer.Content.ReadAsStringAsync(stop)).Trim());
+        using var answer = await line.SendAsync(request, ct);
+        var read = FieldsOf((await answer.Content.ReadAsStringAsync(ct)).Trim());
         var fields = new IdentityFields(read ?? [], secrets);
         return answer.IsSuccessStatusCode && read is not null
             ? fields

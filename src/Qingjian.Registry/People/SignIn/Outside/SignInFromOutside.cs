@@ -42,20 +42,20 @@ internal static class SignInFromOutside
         FailedSignIns failures,
         HttpContext http,
         IOptions<IdentityServiceOptions> options,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (await IdentityService.Read(http, options.Value) is not { } seen)
             return Lapsed.ToProblem(StatusCodes.Status401Unauthorized);
         var bound = db.Bindings.Where(binding => binding.LoginProvider == seen.Provider && binding.ProviderKey == seen.Subject);
-        if (await db.Accounts.FirstOrDefaultAsync(each => bound.Any(binding => binding.UserId == each.Id), stop) is not { } account)
+        if (await db.Accounts.FirstOrDefaultAsync(each => bound.Any(binding => binding.UserId == each.Id), ct) is not { } account)
         {
             await failures.Record(null, seen.Name, "统一身份没有绑定账号");
             return Refusal
                 .Of("outside-unbound", $"“{seen.Name}”还没有绑定本系统的账号。请用账号和口令登录一次，即可绑定；没有账号的请联系安全管理员。")
                 .ToProblem(StatusCodes.Status401Unauthorized);
         }
-        var posts = await db.PostsOf(account, stop);
+        var posts = await db.PostsOf(account, ct);
         if (account.Disabled || posts.Count == 0)
         {
             await failures.Record(account, seen.Name, account.Disabled ? "账号已停用" : "没有在任的岗位");
@@ -66,7 +66,7 @@ internal static class SignInFromOutside
         if (!await Spend(seen, tallies, db, http))
             return Lapsed.ToProblem(StatusCodes.Status401Unauthorized);
         await door.Know(account);
-        return TypedResults.Ok(await sessions.Open(new(account, posts, by.Length == 0 ? "统一身份认证" : $"统一身份认证和{by}"), outside: true, http, stop));
+        return TypedResults.Ok(await sessions.Open(new(account, posts, by.Length == 0 ? "统一身份认证" : $"统一身份认证和{by}"), outside: true, http, ct));
     }
 
     /// <summary>Uses a ticket up; false when that was done before.</summary>

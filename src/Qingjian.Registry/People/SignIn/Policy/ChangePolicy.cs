@@ -10,22 +10,22 @@ internal static class ChangePolicy
         SignInDb db,
         Policies policies,
         ISuperiors superiors,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
-        if (await superiors.Hold(Role.SecurityAdministrator, stop))
+        if (await superiors.Hold(Role.SecurityAdministrator, ct))
             return Refusal.Of("policy-of-superior", "登录策略对整个系统有效，请由上级的安全管理员修改。").ToProblem();
         if (!Checked(request.Policy).Try(out var policy, out var why))
             return why.ToProblem();
-        var row = await db.Policies.SingleOrDefaultAsync(stop) ?? db.Policies.Add(new()).Entity;
+        var row = await db.Policies.SingleOrDefaultAsync(ct) ?? db.Policies.Add(new()).Entity;
         if (row.Version != request.Version)
             return Problems.ChangedByOther();
-        var inForce = (await policies.Read(stop)).Rules;
+        var inForce = (await policies.Read(ct)).Rules;
         if (PolicyLines.All.FirstOrDefault(line => line.IsKept && line.MeetsLevelThree(inForce) && !line.MeetsLevelThree(policy)) is { } lowered)
             return Refusal.OfField("policy-lowered", lowered.Field, $"“{lowered.Word}”不能低于等级保护三级的要求，请改回。").ToProblem();
         // From now on the saved policy holds as it is.
-        if (await policies.LevelThreeOn(stop) <= db.Today)
-            db.Grace.RemoveRange(await db.Grace.ToListAsync(stop));
+        if (await policies.LevelThreeOn(ct) <= db.Today)
+            db.Grace.RemoveRange(await db.Grace.ToListAsync(ct));
         var changes = PolicyLines
             .All.Where(line => line.Says(inForce) != line.Says(policy))
             .Select(line => $"{line.Word}：{line.Says(inForce)} → {line.Says(policy)}")
@@ -36,9 +36,9 @@ internal static class ChangePolicy
         row.Rules = policy;
         await db.Commit(
             new Act("policy.change", "sign-in-policy", row.Id, "修改登录策略") { Reason = string.Join('；', changes.DefaultIfEmpty("没有变化")) },
-            stop
+            ct
         );
-        await policies.Read(stop);
+        await policies.Read(ct);
         return TypedResults.NoContent();
     }
 

@@ -10,15 +10,15 @@ internal sealed class GraceInbox(SignInDb db, Policies policies) : IInboxSource
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken stop)
+    public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || db.Caller.Role is not { } role || await policies.LevelThreeOn(stop) is not { } day || day <= db.Today)
+        if (box != InboxBox.Todo || db.Caller.Role is not { } role || await policies.LevelThreeOn(ct) is not { } day || day <= db.Today)
             return InboxSlice.Empty;
-        var (policy, me) = (await policies.InForce(stop), db.Caller.PersonId);
+        var (policy, me) = (await policies.InForce(ct), db.Caller.PersonId);
         List<InboxItem> items = [];
         if (
             PolicyLines.AtLevelThree(policy).WantsFactor(role, db.Caller.Address)
-            && await db.Accounts.AnyAsync(account => account.PersonId == me && !account.TwoFactorEnabled, stop)
+            && await db.Accounts.AnyAsync(account => account.PersonId == me && !account.TwoFactorEnabled, ct)
         )
             items.Add(Item("second-factor", "您登录时须用动态码", "设置动态码", "/factor"));
         if (db.Caller.May(Duty.ManagePeople) && !PolicyLines.All.All(line => line.MeetsLevelThree(policy)))

@@ -20,16 +20,16 @@ internal static class ShowPolicy
     /// <param name="Field">The setting of the policy; null for what has to be mended elsewhere.</param>
     internal sealed record Check(string? Field, string Word, string Now, string Wanted, bool Met);
 
-    public static async Task<Ok<View>> Handle(SignInDb db, Policies policies, IOptions<AccessOptions> options, HttpContext http, CancellationToken stop)
+    public static async Task<Ok<View>> Handle(SignInDb db, Policies policies, IOptions<AccessOptions> options, HttpContext http, CancellationToken ct)
     {
-        var (row, today) = (await policies.Read(stop), db.Today);
+        var (row, today) = (await policies.Read(ct), db.Today);
         var (policy, raised) = (row.Rules, PolicyLines.AtLevelThree(row.Rules));
         var (serving, held) = (AccountEndpoints.Mine(db).Where(a => !a.Disabled), db.HeldOn(today));
         var roles = raised.FactorRoles.ToList();
-        var bare = await serving.CountAsync(a => !a.TwoFactorEnabled && held.Any(p => p.PersonId == a.PersonId && roles.Contains(p.Role)), stop);
-        var guards = await serving.CountAsync(a => held.Any(p => p.PersonId == a.PersonId && p.Role == Role.SecurityAdministrator), stop);
+        var bare = await serving.CountAsync(a => !a.TwoFactorEnabled && held.Any(p => p.PersonId == a.PersonId && roles.Contains(p.Role)), ct);
+        var guards = await serving.CountAsync(a => held.Any(p => p.PersonId == a.PersonId && p.Role == Role.SecurityAdministrator), ct);
         var (rounds, demo, tls) = (options.Value.PasswordRounds, options.Value.Demo, http.Request.IsHttps);
-        var small = await db.IsSmallOffice(stop);
+        var small = await db.IsSmallOffice(ct);
         List<Check> checks =
         [
             .. from line in PolicyLines.All
@@ -42,7 +42,7 @@ internal static class ShowPolicy
             new(null, "口令散列", $"{rounds}轮", $"至少{LeastRounds}轮；由系统管理员配置", rounds >= LeastRounds),
             new(null, "演示账号", demo ? "有，口令是公开的" : "无", "无；正式使用请另建数据目录", !demo),
         ];
-        var due = await policies.LevelThreeOn(stop);
+        var due = await policies.LevelThreeOn(ct);
         return TypedResults.Ok(new View(policy, row.Version, raised, checks, db.Caller.Address, due > today ? due : null));
     }
 }

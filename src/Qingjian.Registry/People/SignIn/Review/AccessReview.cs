@@ -16,7 +16,7 @@ internal static class AccessReview
         "权限清理",
         Duty.ManagePeople,
         ("account.export", "list", "access-review"),
-        (FindDoubtfulAccess find, CancellationToken stop) => find.All(stop)
+        (FindDoubtfulAccess find, CancellationToken ct) => find.All(ct)
     )
     {
         Topic = "people",
@@ -43,7 +43,7 @@ internal static class AccessReview
         SignInDb db,
         Desk<ApiKey> keys,
         LiveSignals live,
-        CancellationToken stop
+        CancellationToken ct
     )
     {
         if (AskedFields.Fault(request) is { } fault)
@@ -51,8 +51,8 @@ internal static class AccessReview
         var ids = request.Ids.ToHashSet();
         if (ids.Count is 0 or > MostAtOnce)
             return Refusal.OfField("review-rows", "ids", $"一次请勾选1到{MostAtOnce}行。").ToProblem();
-        var rows = (await find.All(stop)).FindAll(each => ids.Contains(each.Id));
-        var (lasting, reason, done) = (await LastAdministrator.Lasting(db, stop), request.Reason.Trim(), 0);
+        var rows = (await find.All(ct)).FindAll(each => ids.Contains(each.Id));
+        var (lasting, reason, done) = (await LastAdministrator.Lasting(db, ct), request.Reason.Trim(), 0);
         List<string> kept = rows.Count == ids.Count ? [] : [$"有{ids.Count - rows.Count}行已经不在清单里，没有处理。"];
         foreach (var row in rows)
             if (await Remedy(row) is { } why)
@@ -66,10 +66,10 @@ internal static class AccessReview
         async Task<Refusal?> Remedy(AccessFinding row)
         {
             if (row.Remedy == AccessRemedy.RevokeKey)
-                return await keys.Each<RevokeApiKey, Reasoned>([row.Id], key => new(key.Version, reason), stop) == 1
+                return await keys.Each<RevokeApiKey, Reasoned>([row.Id], key => new(key.Version, reason), ct) == 1
                     ? null
                     : Refusal.Of("changed-by-other", "密钥刚被他人改动，请刷新后核对。");
-            var account = await db.Accounts.SingleAsync(each => each.Id == row.AccountId, stop);
+            var account = await db.Accounts.SingleAsync(each => each.Id == row.AccountId, ct);
             if (db.Caller.Is(account.PersonId) && row.Remedy != AccessRemedy.EndToken)
                 return Refusal.Of("own-account", "自己的账号和岗位请由另一位安全管理员办理。");
             bool Ends(Post post) => row.Remedy == AccessRemedy.Disable ? post.PersonId == account.PersonId : post.Id == row.Id;
@@ -78,19 +78,19 @@ internal static class AccessReview
             lasting.RemoveAll(Ends);
             var act = row.Remedy switch
             {
-                AccessRemedy.Disable => await AccountEndpoints.SetDisabled(account, true, db, stop),
-                AccessRemedy.EndPost => await AccountEndpoints.End(await db.Posts.SingleAsync(post => post.Id == row.Id, stop), account.Id, db, stop),
-                _ => await EndToken(row, db, stop),
+                AccessRemedy.Disable => await AccountEndpoints.SetDisabled(account, true, db, ct),
+                AccessRemedy.EndPost => await AccountEndpoints.End(await db.Posts.SingleAsync(post => post.Id == row.Id, ct), account.Id, db, ct),
+                _ => await EndToken(row, db, ct),
             };
-            await db.Commit(act with { Reason = $"{row.Doubt.InChinese()}：{reason}" }, stop);
+            await db.Commit(act with { Reason = $"{row.Doubt.InChinese()}：{reason}" }, ct);
             db.ChangeTracker.Clear();
             return null;
         }
     }
 
-    private static async Task<Act> EndToken(AccessFinding row, SignInDb db, CancellationToken stop)
+    private static async Task<Act> EndToken(AccessFinding row, SignInDb db, CancellationToken ct)
     {
-        db.Sessions.RemoveRange(await db.Sessions.Where(session => session.Hash == row.Id).ToListAsync(stop));
+        db.Sessions.RemoveRange(await db.Sessions.Where(session => session.Hash == row.Id).ToListAsync(ct));
         return new("session.end", "account", row.AccountId!, $"收回{row.What}");
     }
 }

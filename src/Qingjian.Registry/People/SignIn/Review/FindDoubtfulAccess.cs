@@ -12,30 +12,30 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
         SecretDays = 365;
 
     /// <summary>Each account, post, token and key at most once; the gravest first.</summary>
-    public async Task<List<AccessFinding>> All(CancellationToken stop)
+    public async Task<List<AccessFinding>> All(CancellationToken ct)
     {
-        var people = await registry.People.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(person => person.Id, stop);
-        List<AccessFinding> found = [.. await OfAccounts(people, stop), .. await OfKeys(people, stop)];
+        var people = await registry.People.IgnoreQueryFilters().AsNoTracking().ToDictionaryAsync(person => person.Id, ct);
+        List<AccessFinding> found = [.. await OfAccounts(people, ct), .. await OfKeys(people, ct)];
         return [.. found.OrderBy(each => each.Doubt).ThenBy(each => each.Name, StringComparer.Ordinal).DistinctBy(each => each.Id)];
     }
 
-    private async Task<List<AccessFinding>> OfAccounts(Dictionary<string, Person> people, CancellationToken stop)
+    private async Task<List<AccessFinding>> OfAccounts(Dictionary<string, Person> people, CancellationToken ct)
     {
         var (now, today, found) = (db.Now, db.Today, new List<AccessFinding>());
-        var accounts = await AccountEndpoints.Mine(db).AsNoTracking().Where(account => !account.Disabled).ToListAsync(stop);
-        var posts = (await db.Posts.AsNoTracking().Where(post => post.Until == null || post.Until >= today).ToListAsync(stop)).ToLookup(post => post.PersonId);
-        var sessions = (await db.Sessions.AsNoTracking().ToListAsync(stop)).ToLookup(session => session.AccountId);
+        var accounts = await AccountEndpoints.Mine(db).AsNoTracking().Where(account => !account.Disabled).ToListAsync(ct);
+        var posts = (await db.Posts.AsNoTracking().Where(post => post.Until == null || post.Until >= today).ToListAsync(ct)).ToLookup(post => post.PersonId);
+        var sessions = (await db.Sessions.AsNoTracking().ToListAsync(ct)).ToLookup(session => session.AccountId);
         var signedIn = await db.Set<AuditRow>()
             .Where(row => row.ObjectType == "account" && row.Kind == "session.open" && db.Accounts.Any(account => account.Id == row.ObjectId))
             .GroupBy(row => row.ObjectId)
             .Select(same => new { same.Key, At = same.Max(row => row.At) })
-            .ToDictionaryAsync(same => same.Key, same => (DateTimeOffset?)same.At, stop);
-        var closed = await registry.Enterprises.Where(firm => firm.State == EnterpriseState.Closed).ToDictionaryAsync(firm => firm.Id, firm => firm.Name, stop);
+            .ToDictionaryAsync(same => same.Key, same => (DateTimeOffset?)same.At, ct);
+        var closed = await registry.Enterprises.Where(firm => firm.State == EnterpriseState.Closed).ToDictionaryAsync(firm => firm.Id, firm => firm.Name, ct);
         var served = posts.SelectMany(his => his).Where(post => post.Role == Role.EnterpriseClerk).Select(post => post.EnterpriseId).Distinct().ToList();
         var contracts = (
-            await registry.Entries.AsNoTracking().Where(entry => entry.Kind == "third-party" && served.Contains(entry.EnterpriseId)).ToListAsync(stop)
+            await registry.Entries.AsNoTracking().Where(entry => entry.Kind == "third-party" && served.Contains(entry.EnterpriseId)).ToListAsync(ct)
         ).ToLookup(e => e.EnterpriseId);
-        var (joined, area) = (await db.Accounts.Select(account => account.PersonId).ToHashSetAsync(stop), db.Caller.Division);
+        var (joined, area) = (await db.Accounts.Select(account => account.PersonId).ToHashSetAsync(ct), db.Caller.Division);
         var leavers = people
             .Values.Where(each => each.LeftOn < today && !joined.Contains(each.Id) && each.Division.StartsWith(area, StringComparison.Ordinal))
             .ToLookup(each => Typed.NameKey(each.Name), each => each.LeftOn!.Value);
@@ -122,17 +122,17 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
     }
 
     // A key acts for no person and does not end with one. But whoever drew its secret may still know it.
-    private async Task<List<AccessFinding>> OfKeys(Dictionary<string, Person> people, CancellationToken stop)
+    private async Task<List<AccessFinding>> OfKeys(Dictionary<string, Person> people, CancellationToken ct)
     {
         var (today, found) = (db.Today, new List<AccessFinding>());
-        var keys = await registry.ApiKeys.AsNoTracking().Where(key => key.State == ApiKeyState.InUse && key.LastDay >= today).ToListAsync(stop);
+        var keys = await registry.ApiKeys.AsNoTracking().Where(key => key.State == ApiKeyState.InUse && key.LastDay >= today).ToListAsync(ct);
         var ids = keys.ConvertAll(key => key.Id);
-        var steps = await registry.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId) && step.Kind == "api-key.draw").ToListAsync(stop);
+        var steps = await registry.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId) && step.Kind == "api-key.draw").ToListAsync(ct);
         var uses = await db
             .KeyDays.Where(day => ids.Contains(day.KeyId) && day.Served > 0)
             .GroupBy(day => day.KeyId)
             .Select(same => new { same.Key, At = same.Max(day => day.LastAt) })
-            .ToDictionaryAsync(same => same.Key, same => (DateTimeOffset?)same.At, stop);
+            .ToDictionaryAsync(same => same.Key, same => (DateTimeOffset?)same.At, ct);
         foreach (var key in keys)
         {
             var (drawn, used) = (

@@ -142,7 +142,7 @@ public abstract class ForwardingTests(HostFixture host)
     public async Task An_answer_without_MN_never_counts_for_the_packet_of_another_monitor_with_the_same_QN()
     {
         using var old = new UpperPlatform { Of2005 = true, Answers = frame => !frame.Contains("MN=UNKNOWN", StringComparison.Ordinal) }.Open();
-        using var stop = new CancellationTokenSource();
+        using var cancellation = new CancellationTokenSource();
         var relay = new Relay
         {
             Id = "",
@@ -150,7 +150,7 @@ public abstract class ForwardingTests(HostFixture host)
             Choice = null!,
             AnswerSeconds = 120,
         };
-        using var links = new Uplinks(relay, new(IPAddress.Loopback, old.Port), 10, _ => { }, stop.Token);
+        using var links = new Uplinks(relay, new(IPAddress.Loopback, old.Port), 10, _ => { }, cancellation.Token);
 
         var unknown = links.Send(Of("UNKNOWN"));
         await Until(() => Task.FromResult(!old.Heard.IsEmpty));
@@ -158,7 +158,7 @@ public abstract class ForwardingTests(HostFixture host)
 
         (await Task.WhenAny(unknown, known) == known).ShouldBeTrue();
         (await known).ShouldBe(Delivery.Done);
-        await stop.CancelAsync();
+        await cancellation.CancelAsync();
         (await unknown).ShouldNotBe(Delivery.Done);
 
         static Outbound Of(string mn)

@@ -140,7 +140,7 @@ public sealed class AnswerAfterCommitTests
 
         public IReadOnlyList<Stranger> ListStrangers() => inner.ListStrangers();
 
-        public int Repack(long before, CancellationToken stop) => inner.Repack(before, stop);
+        public int Repack(long before, CancellationToken ct) => inner.Repack(before, ct);
 
         public void Drop(long packetsBefore, long quarantineBefore, IReadOnlySet<Month>? spared = null) => inner.Drop(packetsBefore, quarantineBefore, spared);
 

@@ -20,9 +20,9 @@ public sealed class EarlyStartTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
     private sealed class FirstService(Action work) : IHostedService
     {
-        public Task StartAsync(CancellationToken cancellationToken) => Task.Run(work, cancellationToken);
+        public Task StartAsync(CancellationToken ct) => Task.Run(work, ct);
 
-        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+        public Task StopAsync(CancellationToken ct) => Task.CompletedTask;
     }
 
     [Fact]

@@ -125,18 +125,18 @@ public abstract partial class Edition2025Tests
     public async Task The_simulator_enrols_asks_for_a_key_and_goes_on_with_it()
     {
         using var engineer = await host.Engineer();
-        using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(3));
+        using var cancellation = new CancellationTokenSource(TimeSpan.FromMinutes(3));
         var port = host.Services.GetRequiredService<GatewayService>().Port;
         var (_, _, monitor, mn) = await host.NewMonitor(engineer, First);
         var fresh = Plant.OfCrowd(1, "99") with { Version = ProtocolVersion.V2025, Key = LoggerKey.Of(First), AsksKey = true };
-        var enrolling = Enrol.Run(fresh, "SND1", "127.0.0.1", port, host.Clock, stop.Token);
+        var enrolling = Enrol.Run(fresh, "SND1", "127.0.0.1", port, host.Clock, cancellation.Token);
         await engineer.Take(PathOf(await Applied(engineer, "SND1", "waiting")), "assign", new { mn }).Done();
         var plant = (await enrolling).ShouldNotBeNull();
         plant.Mn.ShouldBe(mn);
 
-        var running = new Logger(plant, 0, "127.0.0.1", port, host.Clock, new Tally()).Run(0, stop.Token);
+        var running = new Logger(plant, 0, "127.0.0.1", port, host.Clock, new Tally()).Run(0, cancellation.Token);
         await GatewayHosts.Until(() => engineer.Read($"/api/logger-keys?monitor={monitor}"), _ => KeyOf(mn) != First);
-        await stop.CancelAsync();
+        await cancellation.CancelAsync();
         await running;
         KeyOf(mn).ShouldNotBe(First);
         var block = new byte[Sm4Key.Size];

@@ -143,7 +143,7 @@ internal sealed class TestStations(params Station[] stations) : IStations
 
     public long Generation { get; private set; } = 1;
 
-    public Task Reload(CancellationToken stop) => Task.CompletedTask;
+    public Task Reload(CancellationToken ct) => Task.CompletedTask;
 
     public void Set(Station station)
     {

@@ -30,14 +30,14 @@ public abstract class GuessingTests(HostFixture host)
         using var guessers = host.Anonymous();
         string[] names = [leader.UserName!, officer.UserName!.ToUpperInvariant(), "nobody"];
         var answers = new string[guesses];
-        var guessing = Parallel.ForAsync(0, guesses, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (i, stop) =>
+        var guessing = Parallel.ForAsync(0, guesses, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (i, ct) =>
         {
             using var guess = new HttpRequestMessage(HttpMethod.Post, "/api/session")
             {
                 Content = JsonContent.Create(new { name = names[i % 3], password = $"guess-{i}" }),
             };
             guess.Headers.Add("X-Forwarded-For", $"198.51.100.{i % 250}");
-            var (status, problem) = await guessers.SendAsync(guess, stop).Refused();
+            var (status, problem) = await guessers.SendAsync(guess, ct).Refused();
             answers[i] = $"{status} {problem.Text("title")}";
         });
         using var atDesk = host.Browser();
