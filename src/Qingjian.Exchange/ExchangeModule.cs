@@ -33,7 +33,7 @@ public static class ExchangeModule
         changes.MapGet("/values", ListValueChanges.Handle).Requires(Duty.ReadReadings).WithSummary("变更流：数采仪报送的数据");
         changes.MapGet("/imported-values", ListImportedChanges.Handle).Requires(Duty.ReadReadings).WithSummary("变更流：导入的监测数据");
         changes.MapGet("/site-values", ListSiteChanges.Handle).Requires(Duty.ReadReports).WithSummary("变更流：环境质量点位的数据");
-        changes.MapGet("/things", ListThingChanges.Handle).Requires(Duty.ReadReports).WithSummary("变更流：事项的状态变化");
+        changes.MapGet("/things", ListEntityChanges.Handle).Requires(Duty.ReadReports).WithSummary("变更流：事项的状态变化");
 
         // Each kind has its own permission, which the handler checks.
         app.MapGet("/api/matters/{kind}/{id}", ReadMatter.Handle)

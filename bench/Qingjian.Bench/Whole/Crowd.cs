@@ -27,7 +27,7 @@ internal sealed class Crowd
     private readonly List<(string Id, string County, double At)> acts = [];
 
     // The first page of each list in each area, from which people open single things.
-    private readonly Dictionary<(string Area, string List), string[]> things = [];
+    private readonly Dictionary<(string Area, string List), string[]> entities = [];
     private int signals;
 
     private sealed record Person(HttpClient Client, bool Heads, string Area);
@@ -97,9 +97,9 @@ internal sealed class Crowd
         var began = Now;
         foreach (var person in people.Where(each => each.Heads && each.Area != City).DistinctBy(each => each.Area))
         foreach (var list in Lists)
-            things[(person.Area, list)] = Ids(await Send(person, list, new(HttpMethod.Get, list), default));
+            entities[(person.Area, list)] = Ids(await Send(person, list, new(HttpMethod.Get, list), default));
         foreach (var list in Lists)
-            things[(City, list)] = [.. Counties.SelectMany(county => things[(county, list)])];
+            entities[(City, list)] = [.. Counties.SelectMany(county => entities[(county, list)])];
         foreach (var (person, page) in Of(heads: true).Select(page => (people[3], page)).Distinct().Append((people[1], Of(heads: false)[0])))
         {
             var visit = Open(person, page, new Random(0));
@@ -113,7 +113,7 @@ internal sealed class Crowd
 
     // Where an area has no such thing, its people stay at the workbench.
     private Visit Open(Person person, Page page, Random random) =>
-        (page.From is null ? Searched : things[(person.Area, page.From)]) is { Length: > 0 } some
+        (page.From is null ? Searched : entities[(person.Area, page.From)]) is { Length: > 0 } some
             ? new(person, page, some[random.Next(some.Length)], Now)
             : new(person, Of(person.Heads)[0], "", Now);
 
@@ -189,7 +189,7 @@ internal sealed class Crowd
     private async Task Act(List<Person> people, CancellationToken ct)
     {
         var random = new Random(0);
-        var officers = people.Where(each => !each.Heads && each.Area != City && things[(each.Area, Sources)].Length > 0).ToList();
+        var officers = people.Where(each => !each.Heads && each.Area != City && entities[(each.Area, Sources)].Length > 0).ToList();
         using var second = new PeriodicTimer(TimeSpan.FromSeconds(1));
         for (var number = 0; await second.WaitForNextTickAsync(ct); number++)
         {
@@ -204,7 +204,7 @@ internal sealed class Crowd
 
     private Task<string?> Register(Person person, Random random, CancellationToken ct)
     {
-        var firms = things[(person.Area, Sources)];
+        var firms = entities[(person.Area, Sources)];
         var clue = new
         {
             sourceCode = "other",

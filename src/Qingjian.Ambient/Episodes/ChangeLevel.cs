@@ -6,17 +6,17 @@ internal abstract class ChangeLevel(Staging staging, int direction, string word)
 {
     internal sealed record Request(long Version, [Asks("调整为")] ControlLevel Level, [Asks("理由", Most = 1000)] string Reason) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Episode thing, Work work) => Task.FromResult(Enum.IsDefined(thing.Level + direction));
+    public override Task<bool> Useful(Episode entity, Work work) => Task.FromResult(Enum.IsDefined(entity.Level + direction));
 
-    public override async Task<Refusal?> Do(Episode thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Episode entity, Request ask, Work work)
     {
-        if (!Enum.IsDefined(ask.Level) || Math.Sign(ask.Level - thing.Level) != direction)
-            return Refusal.OfField("episode-direction", "level", $"现在是{thing.Level.InChinese()}预警，不能{word}为这个级别，请重新选择。");
-        var (at, until) = (thing.Within(work.Now), thing.UntilAt);
-        thing.HoldUntil(at);
-        var bound = await staging.Begin(thing, ask.Level, at, until, work.Cancellation);
-        work.Say($"{word}为{ask.Level.InChinese()}预警，{bound}").Tell(thing.Changed(work));
-        thing.TellBound(work);
+        if (!Enum.IsDefined(ask.Level) || Math.Sign(ask.Level - entity.Level) != direction)
+            return Refusal.OfField("episode-direction", "level", $"现在是{entity.Level.InChinese()}预警，不能{word}为这个级别，请重新选择。");
+        var (at, until) = (entity.Within(work.Now), entity.UntilAt);
+        entity.HoldUntil(at);
+        var bound = await staging.Begin(entity, ask.Level, at, until, work.Cancellation);
+        work.Say($"{word}为{ask.Level.InChinese()}预警，{bound}").Tell(entity.Changed(work));
+        entity.TellBound(work);
         return null;
     }
 }

@@ -3,10 +3,10 @@ namespace Qingjian.Ambient.Episodes;
 /// <summary>解除: its orders and its alert end with it.</summary>
 internal sealed class EndEpisode : ActOn<Episode, Reasoned>
 {
-    public override Task<Refusal?> Do(Episode thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Episode entity, Reasoned ask, Work work)
     {
-        thing.HoldUntil(thing.Within(work.Now));
-        work.Say("解除预警").Tell(thing.Changed(work, over: true));
+        entity.HoldUntil(entity.Within(work.Now));
+        work.Say("解除预警").Tell(entity.Changed(work, over: true));
         return Task.FromResult<Refusal?>(null);
     }
 }

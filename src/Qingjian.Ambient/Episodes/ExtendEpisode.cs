@@ -5,18 +5,18 @@ internal sealed class ExtendEpisode(Staging staging) : ActOn<Episode, ExtendEpis
 {
     internal sealed record Request(long Version, [Asks("预计解除时间")] DateTimeOffset UntilAt, [Asks("理由", Most = 1000)] string Reason) : IAsk, IReasoned;
 
-    public override async Task<Refusal?> Do(Episode thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Episode entity, Request ask, Work work)
     {
-        if (ask.UntilAt <= thing.UntilAt)
+        if (ask.UntilAt <= entity.UntilAt)
             return Refusal.OfField("episode-shorter", "untilAt", "延长后的时间应晚于原定的解除时间；要提前结束，请用“解除”。");
         await staging.Queue(work.Cancellation);
-        if (await staging.Unfit(thing, ask.UntilAt, work.Cancellation) is { } unfit)
+        if (await staging.Unfit(entity, ask.UntilAt, work.Cancellation) is { } unfit)
             return unfit;
-        thing.HoldUntil(ask.UntilAt);
-        if (await staging.TakeOver(thing, work) is { } why)
+        entity.HoldUntil(ask.UntilAt);
+        if (await staging.TakeOver(entity, work) is { } why)
             return why;
-        work.Say($"预警延长至{BeijingTime.ClockOf(ask.UntilAt):yyyy-MM-dd HH:mm}").Tell(thing.Changed(work));
-        thing.TellBound(work);
+        work.Say($"预警延长至{BeijingTime.ClockOf(ask.UntilAt):yyyy-MM-dd HH:mm}").Tell(entity.Changed(work));
+        entity.TellBound(work);
         return null;
     }
 }

@@ -5,14 +5,14 @@ internal sealed class YieldEpisode : ActOn<Episode, YieldEpisode.Above>
 {
     internal sealed record Above(string Number, DateTimeOffset From);
 
-    public override Task<Refusal?> Do(Episode thing, Above ask, Work work)
+    public override Task<Refusal?> Do(Episode entity, Above ask, Work work)
     {
-        thing.HoldUntil(thing.Within(ask.From));
-        var over = thing.UntilAt <= work.Now || thing.UntilAt == thing.FromAt;
+        entity.HoldUntil(entity.Within(ask.From));
+        var over = entity.UntilAt <= work.Now || entity.UntilAt == entity.FromAt;
         if (over)
-            thing.State = EpisodeState.Ended;
-        work.Say($"自{BeijingTime.ClockOf(thing.UntilAt):yyyy-MM-dd HH:mm}起并入{ask.Number}").Because("此后按上级预警的指令执行。");
-        work.Tell(thing.Changed(work, over));
+            entity.State = EpisodeState.Ended;
+        work.Say($"自{BeijingTime.ClockOf(entity.UntilAt):yyyy-MM-dd HH:mm}起并入{ask.Number}").Because("此后按上级预警的指令执行。");
+        work.Tell(entity.Changed(work, over));
         return Task.FromResult<Refusal?>(null);
     }
 }

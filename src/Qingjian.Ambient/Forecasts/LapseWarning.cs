@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Forecasts;
 /// <summary>A reminder leaves the inbox because the official forecast now says otherwise.</summary>
 internal sealed class LapseWarning : ActOn<ForecastWarning, Plain>
 {
-    public override Task<Refusal?> Do(ForecastWarning thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(ForecastWarning entity, Plain ask, Work work)
     {
         work.Say("正式预报已经变化，这条提醒失效");
         return Task.FromResult<Refusal?>(null);

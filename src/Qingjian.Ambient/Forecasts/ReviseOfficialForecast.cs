@@ -12,14 +12,14 @@ internal sealed class ReviseOfficialForecast(ForecastReader reader) : ActOn<Offi
         [Asks<ForecastReader.Line>(Optional = true, Hint = "向社会公开")] string? Words = null
     ) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Do(OfficialForecast thing, Request ask, Work work)
+    public override Task<Refusal?> Do(OfficialForecast entity, Request ask, Work work)
     {
         List<Refusal> faults = [];
-        if (reader.Wording(new(thing.Day, ask.Range, ask.Grade, ask.Primary, ask.Words), faults) is not { } wording)
+        if (reader.Wording(new(entity.Day, ask.Range, ask.Grade, ask.Primary, ask.Words), faults) is not { } wording)
             return Task.FromResult<Refusal?>(faults.Join());
-        if (wording.SaysSame(thing.Wordings[^1]))
+        if (wording.SaysSame(entity.Wordings[^1]))
             return Task.FromResult<Refusal?>(Refusal.OfField("forecast-same", "range", "内容没有变化，请改动要订正的一项。"));
-        work.Say(thing.Revise(wording)).Keep(wording);
+        work.Say(entity.Revise(wording)).Keep(wording);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -3,9 +3,9 @@ namespace Qingjian.Ambient.Forecasts;
 /// <summary>撤回: an earlier forecast of the same day holds again. For the time in which this one stood, it is still checked.</summary>
 internal sealed class WithdrawOfficialForecast : ActOn<OfficialForecast, Reasoned>
 {
-    public override Task<Refusal?> Do(OfficialForecast thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(OfficialForecast entity, Reasoned ask, Work work)
     {
-        thing.WithdrawnAt = work.Now;
+        entity.WithdrawnAt = work.Now;
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,10 +6,10 @@ internal sealed class EditBulletin : ActOn<QualityBulletin, EditBulletin.Request
     internal sealed record Request(long Version, [Asks("工作要求", Most = 2000, Optional = true, Hint = "印在通报末尾，并向社会公开")] string Remarks = "")
         : IAsk;
 
-    public override Task<Refusal?> Do(QualityBulletin thing, Request ask, Work work)
+    public override Task<Refusal?> Do(QualityBulletin entity, Request ask, Work work)
     {
-        thing.Remarks = Typed.Text(ask.Remarks);
-        thing.WorkedOnBy(work.Caller);
+        entity.Remarks = Typed.Text(ask.Remarks);
+        entity.WorkedOnBy(work.Caller);
         return Task.FromResult<Refusal?>(null);
     }
 }

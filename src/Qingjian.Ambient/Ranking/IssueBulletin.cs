@@ -8,18 +8,18 @@ internal sealed class IssueBulletin : ActOn<QualityBulletin, Plain>
 {
     public const string Warned = "quality.warned";
 
-    public override Task<Refusal?> Not(QualityBulletin thing, Work work) =>
+    public override Task<Refusal?> Not(QualityBulletin entity, Work work) =>
         Task.FromResult(
-            work.Caller.IsAmong(NameList.In(thing.Writers)) ? Refusal.OfCaller("own-bulletin", "通报不能由起草人或者提交人自己签发，请由另一人签发。") : null
+            work.Caller.IsAmong(NameList.In(entity.Writers)) ? Refusal.OfCaller("own-bulletin", "通报不能由起草人或者提交人自己签发，请由另一人签发。") : null
         );
 
-    public override async Task<Refusal?> Do(QualityBulletin thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(QualityBulletin entity, Plain ask, Work work)
     {
-        thing.Guests = NameList.Of(thing.Figures.Air.Select(row => row.Division).Concat(thing.Figures.Water.Select(row => row.Division)));
-        var paper = await work.Issue("QUALITY-BULLETIN", head => BulletinPaper.Write(thing, head), title: _ => thing.Title);
-        (thing.PaperId, thing.Number, thing.Agency, thing.IssuedAt) = (paper.Id, paper.Number, PaperContent.FromJson(paper.Content).Agency, work.Now);
-        foreach (var division in thing.Figures.Warnings.Select(warning => warning.Division).Distinct())
-            work.Tell(new OutsideNotice(Warned, "", paper.Number!, division, null, [division == thing.Division ? "city" : "county"]) { Path = thing.Path });
+        entity.Guests = NameList.Of(entity.Figures.Air.Select(row => row.Division).Concat(entity.Figures.Water.Select(row => row.Division)));
+        var paper = await work.Issue("QUALITY-BULLETIN", head => BulletinPaper.Write(entity, head), title: _ => entity.Title);
+        (entity.PaperId, entity.Number, entity.Agency, entity.IssuedAt) = (paper.Id, paper.Number, PaperContent.FromJson(paper.Content).Agency, work.Now);
+        foreach (var division in entity.Figures.Warnings.Select(warning => warning.Division).Distinct())
+            work.Tell(new OutsideNotice(Warned, "", paper.Number!, division, null, [division == entity.Division ? "city" : "county"]) { Path = entity.Path });
         return null;
     }
 }

@@ -3,10 +3,10 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>提交签发: whoever submits it answers for it.</summary>
 internal sealed class SubmitBulletin : ActOn<QualityBulletin, Plain>
 {
-    public override Task<Refusal?> Do(QualityBulletin thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(QualityBulletin entity, Plain ask, Work work)
     {
-        thing.StandsSince = work.Now;
-        thing.WorkedOnBy(work.Caller);
+        entity.StandsSince = work.Now;
+        entity.WorkedOnBy(work.Caller);
         return Task.FromResult<Refusal?>(null);
     }
 }

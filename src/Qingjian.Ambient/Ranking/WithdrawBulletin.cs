@@ -3,9 +3,9 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>撤回: the public reads number and reason, and no figures any more.</summary>
 internal sealed class WithdrawBulletin : ActOn<QualityBulletin, Reasoned>
 {
-    public override Task<Refusal?> Do(QualityBulletin thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(QualityBulletin entity, Reasoned ask, Work work)
     {
-        thing.WithdrawnReason = Typed.Text(ask.Reason);
+        entity.WithdrawnReason = Typed.Text(ask.Reason);
         return Task.FromResult<Refusal?>(null);
     }
 }

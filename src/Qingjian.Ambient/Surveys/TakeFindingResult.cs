@@ -5,10 +5,10 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>Officers are back from the source of a finding.</summary>
 internal sealed class TakeFindingResult : ActOn<OffsiteFinding, ResponseAnswered>
 {
-    public override Task<Refusal?> Do(OffsiteFinding thing, ResponseAnswered ask, Work work)
+    public override Task<Refusal?> Do(OffsiteFinding entity, ResponseAnswered ask, Work work)
     {
-        thing.State = ask.Found ? OffsiteState.Confirmed : OffsiteState.Unfounded;
-        work.Say($"现场核查：{thing.State.InChinese()}");
+        entity.State = ask.Found ? OffsiteState.Confirmed : OffsiteState.Unfounded;
+        work.Say($"现场核查：{entity.State.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,10 +8,10 @@ internal sealed class ConcludeTrace : ActOn<SourceTrace, ConcludeTrace.Request>
         [Asks<SourceTrace>(Hint = "站点所在区县的人员都能看到", Example = "例如：脱硝设施故障所致，已责令改正")] string Conclusion
     ) : IAsk;
 
-    public override Task<Refusal?> Do(SourceTrace thing, Request ask, Work work)
+    public override Task<Refusal?> Do(SourceTrace entity, Request ask, Work work)
     {
-        thing.Conclusion = Typed.Text(ask.Conclusion);
-        work.Because(thing.Conclusion);
+        entity.Conclusion = Typed.Text(ask.Conclusion);
+        work.Because(entity.Conclusion);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,27 +7,27 @@ internal sealed class SendToSuspect(IQuickResponse response) : ActOn<SourceTrace
 {
     internal sealed record Request(long Version, string EnterpriseId) : IAsk;
 
-    public override async Task<Refusal?> Do(SourceTrace thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(SourceTrace entity, Request ask, Work work)
     {
-        if (ReadTrace.Seen(thing.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == ask.EnterpriseId) is not { } suspect)
+        if (ReadTrace.Seen(entity.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == ask.EnterpriseId) is not { } suspect)
             return Refusal.Of("tracing-suspect", "这家企业不在您能看到的嫌疑源里，请刷新后重新选择。");
-        var origin = thing.OriginOf(suspect.EnterpriseId);
-        if (thing.Visited.Contains(suspect.EnterpriseId) && (await response.Of([origin], work.Cancellation)).GetValueOrDefault(origin) is not { CalledOff: true })
+        var origin = entity.OriginOf(suspect.EnterpriseId);
+        if (entity.Visited.Contains(suspect.EnterpriseId) && (await response.Of([origin], work.Cancellation)).GetValueOrDefault(origin) is not { CalledOff: true })
             return Refusal.Of("tracing-visited", "已经对这家企业发起了任务，请打开那个任务。");
-        var element = thing.Report.Medium is Medium.Air ? "air" : "water";
-        var wanted = new ResponseCall(origin, suspect.EnterpriseId, "auto_monitoring", element, Content(thing, suspect))
+        var element = entity.Report.Medium is Medium.Air ? "air" : "water";
+        var wanted = new ResponseCall(origin, suspect.EnterpriseId, "auto_monitoring", element, Content(entity, suspect))
         {
             OutletId = suspect.OutletId,
-            From = thing.FromAt,
-            Until = thing.UntilAt,
+            From = entity.FromAt,
+            Until = entity.UntilAt,
             Urgent = true,
         };
         if (await response.Start(wanted, work.Cancellation) is { } why)
             return why;
-        thing.Visited = [.. thing.Visited.Union([suspect.EnterpriseId])];
+        entity.Visited = [.. entity.Visited.Union([suspect.EnterpriseId])];
         // The time line names no suspect: the site's county reads it, and he may lie in another.
         work.Say("对嫌疑源发起快速响应任务")
-            .Fixed(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(thing.Report, HouseJson.Options))));
+            .Fixed(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(entity.Report, HouseJson.Options))));
         return null;
     }
 

@@ -5,15 +5,15 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>归档 from the list of volumes, where it can be done to many: it takes <see cref="ArchiveCase"/> and asks for the package.</summary>
 internal sealed class ArchiveVolume(Volumes volumes, ArchiveCase archive) : ActOn<CaseVolume, ArchiveCase.Request>
 {
-    public override async Task<Refusal?> Not(CaseVolume thing, Work work) =>
-        await volumes.CaseOf(thing.CaseId, work.Cancellation) is { } file ? await volumes.Held(file, work.Cancellation) ?? await archive.Not(file, work) : Volumes.NoCase;
+    public override async Task<Refusal?> Not(CaseVolume entity, Work work) =>
+        await volumes.CaseOf(entity.CaseId, work.Cancellation) is { } file ? await volumes.Held(file, work.Cancellation) ?? await archive.Not(file, work) : Volumes.NoCase;
 
-    public override async Task<Refusal?> Do(CaseVolume thing, ArchiveCase.Request ask, Work work)
+    public override async Task<Refusal?> Do(CaseVolume entity, ArchiveCase.Request ask, Work work)
     {
-        var file = (await volumes.CaseOf(thing.CaseId, work.Cancellation))!;
-        if ((await volumes.Enter(thing, file, ask, work) ?? await volumes.Claim(thing, work.Cancellation)) is { } why)
+        var file = (await volumes.CaseOf(entity.CaseId, work.Cancellation))!;
+        if ((await volumes.Enter(entity, file, ask, work) ?? await volumes.Claim(entity, work.Cancellation)) is { } why)
             return why;
-        thing.Queue(work.Say(thing.Line()));
-        return file.OnTheSpot ? null : await work.Along<Case, ArchiveCase, ArchiveCase.Request>(file, thing, ask);
+        entity.Queue(work.Say(entity.Line()));
+        return file.OnTheSpot ? null : await work.Along<Case, ArchiveCase, ArchiveCase.Request>(file, entity, ask);
     }
 }

@@ -8,7 +8,7 @@ internal sealed partial class CorrectVolume(Volumes volumes)
 
     public async Task<Refusal?> Correct(Correcting<CaseVolume> slip)
     {
-        var (volume, ct) = (slip.Thing, slip.Work.Cancellation);
+        var (volume, ct) = (slip.Entity, slip.Work.Cancellation);
         slip.Set(x => x.Number, Volumes.Plain(volume.Number));
         if (slip.Changed(nameof(CaseVolume.ClassCode)) && !ClassCode.IsMatch(volume.ClassCode))
             return Refusal.OfField("correction-value", "classCode", "分类号以 SA 和数字开头，例如 SA151，请查 HJ 7—2022。");

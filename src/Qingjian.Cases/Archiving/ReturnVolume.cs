@@ -3,11 +3,11 @@ namespace Qingjian.Cases.Archiving;
 /// <summary>登记退回: the archive sends one volume back, before or after its receipt. The others of the hand-over stay.</summary>
 internal sealed class ReturnVolume(MattersDb db) : ActOn<CaseVolume, Reasoned>
 {
-    public override async Task<Refusal?> Do(CaseVolume thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(CaseVolume entity, Reasoned ask, Work work)
     {
-        if (await db.Set<TransferredVolume>().FindAsync([thing.TransferId, thing.Id], work.Cancellation) is { } line)
+        if (await db.Set<TransferredVolume>().FindAsync([entity.TransferId, entity.Id], work.Cancellation) is { } line)
             line.ReturnedFor = ask.Reason.Trim();
-        (thing.Obstacle, thing.ActedAt) = (ask.Reason.Trim(), work.Now);
+        (entity.Obstacle, entity.ActedAt) = (ask.Reason.Trim(), work.Now);
         return null;
     }
 }

@@ -30,16 +30,16 @@ internal static class CauseDraftLife
 /// <summary>送确认: from now on the draft is not edited.</summary>
 internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : ActOn<CauseDraft, Reasoned>
 {
-    public override Task<Refusal?> Not(CauseDraft thing, Work work) => area.NotKeeper(work.Cancellation);
+    public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
 
-    public override async Task<Refusal?> Do(CauseDraft thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(CauseDraft entity, Reasoned ask, Work work)
     {
-        if (await reader.Faults(thing.Entry(), work.Cancellation) is [_, ..] faults)
+        if (await reader.Faults(entity.Entry(), work.Cancellation) is [_, ..] faults)
             return Refusal.Of("cause-unfit", string.Concat(faults.Take(5).Select(fault => fault.Says)));
-        if (!thing.FollowsRelease && CauseVersions.Same(CauseVersions.Read(thing.BeforeText), thing.Entry()))
+        if (!entity.FollowsRelease && CauseVersions.Same(CauseVersions.Read(entity.BeforeText), entity.Entry()))
             return Refusal.Of("cause-unchanged", "草案与在用的版本相同，不必确认。不再修改的，请放弃草案。");
-        thing.WrittenBy(work.Caller);
-        (thing.DraftedBy, thing.DraftedByName, thing.Reason, thing.MovedAt) = (work.Caller.PersonId, work.Caller.Name, ask.Reason.Trim(), work.Now);
+        entity.WrittenBy(work.Caller);
+        (entity.DraftedBy, entity.DraftedByName, entity.Reason, entity.MovedAt) = (work.Caller.PersonId, work.Caller.Name, ask.Reason.Trim(), work.Now);
         return null;
     }
 }
@@ -54,24 +54,24 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
         public bool DespiteText { get; init; }
     }
 
-    public override Task<Refusal?> Not(CauseDraft thing, Work work) => area.NotSecond(thing, work);
+    public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotSecond(entity, work);
 
-    public override async Task<Refusal?> Do(CauseDraft thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(CauseDraft entity, Request ask, Work work)
     {
         // Another cause may have been confirmed since this one was sent.
-        if (await reader.Faults(thing.Entry(), work.Cancellation) is [var fault, ..])
+        if (await reader.Faults(entity.Entry(), work.Cancellation) is [var fault, ..])
             return Refusal.Of("cause-unfit", $"{fault.Says}请退回起草人修改。");
-        if (!ask.DespiteText && reader.Checks(thing.Entry()).FirstOrDefault(check => check.Result == TextAgreement.Differs) is { } differs)
+        if (!ask.DespiteText && reader.Checks(entity.Entry()).FirstOrDefault(check => check.Result == TextAgreement.Differs) is { } differs)
             return Refusal.OfField("cause-differs", "despiteText", $"{differs.Says}请退回修改；核对后认为草案无误的，请勾选后再确认。");
-        (thing.ConfirmedByName, var sent, thing.MovedAt) = (work.Caller.Name, thing.MovedAt, work.Now);
-        var text = CauseVersions.LawFile(thing, await home.BureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
-        work.Say($"确认启用本局第{thing.Number}版{(ask.DespiteText ? "（已知与导入的原文不一致）" : "")}")
-            .Keep(new { thing.Code, text })
+        (entity.ConfirmedByName, var sent, entity.MovedAt) = (work.Caller.Name, entity.MovedAt, work.Now);
+        var text = CauseVersions.LawFile(entity, await home.BureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
+        work.Say($"确认启用本局第{entity.Number}版{(ask.DespiteText ? "（已知与导入的原文不一致）" : "")}")
+            .Keep(new { entity.Code, text })
             .Tell(
                 new LawFileConfirmed(
-                    CauseDraft.PathOf(thing.Code, thing.Number),
+                    CauseDraft.PathOf(entity.Code, entity.Number),
                     text,
-                    new(thing.DraftedBy, thing.DraftedByName, sent, thing.Reason),
+                    new(entity.DraftedBy, entity.DraftedByName, sent, entity.Reason),
                     new(work.Caller.PersonId, work.Caller.Name, work.Now, ask.Reason.Trim())
                 )
             );
@@ -82,11 +82,11 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
 /// <summary>退回: next time the second person is shown what changed since.</summary>
 internal sealed class SendBackCause(IInstallationArea area) : ActOn<CauseDraft, Reasoned>
 {
-    public override Task<Refusal?> Not(CauseDraft thing, Work work) => area.NotSecond(thing, work);
+    public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotSecond(entity, work);
 
-    public override Task<Refusal?> Do(CauseDraft thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CauseDraft entity, Reasoned ask, Work work)
     {
-        (thing.ReturnedText, thing.MovedAt) = (thing.Text, work.Now);
+        (entity.ReturnedText, entity.MovedAt) = (entity.Text, work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -94,12 +94,12 @@ internal sealed class SendBackCause(IInstallationArea area) : ActOn<CauseDraft, 
 /// <summary>取回修改: by one who wrote it, before anybody has confirmed it.</summary>
 internal sealed class RecallCause(IInstallationArea area) : ActOn<CauseDraft, Plain>
 {
-    public override async Task<Refusal?> Not(CauseDraft thing, Work work) =>
-        thing.IsBy(work.Caller) ? await area.NotKeeper(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
+    public override async Task<Refusal?> Not(CauseDraft entity, Work work) =>
+        entity.IsBy(work.Caller) ? await area.NotKeeper(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
 
-    public override Task<Refusal?> Do(CauseDraft thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(CauseDraft entity, Plain ask, Work work)
     {
-        thing.MovedAt = work.Now;
+        entity.MovedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -107,11 +107,11 @@ internal sealed class RecallCause(IInstallationArea area) : ActOn<CauseDraft, Pl
 /// <summary>放弃草案: the version in force stays.</summary>
 internal sealed class WithdrawCause(IInstallationArea area) : ActOn<CauseDraft, Reasoned>
 {
-    public override Task<Refusal?> Not(CauseDraft thing, Work work) => area.NotKeeper(work.Cancellation);
+    public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
 
-    public override Task<Refusal?> Do(CauseDraft thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CauseDraft entity, Reasoned ask, Work work)
     {
-        thing.MovedAt = work.Now;
+        entity.MovedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
     }
 }

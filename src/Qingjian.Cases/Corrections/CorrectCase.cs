@@ -14,9 +14,9 @@ internal sealed class CorrectCase(CaseOffice office, Debts debts)
     public async Task<IEnumerable<CorrectedPart>> Parts(SpotPenalty spot, CancellationToken ct) =>
         spot.Cash is null && await office.StandIns.Find(spot.Id, ct) is { } file ? await Parts(file, ct) : [];
 
-    public Task<Refusal?> Correct(Correcting<Case> slip) => Correct(slip, slip.Thing, owed =>
+    public Task<Refusal?> Correct(Correcting<Case> slip) => Correct(slip, slip.Entity, owed =>
         {
-            var file = slip.Thing;
+            var file = slip.Entity;
             var moves =
                 file.State == CaseState.Closed
                     ? owed && slip.Decide("结案", "款项没有缴清，结案的理由不再成立；恢复执行后才能催告、申请强制执行", "撤销结案，恢复执行")
@@ -29,7 +29,7 @@ internal sealed class CorrectCase(CaseOffice office, Debts debts)
 
     public async Task<Refusal?> Correct(Correcting<SpotPenalty> slip)
     {
-        if (await office.StandIns.Find(slip.Thing.Id, slip.Work.Cancellation) is not { } file)
+        if (await office.StandIns.Find(slip.Entity.Id, slip.Work.Cancellation) is not { } file)
             return SpotCases.NoAgency;
         var why = await Correct(slip, file, owed =>
         {

@@ -29,7 +29,7 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
         if (!slip.HasPart("reply."))
             return null;
         slip.ReliedOn("对方机关的回执和答复是案卷的一部分");
-        var (track, before, days, ct) = (slip.Thing, slip.Thing.Replies, new Redating(db, book, slip.Follows), slip.Work.Cancellation);
+        var (track, before, days, ct) = (slip.Entity, slip.Entity.Replies, new Redating(db, book, slip.Follows), slip.Work.Cancellation);
         var file = await db.Set<Case>().SingleAsync(each => each.Id == track.CaseId, ct);
         var clocks = await db.Set<DeadlineInstance>().Where(clock => clock.OwnerId == track.Id || clock.OwnerId == file.Id).ToListAsync(ct);
         var own = clocks.FindAll(clock => clock.OwnerId == track.Id);

@@ -32,7 +32,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
 
     public async Task<Refusal?> Correct(Correcting<Seizure> slip)
     {
-        var (track, today, days) = (slip.Thing, slip.Work.Today, new Redating(db, book, slip.Follows));
+        var (track, today, days) = (slip.Entity, slip.Work.Today, new Redating(db, book, slip.Follows));
         if (track.InEffectAt is not { } was)
             return null;
         slip.ReliedOn("查封扣押已经实施");
@@ -77,7 +77,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
     /// <summary>The seizure takes its last day from its recounted term.</summary>
     public static Task<Refusal?> Term(Correcting<Seizure> slip, DeadlineInstance term, MeasureLaw law)
     {
-        var (track, today) = (slip.Thing, slip.Work.Today);
+        var (track, today) = (slip.Entity, slip.Work.Today);
         (track.EndsOn, track.WarnOn) = (term.DueOn, term.DueOn?.AddDays(-law.On(today).SeizureWarnDays));
         if (term.DueOn < (track.EndedOn ?? today))
             slip.Unlawful("查封扣押的期限", $"期限至{term.Shown}，到期没有解除（行政强制法第二十八条）{(track.EndedOn is null ? "，请立即解除" : "")}");
@@ -94,7 +94,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
 
     private async Task<Refusal?> Begin(Correcting<Seizure> slip, DateTimeOffset was, DateTimeOffset at, List<DeadlineInstance> clocks, Redating days)
     {
-        var (track, day, term) = (slip.Thing, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
+        var (track, day, term) = (slip.Entity, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
         var found = await db.Set<Case>().Where(file => file.Id == track.CaseId).Select(file => file.FoundOn).SingleAsync(slip.Work.Cancellation);
         // Its clock was opened when the seizure was entered.
         if (day < found || at > term.OpenedAt || track.Tests.Exists(test => test.From < day))

@@ -232,7 +232,7 @@ internal sealed class CorrectService(CaseOffice office, Debts debts, Rulebook bo
     // Days of testing leave the term only where the party had them in writing before it was over.
     private async Task<Refusal?> Tested(Correcting<Seizure> slip, TestDays test, DeadlineInstance term, DateOnly served, Redating days)
     {
-        var (seizure, kept) = (slip.Thing, term.Pauses);
+        var (seizure, kept) = (slip.Entity, term.Pauses);
         var others = kept.FindAll(pause => (pause.From, pause.Until) != (test.From, test.To.AddDays(1)));
         term.Pauses = test.Excluded ? others : kept;
         if (Clocks.Compute(term, book, slip.Work.Today) is { } unknown)

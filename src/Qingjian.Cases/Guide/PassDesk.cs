@@ -6,16 +6,16 @@ namespace Qingjian.Cases.Guide;
 /// qualification that he lacks, or something that the opening guide says would stop a case there.</summary>
 internal sealed class PassDesk(CaseOffice office, IOfficers officers, OpeningParts opening) : ActOn<Rehearsal, Plain>
 {
-    public override async Task<Refusal?> Not(Rehearsal thing, Work work)
+    public override async Task<Refusal?> Not(Rehearsal entity, Work work)
     {
-        var (desk, person) = (RehearsalLife.DeskOf(thing.State)!, work.Caller.PersonId);
-        if (desk.Role is { } role && CaseSeparation.Check(thing.Roles, person, role) is { } same)
+        var (desk, person) = (RehearsalLife.DeskOf(entity.State)!, work.Caller.PersonId);
+        if (desk.Role is { } role && CaseSeparation.Check(entity.Roles, person, role) is { } same)
             return same;
-        if (thing.State == RehearsalState.Investigation && thing.Officers().Contains(person))
+        if (entity.State == RehearsalState.Investigation && entity.Officers().Contains(person))
             return Refusal.Of("two-officers", "调查须由两名执法人员进行（行政处罚法第四十二条）。您已做了现场检查这一步，这一步请另一名执法人员办理。");
-        if (thing.State == RehearsalState.Notice && !thing.Officers().Contains(person))
+        if (entity.State == RehearsalState.Notice && !entity.Officers().Contains(person))
             return Refusal.Of("not-handler", "告知书由本案的承办人制作，请前面两名执法人员中的一人办理。");
-        if (desk.Role == CaseRoleKind.Investigator && await office.Uncertified(person, thing.Division, work.Cancellation) is { } uncertified)
+        if (desk.Role == CaseRoleKind.Investigator && await office.Uncertified(person, entity.Division, work.Cancellation) is { } uncertified)
             return uncertified;
         if (desk.Role == CaseRoleKind.LegalReviewer && await officers.Person(person, work.Cancellation) is null or { LegalStanding: null or LegalStanding.Unqualified })
             return Refusal.Of(
@@ -30,12 +30,12 @@ internal sealed class PassDesk(CaseOffice office, IOfficers officers, OpeningPar
             : null;
     }
 
-    public override Task<Refusal?> Do(Rehearsal thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(Rehearsal entity, Plain ask, Work work)
     {
         var caller = work.Caller;
-        if (RehearsalLife.DeskOf(thing.State)!.Role is { } role && !thing.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))
-            thing.Roles = [.. thing.Roles, new(caller.PersonId, caller.Name, role, null, caller.PostTitle, work.Today)];
-        thing.ActedAt = work.Now;
+        if (RehearsalLife.DeskOf(entity.State)!.Role is { } role && !entity.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))
+            entity.Roles = [.. entity.Roles, new(caller.PersonId, caller.Name, role, null, caller.PostTitle, work.Today)];
+        entity.ActedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
     }
 }

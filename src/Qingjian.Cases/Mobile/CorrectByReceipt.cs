@@ -17,23 +17,23 @@ internal sealed class CorrectByReceipt(MattersDb db)
 
     public async Task<Refusal?> Correct(Correcting<PhoneService> slip)
     {
-        var (thing, work) = (slip.Thing, slip.Work);
-        var paper = await db.Set<Paper>().SingleAsync(each => each.Id == thing.PaperId, work.Cancellation);
+        var (entity, work) = (slip.Entity, slip.Work);
+        var paper = await db.Set<Paper>().SingleAsync(each => each.Id == entity.PaperId, work.Cancellation);
         slip.Stays("签过名的回证", "不改写");
         if (slip.Part(Counts, Office) == Office)
-            return !thing.IsOfCase() && paper.Service?.ProofFileId == thing.ReceiptId ? FileReceipt.WithoutClocks(thing, paper, work.Today) : null;
-        return await Replace(slip, paper) ?? await work.Along<PhoneService, PreferReceipt, Plain>(thing, new(thing.Version));
+            return !entity.IsOfCase() && paper.Service?.ProofFileId == entity.ReceiptId ? FileReceipt.WithoutClocks(entity, paper, work.Today) : null;
+        return await Replace(slip, paper) ?? await work.Along<PhoneService, PreferReceipt, Plain>(entity, new(entity.Version));
     }
 
     private async Task<Refusal?> Replace(Correcting<PhoneService> slip, Paper paper)
     {
-        var (thing, signed, ct) = (slip.Thing, slip.Thing.AsService(), slip.Work.Cancellation);
-        if (!thing.IsOfCase())
-            return FileReceipt.WithoutClocks(thing, paper, slip.Work.Today);
+        var (entity, signed, ct) = (slip.Entity, slip.Entity.AsService(), slip.Work.Cancellation);
+        if (!entity.IsOfCase())
+            return FileReceipt.WithoutClocks(entity, paper, slip.Work.Today);
         var was = paper.Service!;
-        paper.Service = was with { ProofFileId = thing.ReceiptId, ServedByNames = signed.ServedByNames };
-        if (await db.Set<Case>().FindAsync([thing.OwnerId], ct) is not { } file)
-            return await slip.Get<CorrectCase>().Correct(Entered(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == thing.OwnerId, ct)));
+        paper.Service = was with { ProofFileId = entity.ReceiptId, ServedByNames = signed.ServedByNames };
+        if (await db.Set<Case>().FindAsync([entity.OwnerId], ct) is not { } file)
+            return await slip.Get<CorrectCase>().Correct(Entered(await db.Set<SpotPenalty>().SingleAsync(each => each.Id == entity.OwnerId, ct)));
         return file.Closing?.Archived is not null
             ? Refusal.Of("case-archived", "案卷已经归档，不得修改（生态环境行政处罚办法第八十条）。请写出说明，交档案人员记入备考表。")
             : await slip.Get<CorrectCase>().Correct(Entered(file));
@@ -51,9 +51,9 @@ internal sealed class CorrectByReceipt(MattersDb db)
 /// <summary>The receipt has become the proof of the service.</summary>
 internal sealed class PreferReceipt : ActOn<PhoneService, Plain>
 {
-    public override Task<Refusal?> Do(PhoneService thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(PhoneService entity, Plain ask, Work work)
     {
-        (thing.Obstacle, thing.Differs) = (null, false);
+        (entity.Obstacle, entity.Differs) = (null, false);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -11,66 +11,66 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneSe
 {
     public const string Differs = "service-differs";
 
-    public override async Task<Refusal?> Do(PhoneService thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(PhoneService entity, Plain ask, Work work)
     {
-        if (await db.Set<Paper>().FindAsync([thing.PaperId], work.Cancellation) is not { } paper)
+        if (await db.Set<Paper>().FindAsync([entity.PaperId], work.Cancellation) is not { } paper)
             return Refusal.Of("no-paper", "您现在看不到这份文书，请交给承办人处理。");
-        var signed = thing.AsService();
-        (thing.Obstacle, thing.Differs) = (null, false);
+        var signed = entity.AsService();
+        (entity.Obstacle, entity.Differs) = (null, false);
         if (paper.CancelledReason is { } reason)
             return Refusal.Of("paper-cancelled", $"这份文书已经作废（{reason}），当事人却已收到。请书面告知当事人，并送达新的文书。");
         // The receipt of a visit's notice says more than the sentence in the record.
         if (paper is { Code: "DOC03", Service.ProofFileId: null })
-            return WithoutClocks(thing, paper, work.Today);
+            return WithoutClocks(entity, paper, work.Today);
         if (paper.Service is { } other)
             return (other.ReceivedOn, other.Method, Typed.NameKey(other.Receiver)) != (signed.ReceivedOn, signed.Method, Typed.NameKey(signed.Receiver))
                     ? Refusal.Of(Differs, $"{other.RecordedByName}已经登记为{Told(other)}，手机回证是{Told(signed)}。期限现在按已登记的计算。")
-                : other.ProofFileId is null ? await On<ProveService, ProveSpotService, ProveService.Request>(thing, paper, new(0, thing.ReceiptId), work)
-                : await Keep(thing, $"《{paper.Title}》{paper.Number}在手机上签收的回证留卷，与已登记的送达一致", work);
-        if (!thing.IsOfCase())
-            return WithoutClocks(thing, paper, work.Today);
+                : other.ProofFileId is null ? await On<ProveService, ProveSpotService, ProveService.Request>(entity, paper, new(0, entity.ReceiptId), work)
+                : await Keep(entity, $"《{paper.Title}》{paper.Number}在手机上签收的回证留卷，与已登记的送达一致", work);
+        if (!entity.IsOfCase())
+            return WithoutClocks(entity, paper, work.Today);
         var request = new ServePaper.Request(
             signed.Method,
-            thing.Receiver,
-            thing.Relation,
-            thing.Place,
-            thing.ReceivedOn,
-            thing.Witness,
-            thing.RefusalReason,
-            thing.ReceiptId,
+            entity.Receiver,
+            entity.Relation,
+            entity.Place,
+            entity.ReceivedOn,
+            entity.Witness,
+            entity.RefusalReason,
+            entity.ReceiptId,
             0
         )
         {
             ServedBy = signed.ServedByNames,
         };
         return await (
-            paper.IsNotice() ? On<ServeNotice, ServeSpotPaper, ServePaper.Request>(thing, paper, request, work)
-            : paper.IsDecision() ? On<ServeDecision, ServeSpotChange, ServePaper.Request>(thing, paper, request, work)
-            : On<ServePaper, ServeSpotPaper, ServePaper.Request>(thing, paper, request, work)
+            paper.IsNotice() ? On<ServeNotice, ServeSpotPaper, ServePaper.Request>(entity, paper, request, work)
+            : paper.IsDecision() ? On<ServeDecision, ServeSpotChange, ServePaper.Request>(entity, paper, request, work)
+            : On<ServePaper, ServeSpotPaper, ServePaper.Request>(entity, paper, request, work)
         );
     }
 
     /// <summary>Registers the service of a paper that belongs to no case.</summary>
-    public static Refusal? WithoutClocks(PhoneService thing, Paper paper, DateOnly today)
+    public static Refusal? WithoutClocks(PhoneService entity, Paper paper, DateOnly today)
     {
-        if (thing.ReceivedOn < paper.PrintedOn || thing.ReceivedOn > today)
+        if (entity.ReceivedOn < paper.PrintedOn || entity.ReceivedOn > today)
             return Refusal.Of("received-day", $"收到日期应在文书日期（{BeijingTime.InChinese(paper.PrintedOn)}）到今天之间，请更正。");
-        paper.Service = thing.AsService();
+        paper.Service = entity.AsService();
         return null;
     }
 
     /// <summary>Puts the sheet into the file of the case, beside whatever proves the service there.</summary>
-    public async Task<Refusal?> Keep(PhoneService thing, string line, Work work) =>
-        thing.IsOfCase() && await files.FindNamed([thing.ReceiptId], work.Cancellation) is [var sheet]
-            ? await On<KeepReceipt, KeepSpotReceipt, KeepReceipt.Further>(thing, sheet, new(sheet, line), work)
+    public async Task<Refusal?> Keep(PhoneService entity, string line, Work work) =>
+        entity.IsOfCase() && await files.FindNamed([entity.ReceiptId], work.Cancellation) is [var sheet]
+            ? await On<KeepReceipt, KeepSpotReceipt, KeepReceipt.Further>(entity, sheet, new(sheet, line), work)
             : null;
 
     public static string Told(Service service) => $"{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.Method)}（{service.Receiver}）";
 
-    private async Task<Refusal?> On<TOnCase, TOnSpot, TAsk>(PhoneService thing, object part, TAsk ask, Work work)
+    private async Task<Refusal?> On<TOnCase, TOnSpot, TAsk>(PhoneService entity, object part, TAsk ask, Work work)
         where TOnCase : ActOn<Case, TAsk>
         where TOnSpot : ActOn<SpotPenalty, TAsk> =>
-        thing.FileType == "case"
-            ? await work.Along<Case, TOnCase, TAsk>((await db.Set<Case>().FindAsync([thing.OwnerId], work.Cancellation))!, part, ask)
-            : await work.Along<SpotPenalty, TOnSpot, TAsk>((await db.Set<SpotPenalty>().FindAsync([thing.OwnerId], work.Cancellation))!, part, ask);
+        entity.FileType == "case"
+            ? await work.Along<Case, TOnCase, TAsk>((await db.Set<Case>().FindAsync([entity.OwnerId], work.Cancellation))!, part, ask)
+            : await work.Along<SpotPenalty, TOnSpot, TAsk>((await db.Set<SpotPenalty>().FindAsync([entity.OwnerId], work.Cancellation))!, part, ask);
 }

@@ -64,34 +64,34 @@ internal abstract class ActOnCase<TAsk>(CaseOffice office) : ActOn<Case, TAsk>, 
             .. PaperHeading.RulesFor(GetType()),
         ];
 
-    public sealed override async Task<bool> Useful(Case thing, Work work)
+    public sealed override async Task<bool> Useful(Case entity, Work work)
     {
-        var onCase = new CaseWork(office, thing, work);
+        var onCase = new CaseWork(office, entity, work);
         return await onCase.Check(AllRules.Where(rule => rule.Hides)) is null && await Useful(onCase);
     }
 
-    public sealed override Task<Refusal?> Not(Case thing, Work work) => new CaseWork(office, thing, work).Check(AllRules);
+    public sealed override Task<Refusal?> Not(Case entity, Work work) => new CaseWork(office, entity, work).Check(AllRules);
 
-    public sealed override async Task<Refusal?> Do(Case thing, TAsk ask, Work work)
+    public sealed override async Task<Refusal?> Do(Case entity, TAsk ask, Work work)
     {
-        var onCase = new CaseWork(office, thing, work);
-        if (RoleIn(thing) is { } role && onCase.Enter(role) is { } same)
+        var onCase = new CaseWork(office, entity, work);
+        if (RoleIn(entity) is { } role && onCase.Enter(role) is { } same)
             return same;
-        office.Name(thing);
+        office.Name(entity);
         if ((await onCase.Tick(ask) ?? await work.Check(RequestRules, new(onCase, ask)) ?? await Do(onCase, ask)) is { } why)
             return why;
         await office.UnitHeads.AskForNew(work);
-        if (office.Clocks.LateNow(thing.Id) is { } late)
+        if (office.Clocks.LateNow(entity.Id) is { } late)
             work.Say($"{work.Act.Title}（{late}）");
         work.Keep(
             new
             {
                 paper = onCase.Paper?.ContentSha256,
-                thing.EvidenceVersion,
+                entity.EvidenceVersion,
                 ticks = onCase.Approval?.Items,
             }
         );
-        thing.Acted(work.Now, await office.Clocks.Running(thing.Id, work.Cancellation));
+        entity.Acted(work.Now, await office.Clocks.Running(entity.Id, work.Cancellation));
         return null;
     }
 }

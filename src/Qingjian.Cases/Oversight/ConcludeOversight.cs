@@ -9,11 +9,11 @@ internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOver
         [Asks("整改期限", Optional = true)] DateOnly? MendBy = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Not(OversightRound thing, Work work)
+    public override async Task<Refusal?> Not(OversightRound entity, Work work)
     {
-        if (await base.Not(thing, work) is { } refused)
+        if (await base.Not(entity, work) is { } refused)
             return refused;
-        var left = await db.Set<OversightSample>().CountAsync(each => each.RoundId == thing.Id && each.ExaminedBy == null, work.Cancellation);
+        var left = await db.Set<OversightSample>().CountAsync(each => each.RoundId == entity.Id && each.ExaminedBy == null, work.Cancellation);
         return left > 0 ? Refusal.Of("oversight-unexamined", $"还有{left}件没有查毕。组内的人都参与过办理的，请增加成员。") : null;
     }
 

@@ -9,10 +9,10 @@ internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox
 {
     internal sealed record Request(long Version, [Asks("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IAsk;
 
-    public override async Task<Refusal?> Not(OversightRound thing, Work work) =>
-        await base.Not(thing, work)
+    public override async Task<Refusal?> Not(OversightRound entity, Work work) =>
+        await base.Not(entity, work)
         ?? (
-            thing.Draw is { } draw && work.Today < draw.ValueOn
+            entity.Draw is { } draw && work.Today < draw.ValueOn
                 ? Refusal.Of("round-value-unknown", $"{draw.ValueName}在{BeijingTime.InChinese(draw.ValueOn)}公布，到时再抽取。")
                 : null
         );

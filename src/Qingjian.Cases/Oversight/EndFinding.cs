@@ -3,12 +3,12 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>验收销号, or 撤销 of what was no fault. The oversight counts what is left: of two that end at once, one is the last.</summary>
 internal sealed class EndFinding(MattersDb db) : ActOn<OversightFinding, Reasoned>
 {
-    public override Task<Refusal?> Not(OversightFinding thing, Work work) => Task.FromResult(thing.Partial(work.Caller));
+    public override Task<Refusal?> Not(OversightFinding entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override async Task<Refusal?> Do(OversightFinding thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(OversightFinding entity, Reasoned ask, Work work)
     {
-        var round = await db.Set<OversightRound>().SingleAsync(each => each.Id == thing.RoundId, work.Cancellation);
-        (thing.ActedAt, round.Unmended) = (work.Now, round.Unmended - 1);
+        var round = await db.Set<OversightRound>().SingleAsync(each => each.Id == entity.RoundId, work.Cancellation);
+        (entity.ActedAt, round.Unmended) = (work.Now, round.Unmended - 1);
         return round is { State: OversightState.Mending, Unmended: 0 }
             ? await work.Along<OversightRound, Moves<OversightRound, Plain>, Plain>(round, new(round.Version))
             : null;

@@ -8,9 +8,9 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 {
     public const string Notice = "oversight.issued";
 
-    public override async Task<Refusal?> Not(OversightRound thing, Work work) =>
-        await base.Not(thing, work)
-        ?? (thing.Unmended > 0 && thing.MendBy <= work.Today ? Refusal.Of("oversight-mend-by", "拟定的整改期限已到，请退回稽查组重新确定。") : null);
+    public override async Task<Refusal?> Not(OversightRound entity, Work work) =>
+        await base.Not(entity, work)
+        ?? (entity.Unmended > 0 && entity.MendBy <= work.Today ? Refusal.Of("oversight-mend-by", "拟定的整改期限已到，请退回稽查组重新确定。") : null);
 
     protected override async Task<Refusal?> Change(OversightRound round, Plain ask, Work work)
     {
@@ -36,10 +36,10 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 /// <summary>A finding goes to the agency with the opinion.</summary>
 internal sealed class HandOverFinding : ActOn<OversightFinding, DateOnly>
 {
-    public override Task<Refusal?> Do(OversightFinding thing, DateOnly ask, Work work)
+    public override Task<Refusal?> Do(OversightFinding entity, DateOnly ask, Work work)
     {
-        (thing.MendBy, thing.ActedAt) = (ask, work.Now);
-        thing.DueOn(ask);
+        (entity.MendBy, entity.ActedAt) = (ask, work.Now);
+        entity.DueOn(ask);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -12,7 +12,7 @@ internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Reques
         string? SampleId = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(OversightRound thing, Work work) => Task.FromResult(thing.NotMember(work.Caller));
+    public override Task<Refusal?> Not(OversightRound entity, Work work) => Task.FromResult(entity.NotMember(work.Caller));
 
     protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
     {

@@ -46,17 +46,17 @@ internal interface IOverseen
 /// <summary>The two sides of an oversight.</summary>
 internal static class OversightSides
 {
-    public static bool IsOfAgency(this IOverseen thing, Caller caller) => thing.Units.Contains(caller.OrganisationId);
+    public static bool IsOfAgency(this IOverseen entity, Caller caller) => entity.Units.Contains(caller.OrganisationId);
 
     /// <summary>Why the caller may not act for those who inspect, or null.</summary>
-    public static Refusal? NotInspecting(this IOverseen thing, Caller caller) =>
-        !thing.IsOfAgency(caller) && thing.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
+    public static Refusal? NotInspecting(this IOverseen entity, Caller caller) =>
+        !entity.IsOfAgency(caller) && entity.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
             ? null
             : Refusal.OfCaller("oversight-own-agency", "这一步由组织稽查的机关办理，被稽查单位的人员不能办理。");
 
     /// <summary>Why the caller may not act for the agency, or null.</summary>
-    public static Refusal? NotInspected(this IOverseen thing, Caller caller) =>
-        thing.IsOfAgency(caller) ? null : Refusal.OfCaller("oversight-other-agency", "这一步由被稽查单位办理。");
+    public static Refusal? NotInspected(this IOverseen entity, Caller caller) =>
+        entity.IsOfAgency(caller) ? null : Refusal.OfCaller("oversight-other-agency", "这一步由被稽查单位办理。");
 
     public static Refusal OwnWork => Refusal.OfCaller("oversight-own-work", "您参与过这件的办理，请由稽查组的其他人员办理。");
 }

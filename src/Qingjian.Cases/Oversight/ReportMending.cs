@@ -9,14 +9,14 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
         [Asks("证明材料", Optional = true)] IReadOnlyList<string>? Files = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(OversightFinding thing, Work work) =>
+    public override Task<Refusal?> Not(OversightFinding entity, Work work) =>
         Task.FromResult(
-            work.Caller.Is(thing.OwnerId) || (thing.IsOfAgency(work.Caller) && work.Caller.May(Duty.DispatchTasks))
+            work.Caller.Is(entity.OwnerId) || (entity.IsOfAgency(work.Caller) && work.Caller.May(Duty.DispatchTasks))
                 ? null
                 : Refusal.OfCaller("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。")
         );
 
-    public override async Task<Refusal?> Do(OversightFinding thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(OversightFinding entity, Request ask, Work work)
     {
         List<string> files = [.. (ask.Files ?? []).Distinct()];
         var proofs = await store.Find(files, work.Cancellation);
@@ -24,8 +24,8 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
             return Refusal.OfField("oversight-file-unknown", "files", "有文件没有找到，请重新上传。");
         foreach (var proof in proofs)
             work.Act.Enter("evidence.add", proof.Sha256, proof.Size);
-        (thing.Report, thing.Files, thing.ActedAt) = (Typed.Text(ask.Report), [.. thing.Files.Union(files)], work.Now);
-        work.Say(work.Today > thing.MendBy ? "逾期报告整改" : "报告整改").Because(thing.Report);
+        (entity.Report, entity.Files, entity.ActedAt) = (Typed.Text(ask.Report), [.. entity.Files.Union(files)], work.Now);
+        work.Say(work.Today > entity.MendBy ? "逾期报告整改" : "报告整改").Because(entity.Report);
         return null;
     }
 }

@@ -5,14 +5,14 @@ internal sealed class ReturnFinding : ActOn<OversightFinding, ReturnFinding.Requ
 {
     internal sealed record Request(long Version, [Asks("退回理由", Most = 500)] string Reason, [Asks("新的整改期限")] DateOnly MendBy) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Not(OversightFinding thing, Work work) => Task.FromResult(thing.Partial(work.Caller));
+    public override Task<Refusal?> Not(OversightFinding entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override Task<Refusal?> Do(OversightFinding thing, Request ask, Work work)
+    public override Task<Refusal?> Do(OversightFinding entity, Request ask, Work work)
     {
         if (ConcludeOversight.UnfitDay(ask.MendBy, work.Today) is { } unfit)
             return Task.FromResult<Refusal?>(unfit);
-        (thing.MendBy, thing.ActedAt) = (ask.MendBy, work.Now);
-        thing.DueOn(ask.MendBy);
+        (entity.MendBy, entity.ActedAt) = (ask.MendBy, work.Now);
+        entity.DueOn(ask.MendBy);
         work.Say($"退回整改，限{BeijingTime.InChinese(ask.MendBy)}前完成");
         return Task.FromResult<Refusal?>(null);
     }

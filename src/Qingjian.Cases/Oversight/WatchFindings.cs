@@ -18,10 +18,10 @@ internal sealed class RemindOfFinding : ActOn<OversightFinding, Plain>
 {
     public const string Notice = "oversight.late";
 
-    public override Task<Refusal?> Do(OversightFinding thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(OversightFinding entity, Plain ask, Work work)
     {
-        thing.Reminded = true;
-        work.Tell(new OutsideNotice(Notice, "yellow", thing.Number, thing.Division, null, ["county", "city"]) { Path = $"/oversight-findings/{thing.Id}" });
+        entity.Reminded = true;
+        work.Tell(new OutsideNotice(Notice, "yellow", entity.Number, entity.Division, null, ["county", "city"]) { Path = $"/oversight-findings/{entity.Id}" });
         return Task.FromResult<Refusal?>(null);
     }
 }

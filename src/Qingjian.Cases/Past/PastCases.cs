@@ -290,9 +290,9 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
     protected void Tally(Case file, IReadOnlyList<DeadlineInstance> clocks) =>
         Db.Add(new CaseTally { Id = file.Id, Division = file.Division }).Entity.Follow(file, clocks, []);
 
-    protected override async Task Clear(Case thing, bool forGood, CancellationToken ct)
+    protected override async Task Clear(Case entity, bool forGood, CancellationToken ct)
     {
-        var id = thing.Id;
+        var id = entity.Id;
         await Db.BeginAct(ct);
         await Db.Set<CaseTally>().IgnoreQueryFilters().Where(each => each.Id == id).ExecuteDeleteAsync(ct);
         await Db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(each => each.OwnerId == id).ExecuteDeleteAsync(ct);
@@ -300,6 +300,6 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
         await Db.Set<FineReceipt>().IgnoreQueryFilters().Where(each => each.AccountId == id).ExecuteDeleteAsync(ct);
         if (forGood)
             await Db.Set<CaseLabelled>().IgnoreQueryFilters().Where(each => each.CaseId == id).ExecuteDeleteAsync(ct);
-        Db.RemoveRange(await Db.Clues.Where(each => each.Id == thing.ClueId).ToListAsync(ct));
+        Db.RemoveRange(await Db.Clues.Where(each => each.Id == entity.ClueId).ToListAsync(ct));
     }
 }

@@ -20,7 +20,7 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
 
     public async Task<Refusal?> Correct(Correcting<Remedy> slip)
     {
-        var (track, ct) = (slip.Thing, slip.Work.Cancellation);
+        var (track, ct) = (slip.Entity, slip.Work.Cancellation);
         if (slip.Part(Withdrawn, false))
             return await Reopen(slip);
         var file = await office.Db.Set<Case>().IgnoreQueryFilters().SingleOrDefaultAsync(each => each.Id == track.CaseId, ct)
@@ -54,7 +54,7 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
 
     private static Task<Refusal?> Reopen(Correcting<Remedy> slip)
     {
-        var track = slip.Thing;
+        var track = slip.Entity;
         string[] days = [nameof(track.AppliedOn), nameof(track.CopyReceivedOn), nameof(track.EndedOn)];
         if (slip.Changed([.. days, nameof(track.Outcome), nameof(track.OutcomeNumber), nameof(track.Reason)]))
             return Task.FromResult<Refusal?>(Refusal.Of("correction-value", "撤回结果请单独提交，日期、文号和理由在重新登记时填写。"));
@@ -76,7 +76,7 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
 
     private static Refusal? Unfit(Correcting<Remedy> slip, Case file)
     {
-        var (track, today) = (slip.Thing, slip.Work.Today);
+        var (track, today) = (slip.Entity, slip.Work.Today);
         if (slip.Changed(nameof(track.Outcome)) && !Unheard(track.Outcome))
             return Refusal.OfField("correction-value", "outcome", "这里只能在撤回申请（撤诉）和驳回申请（驳回起诉）之间更正。其他结果请点“撤回，重新登记”。");
         if (slip.Changed(nameof(track.AppliedOn), nameof(track.CopyReceivedOn)))
@@ -99,7 +99,7 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
 
     private async Task<Refusal?> Follow(Correcting<Remedy> slip, Case file)
     {
-        var (track, applied) = (slip.Thing, slip.Was(each => each.AppliedOn));
+        var (track, applied) = (slip.Entity, slip.Was(each => each.AppliedOn));
         var clocks = await debts.ClocksOf(file, slip.Work.Cancellation);
         foreach (var clock in clocks.Where(each => each.DoneOn == applied && each.Result == "当事人已提出"))
             clock.DoneOn = track.AppliedOn;

@@ -15,10 +15,10 @@ internal sealed class ResumeExecution : ActOn<Case, Plain>
             _ => CaseState.Served,
         };
 
-    public override Task<Refusal?> Do(Case thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(Case entity, Plain ask, Work work)
     {
-        work.Say(thing.State == CaseState.Closed ? "更正后款项没有缴清，撤销结案，恢复执行" : "更正后没有缴款");
-        (thing.State, thing.Closing, thing.ActedAt) = (StateOf(thing), null, work.Now);
+        work.Say(entity.State == CaseState.Closed ? "更正后款项没有缴清，撤销结案，恢复执行" : "更正后没有缴款");
+        (entity.State, entity.Closing, entity.ActedAt) = (StateOf(entity), null, work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }

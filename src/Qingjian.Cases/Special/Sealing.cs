@@ -40,17 +40,17 @@ internal static class Sealing
         laid.ForEach(seal => seal.Readers = readers);
         var evidence = await work.Db.Set<CaseEvidence>().AsNoTracking().Where(piece => cases.Contains(piece.CaseId)).ToListAsync(work.Cancellation);
         List<object> rows = [.. evidence, .. await work.Tracks(), .. visits.Rows];
-        var ids = rows.OfType<ILiving>().Select(thing => thing.Id).Concat(rows.OfType<IHoldsFiles>().SelectMany(holder => holder.Files()));
+        var ids = rows.OfType<ILiving>().Select(entity => entity.Id).Concat(rows.OfType<IHoldsFiles>().SelectMany(holder => holder.Files()));
         var advice = await work.Advice.On([.. cases, .. rows.OfType<FieldTask>().Select(task => task.Id)], work.Cancellation);
         var advised = advice.SelectMany(each => each.MaterialIds.Concat(each.EnclosureIds).Append(each.Id));
         var analysed = await work.Laboratory.Of([.. rows.OfType<Inspection>().Select(record => record.Id)], work.Cancellation);
         var tracks = family.SelectMany(each => each.Companions()).Select(track => (track.Type, track.Id));
         var handedIn = await work.Files.HandedTo([.. cases.Select(id => ("case", id)), .. tracks], work.Cancellation);
         var owners = family.SelectMany(each => each.Owners());
-        List<string> things = [.. owners.Concat(ids).Concat(advised).Concat(analysed).Concat(handedIn)];
-        var corrections = await work.Db.CorrectionIds(things, work.Cancellation);
-        things.AddRange(await work.Db.RequestIdsOnPapers(things, work.Cancellation));
-        foreach (var id in things.Concat(corrections).Except(laid.Select(seal => seal.ObjectId)))
+        List<string> entities = [.. owners.Concat(ids).Concat(advised).Concat(analysed).Concat(handedIn)];
+        var corrections = await work.Db.CorrectionIds(entities, work.Cancellation);
+        entities.AddRange(await work.Db.RequestIdsOnPapers(entities, work.Cancellation));
+        foreach (var id in entities.Concat(corrections).Except(laid.Select(seal => seal.ObjectId)))
             work.Db.Add(
                 new CaseSeal
                 {

@@ -7,13 +7,13 @@ internal abstract class ActOnSpotPenalty<TAsk>(Clocks clocks) : ActOn<SpotPenalt
 {
     protected Clocks Clocks => clocks;
 
-    public sealed override async Task<Refusal?> Do(SpotPenalty thing, TAsk ask, Work work)
+    public sealed override async Task<Refusal?> Do(SpotPenalty entity, TAsk ask, Work work)
     {
-        if (await Change(thing, ask, work) is { } why)
+        if (await Change(entity, ask, work) is { } why)
             return why;
-        if (clocks.LateNow(thing.Id) is { } late)
+        if (clocks.LateNow(entity.Id) is { } late)
             work.Say($"{work.Act.Title}（{late}）");
-        thing.Acted(work.Now, await clocks.Running(thing.Id, work.Cancellation));
+        entity.Acted(work.Now, await clocks.Running(entity.Id, work.Cancellation));
         return null;
     }
 

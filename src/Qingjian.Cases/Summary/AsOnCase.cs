@@ -7,14 +7,14 @@ namespace Qingjian.Cases.Summary;
 /// <typeparam name="TCaseAsk">What the act of cases asks.</typeparam>
 internal abstract class AsOnCase<TAsk, TCaseAsk>(SpotCases cases, ActOnCase<TCaseAsk> act) : ActOn<SpotPenalty, TAsk>
 {
-    public override async Task<bool> Useful(SpotPenalty thing, Work work) => await cases.Of(thing, work.Cancellation) is { } file && await act.Useful(file, work);
+    public override async Task<bool> Useful(SpotPenalty entity, Work work) => await cases.Of(entity, work.Cancellation) is { } file && await act.Useful(file, work);
 
-    public override async Task<Refusal?> Not(SpotPenalty thing, Work work) =>
-        await cases.Of(thing, work.Cancellation) is { } file ? await act.Not(file, work) : SpotCases.NoAgency;
+    public override async Task<Refusal?> Not(SpotPenalty entity, Work work) =>
+        await cases.Of(entity, work.Cancellation) is { } file ? await act.Not(file, work) : SpotCases.NoAgency;
 
-    public override async Task<Refusal?> Do(SpotPenalty thing, TAsk ask, Work work)
+    public override async Task<Refusal?> Do(SpotPenalty entity, TAsk ask, Work work)
     {
-        var file = (await cases.Of(thing, work.Cancellation))!;
+        var file = (await cases.Of(entity, work.Cancellation))!;
         if (await act.Do(file, Asked(ask), work) is { } why)
             return why;
         await cases.Keep(file, work.Cancellation);

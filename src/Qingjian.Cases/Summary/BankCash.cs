@@ -11,11 +11,11 @@ internal sealed class BankCash(Clocks clocks) : ActOnSpotPenalty<BankCash.Reques
         [Asks("银行凭证号", Most = 60)] string VoucherNo
     ) : IAsk;
 
-    public override async Task<bool> Useful(SpotPenalty thing, Work work) => await Not(thing, work) is null;
+    public override async Task<bool> Useful(SpotPenalty entity, Work work) => await Not(entity, work) is null;
 
-    public override Task<Refusal?> Not(SpotPenalty thing, Work work) =>
+    public override Task<Refusal?> Not(SpotPenalty entity, Work work) =>
         Task.FromResult(
-            thing.Cash is { HandedInOn: not null, BankedOn: null }
+            entity.Cash is { HandedInOn: not null, BankedOn: null }
                 ? null
                 : Refusal.Of("no-cash", "机关没有收到待缴付的罚款，请先登记交款（行政处罚法第七十一条）。")
         );

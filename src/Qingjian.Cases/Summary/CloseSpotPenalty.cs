@@ -13,15 +13,15 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
 {
     internal sealed record Request(long Version, [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null) : ITicked;
 
-    public override Task<Refusal?> Not(SpotPenalty thing, Work work) =>
+    public override Task<Refusal?> Not(SpotPenalty entity, Work work) =>
         Task.FromResult(
-            ByOfficer(thing, work) ? Refusal.OfCaller("same-person", "作出决定的执法人员不得审批结案，请由负责人审批。")
-            : thing.FiledOn is null ? Refusal.Of("not-filed", "尚未报机关备案，不能结案（行政处罚法第五十二条）。")
-            : thing.Cash is { BankedOn: null } ? Refusal.Of("cash-open", "当场收缴的罚款尚未交至机关并缴付银行，不能结案（行政处罚法第七十一条）。")
-            : thing.Contested() is { } contest ? Refusal.Of("track-open", $"结案以前须先登记{contest.Word}的结果。")
-            : thing.Amended is { ReceivedOn: null } ? Refusal.Of("not-served", "变更后的缴款通知尚未送达，请送达后再结案。")
-            : thing.Overpaid ? Refusal.Of("refund-open", "尚有款项应当退还当事人（行政处罚法第七十四条），请退还并登记后再结案。")
-            : !thing.MoneyDone() ? Refusal.Of("unpaid", "罚款（含加处罚款）尚未缴清，法院也没有受理强制执行申请，不能结案（生态环境行政处罚办法第七十七条）。")
+            ByOfficer(entity, work) ? Refusal.OfCaller("same-person", "作出决定的执法人员不得审批结案，请由负责人审批。")
+            : entity.FiledOn is null ? Refusal.Of("not-filed", "尚未报机关备案，不能结案（行政处罚法第五十二条）。")
+            : entity.Cash is { BankedOn: null } ? Refusal.Of("cash-open", "当场收缴的罚款尚未交至机关并缴付银行，不能结案（行政处罚法第七十一条）。")
+            : entity.Contested() is { } contest ? Refusal.Of("track-open", $"结案以前须先登记{contest.Word}的结果。")
+            : entity.Amended is { ReceivedOn: null } ? Refusal.Of("not-served", "变更后的缴款通知尚未送达，请送达后再结案。")
+            : entity.Overpaid ? Refusal.Of("refund-open", "尚有款项应当退还当事人（行政处罚法第七十四条），请退还并登记后再结案。")
+            : !entity.MoneyDone() ? Refusal.Of("unpaid", "罚款（含加处罚款）尚未缴清，法院也没有受理强制执行申请，不能结案（生态环境行政处罚办法第七十七条）。")
             : null
         );
 

@@ -5,8 +5,8 @@ namespace Qingjian.Cases.Summary;
 /// <summary>报机关备案 (处罚法 art 52, 办法30 art 68).</summary>
 internal sealed class FileSpotPenalty(Clocks clocks) : ActOnSpotPenalty<Plain>(clocks)
 {
-    public override Task<Refusal?> Not(SpotPenalty thing, Work work) =>
-        Task.FromResult(ByOfficer(thing, work) ? null : Refusal.OfCaller("not-handler", "由作出决定的执法人员报所属机关备案（行政处罚法第五十二条）。"));
+    public override Task<Refusal?> Not(SpotPenalty entity, Work work) =>
+        Task.FromResult(ByOfficer(entity, work) ? null : Refusal.OfCaller("not-handler", "由作出决定的执法人员报所属机关备案（行政处罚法第五十二条）。"));
 
     protected override async Task<Refusal?> Change(SpotPenalty spot, Plain ask, Work work)
     {

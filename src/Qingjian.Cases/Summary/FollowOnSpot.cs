@@ -12,19 +12,19 @@ internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb
     /// <param name="Outcome">What was decided.</param>
     internal sealed record Told(Case StandIn, FollowOutcome.Told Outcome);
 
-    public override async Task<Refusal?> Do(SpotPenalty thing, Told ask, Work work)
+    public override async Task<Refusal?> Do(SpotPenalty entity, Told ask, Work work)
     {
         if (await act.Do(ask.StandIn, ask.Outcome, work) is { } why)
             return why;
         await cases.Keep(ask.StandIn, work.Cancellation);
         if (ask.StandIn.State == CaseState.Revoked)
         {
-            if (await RevokeSpotPenalty.WindUp(db, clocks, thing, work) is { } open)
+            if (await RevokeSpotPenalty.WindUp(db, clocks, entity, work) is { } open)
                 return open;
-            thing.State = SpotState.Revoked;
+            entity.State = SpotState.Revoked;
         }
-        else if (ask.StandIn.State == CaseState.Decided && thing.State != SpotState.Issued)
-            thing.State = SpotState.Filed;
+        else if (ask.StandIn.State == CaseState.Decided && entity.State != SpotState.Issued)
+            entity.State = SpotState.Filed;
         return null;
     }
 }

@@ -16,8 +16,8 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
         [Asks("缴款方式", Optional = true, Hint = "不填为银行")] string? Channel = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Not(SpotPenalty thing, Work work) =>
-        thing.Unsettled ? await base.Not(thing, work) : Refusal.Of("nothing-owed", "没有未缴的罚款。");
+    public override async Task<Refusal?> Not(SpotPenalty entity, Work work) =>
+        entity.Unsettled ? await base.Not(entity, work) : Refusal.Of("nothing-owed", "没有未缴的罚款。");
 
     protected override RecordPayment.Request Asked(Request ask) =>
         new(ask.On, ask.Principal, ask.LateFee ?? Money.Zero, ask.ReceiptNo, ask.Channel ?? "银行", ask.Version);

@@ -7,12 +7,12 @@ internal sealed class ReceiveCash(Clocks clocks) : ActOnSpotPenalty<ReceiveCash.
 {
     internal sealed record Request(long Version, [Asks("交到机关的日期", Past = true, Code = "cash-day")] DateOnly On) : IAsk;
 
-    public override Task<bool> Useful(SpotPenalty thing, Work work) => Task.FromResult(thing.Cash is { HandedInOn: null });
+    public override Task<bool> Useful(SpotPenalty entity, Work work) => Task.FromResult(entity.Cash is { HandedInOn: null });
 
-    public override Task<Refusal?> Not(SpotPenalty thing, Work work) =>
+    public override Task<Refusal?> Not(SpotPenalty entity, Work work) =>
         Task.FromResult(
-            thing.Cash is not { HandedInOn: null } ? Refusal.Of("no-cash", "没有待交的当场收缴罚款。")
-            : ByOfficer(thing, work) ? Refusal.Of("same-person", "罚款须交至机关，请由收款的其他人员确认（行政处罚法第七十一条）。")
+            entity.Cash is not { HandedInOn: null } ? Refusal.Of("no-cash", "没有待交的当场收缴罚款。")
+            : ByOfficer(entity, work) ? Refusal.Of("same-person", "罚款须交至机关，请由收款的其他人员确认（行政处罚法第七十一条）。")
             : null
         );
 

@@ -7,15 +7,15 @@ namespace Qingjian.Cases.Summary;
 /// <summary>What the handing over begins, as the service of any decision does: the times of review, suit and court, the ledger, the publication.</summary>
 internal sealed class TakeEffect(SpotCases cases, CaseOffice office, Debts debts) : ActOn<SpotPenalty, Plain>
 {
-    public override async Task<Refusal?> Do(SpotPenalty thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(SpotPenalty entity, Plain ask, Work work)
     {
-        if (await cases.Of(thing, work.Cancellation) is not { Decision: { } decision } file)
+        if (await cases.Of(entity, work.Cancellation) is not { Decision: { } decision } file)
             return SpotCases.NoAgency;
         foreach (var key in new[] { "review_apply", "litigation" })
             await office.Clocks.Start(file.ClockOwner(), key, decision.On, decision.PaperId, null, work.Cancellation);
         await debts.Settle(new CaseWork(office, file, work));
         await cases.Keep(file, work.Cancellation);
-        if (thing.State != SpotState.Closed)
+        if (entity.State != SpotState.Closed)
             work.Tell(new CaseDecided(file.Id, decision.PaperId, decision.Number, file.Division, file.EnterpriseId, decision.On, NoPenalty: false));
         return null;
     }

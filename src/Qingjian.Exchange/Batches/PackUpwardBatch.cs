@@ -6,36 +6,36 @@ namespace Qingjian.Exchange.Batches;
 /// Its manifest enters the evidence log.</summary>
 internal sealed class PackUpwardBatch(ExchangeDb db, FileStore files) : SendUpwardBatch(db)
 {
-    public override async Task<Refusal?> Do(UpwardBatch thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(UpwardBatch entity, Plain ask, Work work)
     {
-        if (!(await BatchTable.Of(thing, Db, work.Cancellation)).Try(out var table, out var why))
+        if (!(await BatchTable.Of(entity, Db, work.Cancellation)).Try(out var table, out var why))
             return why;
         var previous = await Db
-            .Batches.Where(one => one.Division == thing.Division && one.FormName == thing.FormName && one.ParcelNumber != null)
+            .Batches.Where(one => one.Division == entity.Division && one.FormName == entity.FormName && one.ParcelNumber != null)
             .OrderByDescending(one => one.ParcelNumber)
             .Select(one => new { one.ParcelNumber, one.ManifestSha256 })
             .FirstOrDefaultAsync(work.Cancellation);
-        var attached = (await Db.Attached(thing, files, work.Cancellation)).Select(
+        var attached = (await Db.Attached(entity, files, work.Cancellation)).Select(
             (each, at) => new ManifestFile(Manifest.Attachment(at), each.File.Sha256, each.File.Size, 0) { Row = each.Row, Title = each.File.Name }
         );
-        var (form, number) = (thing.Form, (previous?.ParcelNumber ?? 0) + 1);
+        var (form, number) = (entity.Form, (previous?.ParcelNumber ?? 0) + 1);
         var manifest = new Manifest(
             Manifest.Present,
-            thing.Division,
+            entity.Division,
             form.Name,
             form.Subject,
             form.KnownBy,
             number,
             previous?.ManifestSha256,
-            thing.Number,
+            entity.Number,
             work.Now.ToOffset(BeijingTime.Offset),
-            [ManifestFile.Of(Manifest.Rows, table.Csv(byCodes: false), thing.Count), .. attached]
+            [ManifestFile.Of(Manifest.Rows, table.Csv(byCodes: false), entity.Count), .. attached]
         )
         {
             To = form.Partner?.Area,
         }.ToBytes();
-        (thing.ParcelNumber, thing.Manifest, thing.ManifestSha256) = (number, Encoding.UTF8.GetString(manifest), Attestations.Enter(work.Act, manifest));
-        work.Say($"制成第{number}号交换包").Fixed(thing.ManifestSha256);
-        return await base.Do(thing, ask, work);
+        (entity.ParcelNumber, entity.Manifest, entity.ManifestSha256) = (number, Encoding.UTF8.GetString(manifest), Attestations.Enter(work.Act, manifest));
+        work.Say($"制成第{number}号交换包").Fixed(entity.ManifestSha256);
+        return await base.Do(entity, ask, work);
     }
 }

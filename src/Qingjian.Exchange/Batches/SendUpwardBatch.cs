@@ -9,30 +9,30 @@ internal class SendUpwardBatch(ExchangeDb db) : ActOn<UpwardBatch, Plain>
 {
     protected ExchangeDb Db => db;
 
-    public override Task<bool> Useful(UpwardBatch thing, Work work) => Task.FromResult(thing.Form.Partner is null || this is PackUpwardBatch);
+    public override Task<bool> Useful(UpwardBatch entity, Work work) => Task.FromResult(entity.Form.Partner is null || this is PackUpwardBatch);
 
-    public override async Task<Refusal?> Not(UpwardBatch thing, Work work) =>
-        await Useful(thing, work) ? null : Refusal.Of("batch-for-partner", "这一批发给外地的协作单位，请点“制成交换包”。");
+    public override async Task<Refusal?> Not(UpwardBatch entity, Work work) =>
+        await Useful(entity, work) ? null : Refusal.Of("batch-for-partner", "这一批发给外地的协作单位，请点“制成交换包”。");
 
-    public override async Task<Refusal?> Do(UpwardBatch thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(UpwardBatch entity, Plain ask, Work work)
     {
-        var rows = await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == thing.Id && row.Ordinal != null).ToListAsync(work.Cancellation);
+        var rows = await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == entity.Id && row.Ordinal != null).ToListAsync(work.Cancellation);
         rows.ForEach(row => row.State = UpwardRowState.Sent);
         var matters = rows.Select(row => row.MatterId).ToHashSet();
-        var unsettled = db.Returns.Where(one => one.FormName == thing.FormName && (one.State == ReturnedRowState.Open || one.State == ReturnedRowState.Mended));
+        var unsettled = db.Returns.Where(one => one.FormName == entity.FormName && (one.State == ReturnedRowState.Open || one.State == ReturnedRowState.Mended));
         foreach (var returned in (await unsettled.ToListAsync(work.Cancellation)).Where(one => matters.Contains(one.MatterId)))
-            if (await work.Along<ReturnedRow, CloseReturnedRow, string>(returned, thing.Number) is { } why)
+            if (await work.Along<ReturnedRow, CloseReturnedRow, string>(returned, entity.Number) is { } why)
                 return why;
         var open = await db
-            .Entries.Where(one => one.FormName == thing.FormName && (one.State == OutsideEntryState.Waiting || one.State == OutsideEntryState.Changed))
+            .Entries.Where(one => one.FormName == entity.FormName && (one.State == OutsideEntryState.Waiting || one.State == OutsideEntryState.Changed))
             .ToDictionaryAsync(one => one.MatterId, work.Cancellation);
         foreach (var row in rows)
             if (
                 open.TryGetValue(row.MatterId, out var entry)
-                && await work.Along<OutsideEntry, EnterByBatch, EnterByBatch.Sent>(entry, new(thing.Number, thing.Form.ByHeading(row.Cells))) is { } why
+                && await work.Along<OutsideEntry, EnterByBatch, EnterByBatch.Sent>(entry, new(entity.Number, entity.Form.ByHeading(row.Cells))) is { } why
             )
                 return why;
-        thing.SentOn = work.Today;
+        entity.SentOn = work.Today;
         return null;
     }
 }

@@ -39,7 +39,7 @@ internal static class ReadMatter
         // Titles and deadlines are written for the bureau. Enterprises and other authorities have pages that show them less.
         if (
             caller.Current is not { EnterpriseId: null, IsOutside: false }
-            || !ListThingChanges.Told.TryGetValue(kind, out var duty)
+            || !ListEntityChanges.Told.TryGetValue(kind, out var duty)
             || !caller.Current.May(duty)
         )
             return Problems.NotFound();

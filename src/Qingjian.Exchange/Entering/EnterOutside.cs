@@ -11,22 +11,22 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
         [Asks("回执截图", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(OutsideEntry thing, Work work) => Task.FromResult(thing.NotFor(work.Caller));
+    public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override async Task<Refusal?> Do(OutsideEntry thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(OutsideEntry entity, Request ask, Work work)
     {
-        if (!(await sheets.Of(thing, work.Cancellation)).Try(out var sheet, out var why))
+        if (!(await sheets.Of(entity, work.Cancellation)).Try(out var sheet, out var why))
             return why;
         if (ask.Seen is not null && ask.Seen != sheet.Digest)
             return Refusal.Of("sheet-changed", "这个事项刚刚有了改动。请核对标出的栏目，在对方系统里改好后再登记。");
         if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        var number = Typed.Optional(Typed.Narrow(ask.OutsideNumber ?? "")) ?? thing.OutsideNumber;
-        if (await RenumberOutside.Taken(db, thing, number, work.Cancellation) is { } twice)
+        var number = Typed.Optional(Typed.Narrow(ask.OutsideNumber ?? "")) ?? entity.OutsideNumber;
+        if (await RenumberOutside.Taken(db, entity, number, work.Cancellation) is { } twice)
             return twice;
-        work.Say((thing.State == OutsideEntryState.Changed ? $"已在对方系统更正{thing.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}"));
-        (thing.OutsideNumber, thing.Cells, thing.ByFile, thing.Changes) = (number, sheet.Cells, false, "");
-        (thing.EnteredBy, thing.EnteredAt, thing.FileIds) = (work.Caller.Name, work.Now, [.. thing.FileIds.Union(ask.FileIds ?? [])]);
+        work.Say((entity.State == OutsideEntryState.Changed ? $"已在对方系统更正{entity.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}"));
+        (entity.OutsideNumber, entity.Cells, entity.ByFile, entity.Changes) = (number, sheet.Cells, false, "");
+        (entity.EnteredBy, entity.EnteredAt, entity.FileIds) = (work.Caller.Name, work.Now, [.. entity.FileIds.Union(ask.FileIds ?? [])]);
         return null;
     }
 }
@@ -36,25 +36,25 @@ internal sealed class RenumberOutside(ExchangeDb db) : ActOn<OutsideEntry, Renum
 {
     internal sealed record Request(long Version, [Asks<OutsideEntry>(Optional = true)] string? OutsideNumber = null) : IAsk;
 
-    public override Task<Refusal?> Not(OutsideEntry thing, Work work) => Task.FromResult(thing.NotFor(work.Caller));
+    public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override async Task<Refusal?> Do(OutsideEntry thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(OutsideEntry entity, Request ask, Work work)
     {
         var number = Typed.Optional(Typed.Narrow(ask.OutsideNumber ?? ""));
-        if (number == thing.OutsideNumber)
+        if (number == entity.OutsideNumber)
             return Refusal.OfField("outside-number-same", "outsideNumber", "编号没有改动。");
-        if (await Taken(db, thing, number, work.Cancellation) is { } twice)
+        if (await Taken(db, entity, number, work.Cancellation) is { } twice)
             return twice;
-        work.Say($"对方编号由“{thing.OutsideNumber ?? "未填"}”改为“{number ?? "未填"}”");
-        thing.OutsideNumber = number;
+        work.Say($"对方编号由“{entity.OutsideNumber ?? "未填"}”改为“{number ?? "未填"}”");
+        entity.OutsideNumber = number;
         return null;
     }
 
     // The clipboard often still holds the number of the matter before.
-    public static async Task<Refusal?> Taken(ExchangeDb db, OutsideEntry thing, string? number, CancellationToken ct) =>
+    public static async Task<Refusal?> Taken(ExchangeDb db, OutsideEntry entity, string? number, CancellationToken ct) =>
         number is not null
         && await db
-            .Entries.Where(other => other.OutsideNumber == number && other.FormName == thing.FormName && other.Id != thing.Id)
+            .Entries.Where(other => other.OutsideNumber == number && other.FormName == entity.FormName && other.Id != entity.Id)
             .Select(other => other.Title)
             .FirstOrDefaultAsync(ct)
             is { } twin
@@ -65,12 +65,12 @@ internal sealed class RenumberOutside(ExchangeDb db) : ActOn<OutsideEntry, Renum
 /// <summary>It was marked by mistake, or the other system has lost it.</summary>
 internal sealed class ReopenOutside : ActOn<OutsideEntry, Reasoned>
 {
-    public override Task<Refusal?> Not(OutsideEntry thing, Work work) => Task.FromResult(thing.NotFor(work.Caller));
+    public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override Task<Refusal?> Do(OutsideEntry thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(OutsideEntry entity, Reasoned ask, Work work)
     {
-        (thing.OutsideNumber, thing.Cells, thing.Changes, thing.EnteredBy, thing.EnteredAt) = (null, null, "", null, null);
-        thing.FileIds = [];
+        (entity.OutsideNumber, entity.Cells, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (null, null, "", null, null);
+        entity.FileIds = [];
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -80,9 +80,9 @@ internal sealed class EnterByBatch : ActOn<OutsideEntry, EnterByBatch.Sent>
 {
     internal sealed record Sent(string Batch, Dictionary<string, string> Cells);
 
-    public override Task<Refusal?> Do(OutsideEntry thing, Sent ask, Work work)
+    public override Task<Refusal?> Do(OutsideEntry entity, Sent ask, Work work)
     {
-        (thing.Cells, thing.ByFile, thing.Changes, thing.EnteredBy, thing.EnteredAt) = (ask.Cells, true, "", work.Caller.Name, work.Now);
+        (entity.Cells, entity.ByFile, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (ask.Cells, true, "", work.Caller.Name, work.Now);
         work.Say($"已随{ask.Batch}上传");
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,16 +5,16 @@ namespace Qingjian.Exchange.Returns;
 /// <summary>更正后再报: the matter goes with the next batch, also where it has not changed because the fault was the platform's.</summary>
 internal sealed class MendReturnedRow : ActOn<ReturnedRow, Plain>
 {
-    public override Task<Refusal?> Not(ReturnedRow thing, Work work) => Task.FromResult(thing.Matter.NotFor(work.Caller));
+    public override Task<Refusal?> Not(ReturnedRow entity, Work work) => Task.FromResult(entity.Matter.NotFor(work.Caller));
 
-    public override Task<Refusal?> Do(ReturnedRow thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(ReturnedRow entity, Plain ask, Work work)
     {
-        if (thing.BatchId is null)
+        if (entity.BatchId is null)
         {
-            thing.State = ReturnedRowState.Resent;
-            work.Tell(new RowMended(thing.RowId));
+            entity.State = ReturnedRowState.Resent;
+            work.Tell(new RowMended(entity.RowId));
         }
-        work.Say(thing.BatchId is null ? "再报：内容未变的按原内容，已更正公开信息的随新的一批报送" : "已更正，列入下一批");
+        work.Say(entity.BatchId is null ? "再报：内容未变的按原内容，已更正公开信息的随新的一批报送" : "已更正，列入下一批");
         return Task.FromResult<Refusal?>(null);
     }
 }

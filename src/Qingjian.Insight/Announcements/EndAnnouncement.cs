@@ -8,9 +8,9 @@ internal sealed class EndAnnouncement : ActOn<Announcement, EndAnnouncement.Why>
 {
     internal sealed record Why(AnnouncementState To, string Words);
 
-    public override Task<Refusal?> Do(Announcement thing, Why ask, Work work)
+    public override Task<Refusal?> Do(Announcement entity, Why ask, Work work)
     {
-        thing.State = ask.To;
+        entity.State = ask.To;
         work.Say(ask.Words);
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,12 +5,12 @@ namespace Qingjian.Insight.Credit;
 /// <summary>准予修复: the public entry ends with the same commit.</summary>
 internal sealed class GrantRepair(InsightDb db, RepairConditions conditions) : ActOn<CreditRepair, Plain>
 {
-    public override async Task<Refusal?> Not(CreditRepair thing, Work work) => await conditions.Unmet(await Publication(thing, work), work.Cancellation);
+    public override async Task<Refusal?> Not(CreditRepair entity, Work work) => await conditions.Unmet(await Publication(entity, work), work.Cancellation);
 
-    public override async Task<Refusal?> Do(CreditRepair thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(CreditRepair entity, Plain ask, Work work)
     {
-        thing.Answer = $"符合信用修复的条件，{thing.Number}自{BeijingTime.InChinese(work.Today)}起停止公示。";
-        var publication = await Publication(thing, work);
+        entity.Answer = $"符合信用修复的条件，{entity.Number}自{BeijingTime.InChinese(work.Today)}起停止公示。";
+        var publication = await Publication(entity, work);
         work.Keep(await conditions.Of(publication, work.Cancellation));
         return await work.Along<Publication, EndShowing, EndShowing.Why>(publication, new(Repaired: true));
     }

@@ -9,12 +9,12 @@ internal sealed class RecordSending : ActOn<CreditBatch, RecordSending.Request>
         [Asks<CreditBatch>("平台回执", Example = "例如：批次号、入库条数")] string Receipt
     ) : IAsk;
 
-    public override Task<Refusal?> Do(CreditBatch thing, Request ask, Work work)
+    public override Task<Refusal?> Do(CreditBatch entity, Request ask, Work work)
     {
-        if (ask.SentOn < thing.SealedOn)
+        if (ask.SentOn < entity.SealedOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("sent-day", "sentOn", "报送日期不能早于定稿之日，也不能晚于今天。"));
-        (thing.SentOn, thing.Receipt) = (ask.SentOn, ask.Receipt.Trim());
-        work.Say(thing.DueOn is { } due && ask.SentOn > due ? $"登记报送，逾期{ask.SentOn.DayNumber - due.DayNumber}日" : "登记报送");
+        (entity.SentOn, entity.Receipt) = (ask.SentOn, ask.Receipt.Trim());
+        work.Say(entity.DueOn is { } due && ask.SentOn > due ? $"登记报送，逾期{ask.SentOn.DayNumber - due.DayNumber}日" : "登记报送");
         return Task.FromResult<Refusal?>(null);
     }
 }

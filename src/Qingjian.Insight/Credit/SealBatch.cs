@@ -4,13 +4,13 @@ namespace Qingjian.Insight.Credit;
 internal sealed class SealBatch(InsightDb db, IOfficers people) : ActOn<CreditBatch, Plain>
 {
     // A platform hears of a decision in the order in which things happened, or it would show what was taken down, or a changed fine beside the old.
-    public override async Task<Refusal?> Not(CreditBatch thing, Work work)
+    public override async Task<Refusal?> Not(CreditBatch entity, Work work)
     {
         var waiting =
             from entry in db.Set<CreditEntry>()
             join before in db.Set<CreditEntry>() on entry.CaseId equals before.CaseId
             join batch in db.Set<CreditBatch>() on before.BatchId equals batch.Id
-            where entry.BatchId == thing.Id && before.Format == entry.Format && batch.State != CreditBatchState.Sent
+            where entry.BatchId == entity.Id && before.Format == entry.Format && batch.State != CreditBatchState.Sent
             where
                 (before.PublicationId == entry.PublicationId && before.Ordinal < entry.Ordinal)
                 || (before.PublicationId != entry.PublicationId && before.Purpose == CreditPurpose.TakeDown && entry.Purpose == CreditPurpose.Show)
@@ -21,11 +21,11 @@ internal sealed class SealBatch(InsightDb db, IOfficers people) : ActOn<CreditBa
             : null;
     }
 
-    public override async Task<Refusal?> Do(CreditBatch thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(CreditBatch entity, Plain ask, Work work)
     {
-        thing.FieldsOn = work.Today;
-        (thing.SealedOn, thing.AgencyCode) = (work.Today, (await people.Organisation(thing.AgencyId, work.Cancellation))?.CreditCode);
-        work.Say($"定稿，共{thing.Count}件").Keep(await db.Set<CreditEntry>().Where(e => e.BatchId == thing.Id).Select(e => e.Sha256).ToListAsync(work.Cancellation));
+        entity.FieldsOn = work.Today;
+        (entity.SealedOn, entity.AgencyCode) = (work.Today, (await people.Organisation(entity.AgencyId, work.Cancellation))?.CreditCode);
+        work.Say($"定稿，共{entity.Count}件").Keep(await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id).Select(e => e.Sha256).ToListAsync(work.Cancellation));
         return null;
     }
 }

@@ -15,19 +15,19 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
     /// <param name="Text">As typed; empty for no answer.</param>
     internal sealed record Cell(string Text, string Reason = "");
 
-    public override Task<Refusal?> Not(CanvassReply thing, Work work) =>
+    public override Task<Refusal?> Not(CanvassReply entity, Work work) =>
         Task.FromResult(
-            work.Caller.DivisionCode == thing.Division || (thing.Offices.Count == 0 && work.Caller.Is(thing.AskerId))
+            work.Caller.DivisionCode == entity.Division || (entity.Offices.Count == 0 && work.Caller.Is(entity.AskerId))
                 ? null
-                : Refusal.OfCaller("canvass-own", $"这一行由{thing.Area}自己填报。")
+                : Refusal.OfCaller("canvass-own", $"这一行由{entity.Area}自己填报。")
         );
 
-    public override async Task<Refusal?> Do(CanvassReply thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(CanvassReply entity, Request ask, Work work)
     {
-        var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == thing.CanvassId, work.Cancellation);
+        var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == entity.CanvassId, work.Cancellation);
         if (ask.Cells.Count != canvass.Columns.Count || ask.Cells.Any(cell => cell is null))
             return Refusal.Of("canvass-cells", "填报的内容与调度表的列对不上，请刷新后重填。");
-        var counts = await prefill.Of(canvass, thing.Division, work.Cancellation);
+        var counts = await prefill.Of(canvass, entity.Division, work.Cancellation);
         var (cells, faults, said) = (new List<CanvassCell>(), new Dictionary<string, string[]>(), new List<string>());
         foreach (var (at, column) in canvass.Columns.Index())
             if (Read(column, ask.Cells[at], counts[at]).Try(out var cell, out var why))
@@ -40,9 +40,9 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
                 faults[$"cells.{at}"] = [why.Message];
         if (faults.Count > 0)
             return new Refusal("canvass-cell", $"有{faults.Count}列需要更正，请按各列的提示修改。", faults);
-        thing.FirstAnsweredAt ??= work.Now;
-        (thing.Cells, thing.AnsweredBy, thing.AnsweredAt, thing.StandsSince) = (cells, work.Caller.Name, work.Now, work.Now);
-        var step = work.Caller.DivisionCode == thing.Division ? "填报" : "代为填报";
+        entity.FirstAnsweredAt ??= work.Now;
+        (entity.Cells, entity.AnsweredBy, entity.AnsweredAt, entity.StandsSince) = (cells, work.Caller.Name, work.Now, work.Now);
+        var step = work.Caller.DivisionCode == entity.Division ? "填报" : "代为填报";
         work.Say(said.Count > 0 ? $"{step}，更正{said.Count}项" : step).Because(string.Join('；', said)).Keep(cells);
         return null;
     }

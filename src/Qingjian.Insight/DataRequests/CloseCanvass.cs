@@ -3,9 +3,9 @@ namespace Qingjian.Insight.DataRequests;
 /// <summary>截止并汇总: the answers stand as they are; who gave none stays empty.</summary>
 internal sealed class CloseCanvass(InsightDb db) : ActOn<Canvass, Plain>
 {
-    public override async Task<Refusal?> Do(Canvass thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Canvass entity, Plain ask, Work work)
     {
-        var replies = await db.Set<CanvassReply>().Where(reply => reply.CanvassId == thing.Id).ToListAsync(work.Cancellation);
+        var replies = await db.Set<CanvassReply>().Where(reply => reply.CanvassId == entity.Id).ToListAsync(work.Cancellation);
         foreach (var reply in replies)
             if (await work.Along<CanvassReply, Moves<CanvassReply, Plain>, Plain>(reply, ask) is { } why)
                 return why;

@@ -3,12 +3,12 @@ namespace Qingjian.Insight.DataRequests;
 /// <summary>催报 of all that have not answered.</summary>
 internal sealed class UrgeCanvass(InsightDb db) : ActOn<Canvass, Plain>
 {
-    public override async Task<Refusal?> Not(Canvass thing, Work work) =>
-        await Waiting(thing).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
+    public override async Task<Refusal?> Not(Canvass entity, Work work) =>
+        await Waiting(entity).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
 
-    public override async Task<Refusal?> Do(Canvass thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Canvass entity, Plain ask, Work work)
     {
-        var late = await Waiting(thing).OrderBy(reply => reply.Division).ToListAsync(work.Cancellation);
+        var late = await Waiting(entity).OrderBy(reply => reply.Division).ToListAsync(work.Cancellation);
         foreach (var reply in late)
             if (await work.Along<CanvassReply, UrgeReply, Plain>(reply, ask) is { } why)
                 return why;
@@ -23,10 +23,10 @@ internal sealed class UrgeCanvass(InsightDb db) : ActOn<Canvass, Plain>
 /// <summary>The reply lies in 督办 of its area from now on, and who subscribed there is told.</summary>
 internal sealed class UrgeReply : ActOn<CanvassReply, Plain>
 {
-    public override Task<Refusal?> Do(CanvassReply thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(CanvassReply entity, Plain ask, Work work)
     {
-        thing.UrgedAt = work.Now;
-        work.Tell(thing.Notice(CanvassLife.Urged));
+        entity.UrgedAt = work.Now;
+        work.Tell(entity.Notice(CanvassLife.Urged));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -25,20 +25,20 @@ internal sealed class DecideDoubt(IDecisions decisions) : ActOn<Publication, Dec
         }
     }
 
-    public override Task<bool> Useful(Publication thing, Work work) => Task.FromResult(thing.FellOn is null);
+    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Not(Publication thing, Work work) => Task.FromResult(thing.Fell());
+    public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override async Task<Refusal?> Do(Publication thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Publication entity, Request ask, Work work)
     {
-        if (await decisions.Find(thing.CaseId, work.Cancellation) is not { } text)
+        if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } text)
             return PublishDecision.Foreign;
-        if (ask.NoDoubt(thing.Fields) is { } why)
+        if (ask.NoDoubt(entity.Fields) is { } why)
             return why;
-        thing.Decided = ask.Enter(thing.Decided, work);
-        thing.Fields = PublicText.Masked(thing.Fields, text, thing.Decided);
+        entity.Decided = ask.Enter(entity.Decided, work);
+        entity.Fields = PublicText.Masked(entity.Fields, text, entity.Decided);
         return null;
     }
 
-    public static Task<EditPublication.Edited> Answer(Publication thing, Work work) => EditPublication.Answer(thing, work);
+    public static Task<EditPublication.Edited> Answer(Publication entity, Work work) => EditPublication.Answer(entity, work);
 }

@@ -15,25 +15,25 @@ internal sealed class EditPublication(IDecisions decisions) : ActOn<Publication,
     // Fields taken whole from the decision are never reworded.
     private static readonly string[] Fixed = ["number", "creditCode", "agency", "decidedOn", "result"];
 
-    public override Task<bool> Useful(Publication thing, Work work) => Task.FromResult(thing.FellOn is null);
+    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Not(Publication thing, Work work) => Task.FromResult(thing.Fell());
+    public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override async Task<Refusal?> Do(Publication thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Publication entity, Request ask, Work work)
     {
-        if (thing.Fields.Find(field => field.Key == ask.Key) is not { } field)
+        if (entity.Fields.Find(field => field.Key == ask.Key) is not { } field)
             return Refusal.OfField("no-field", "key", "没有这个公开项目，请刷新后再试。");
         if (Fixed.Contains(ask.Key))
             return Refusal.OfField("fixed-field", "key", "文号、代码、机关、日期和处罚结果取自决定书，不能改写。");
         if (string.IsNullOrWhiteSpace(ask.Text))
             return Refusal.OfField("required", "text", "公开内容不能为空。");
-        if (await decisions.Find(thing.CaseId, work.Cancellation) is not { } text)
+        if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } text)
             return PublishDecision.Foreign;
-        var worded = thing.Fields.Select(each => each == field ? each with { Worded = ask.Text.Trim(), Edited = true } : each);
-        thing.Fields = PublicText.Masked(worded, text, thing.Decided);
+        var worded = entity.Fields.Select(each => each == field ? each with { Worded = ask.Text.Trim(), Edited = true } : each);
+        entity.Fields = PublicText.Masked(worded, text, entity.Decided);
         work.Say($"修改公开文本：{field.Label}");
         return null;
     }
 
-    public static Task<Edited> Answer(Publication thing, Work work) => Task.FromResult(new Edited(thing.Version));
+    public static Task<Edited> Answer(Publication entity, Work work) => Task.FromResult(new Edited(entity.Version));
 }

@@ -3,16 +3,16 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>A head finds that there is no ground to hold the decision back, or none any more: it stands where it stood before.</summary>
 internal sealed class EndWithholding : ActOn<Publication, Reasoned>
 {
-    public override Task<bool> Useful(Publication thing, Work work) => Task.FromResult(thing.FellOn is null);
+    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Not(Publication thing, Work work) => Task.FromResult(thing.Fell());
+    public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override Task<Refusal?> Do(Publication thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Publication entity, Reasoned ask, Work work)
     {
-        (thing.WithheldFor, thing.WithheldReason, thing.WithheldAskedBy) = (null, null, null);
-        if (thing.WithdrawnAt is not null)
-            thing.State = PublicationState.Withdrawn;
-        work.Tell(new PublicationMoved(thing.Id));
+        (entity.WithheldFor, entity.WithheldReason, entity.WithheldAskedBy) = (null, null, null);
+        if (entity.WithdrawnAt is not null)
+            entity.State = PublicationState.Withdrawn;
+        work.Tell(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,19 +6,19 @@ namespace Qingjian.Insight.Disclosure;
 /// never goes out.</summary>
 internal sealed class NoteFall(Rulebook book) : ActOn<Publication, CaseDecisionUndone>
 {
-    public override Task<Refusal?> Do(Publication thing, CaseDecisionUndone ask, Work work)
+    public override Task<Refusal?> Do(Publication entity, CaseDecisionUndone ask, Work work)
     {
-        (thing.FellOn, thing.FellHow) = (ask.On, ask.How);
-        thing.FallReason = $"该决定已于{BeijingTime.InChinese(ask.On)}被{ask.By}依法{ask.How}{(ask.Ground.Length > 0 ? $"（{ask.Ground}）" : "")}。";
-        Clock(thing, book);
-        thing.State = thing.State switch
+        (entity.FellOn, entity.FellHow) = (ask.On, ask.How);
+        entity.FallReason = $"该决定已于{BeijingTime.InChinese(ask.On)}被{ask.By}依法{ask.How}{(ask.Ground.Length > 0 ? $"（{ask.Ground}）" : "")}。";
+        Clock(entity, book);
+        entity.State = entity.State switch
         {
             PublicationState.Published => PublicationState.Fallen,
-            PublicationState.Withholding when thing.WithdrawnAt is not null => PublicationState.Withdrawn,
+            PublicationState.Withholding when entity.WithdrawnAt is not null => PublicationState.Withdrawn,
             PublicationState.Prepared or PublicationState.Withholding => PublicationState.NotPublished,
             var stays => stays,
         };
-        work.Say($"决定被{ask.How}").Because(thing.FallReason).Tell(new PublicationMoved(thing.Id));
+        work.Say($"决定被{ask.How}").Because(entity.FallReason).Tell(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 

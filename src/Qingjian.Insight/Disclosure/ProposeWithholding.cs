@@ -31,16 +31,16 @@ internal sealed class ProposeWithholding : ActOn<Publication, ProposeWithholding
         [Asks("理由", Most = 500, Hint = "不要写入涉密内容本身。")] string Reason
     ) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Publication thing, Work work) => Task.FromResult(thing.FellOn is null);
+    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override Task<Refusal?> Not(Publication thing, Work work) => Task.FromResult(thing.Fell());
+    public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override Refusal? Closed(Publication thing) =>
-        thing.State == PublicationState.Published ? Refusal.Of("publication-state", "决定已经公开，请先撤回公开，再提请不予公开。") : null;
+    public override Refusal? Closed(Publication entity) =>
+        entity.State == PublicationState.Published ? Refusal.Of("publication-state", "决定已经公开，请先撤回公开，再提请不予公开。") : null;
 
-    public override Task<Refusal?> Do(Publication thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Publication entity, Request ask, Work work)
     {
-        (thing.WithheldFor, thing.WithheldReason, thing.WithheldAskedBy) = (ask.Ground, ask.Reason.Trim(), work.Caller.PersonId);
+        (entity.WithheldFor, entity.WithheldReason, entity.WithheldAskedBy) = (ask.Ground, ask.Reason.Trim(), work.Caller.PersonId);
         work.Say($"提请不予公开：{ask.Ground!.Value.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }

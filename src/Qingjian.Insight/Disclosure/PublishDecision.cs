@@ -16,48 +16,48 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActO
 
     public static readonly Refusal Replaced = Refusal.Of("decision-replaced", "本案已经另行作出决定，请使用新的决定（《行政处罚法》第四十八条）。");
 
-    public override Task<bool> Useful(Publication thing, Work work) => Task.FromResult(thing.FellOn is null);
+    public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
-    public override async Task<Refusal?> Not(Publication thing, Work work) =>
-        thing.Fell()
+    public override async Task<Refusal?> Not(Publication entity, Work work) =>
+        entity.Fell()
         ?? (
-            await decisions.Find(thing.CaseId, work.Cancellation) is not { } text ? Foreign
-            : text.PaperId != thing.PaperId ? Replaced
+            await decisions.Find(entity.CaseId, work.Cancellation) is not { } text ? Foreign
+            : text.PaperId != entity.PaperId ? Replaced
             : null
         );
 
-    public override Refusal? Closed(Publication thing) =>
-        thing.WithheldFor is { } ground
-            ? Refusal.Of("publication-state", $"该决定因“{ground.InChinese()}”{thing.State.InChinese()}，不能公开（《生态环境行政处罚办法》第六十三条）。")
+    public override Refusal? Closed(Publication entity) =>
+        entity.WithheldFor is { } ground
+            ? Refusal.Of("publication-state", $"该决定因“{ground.InChinese()}”{entity.State.InChinese()}，不能公开（《生态环境行政处罚办法》第六十三条）。")
             : null;
 
-    public override async Task<Refusal?> Do(Publication thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Publication entity, Request ask, Work work)
     {
         if (!ask.Compared)
             return Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再公开。");
-        if (await WithdrawEarlier(thing, work) is { } why)
+        if (await WithdrawEarlier(entity, work) is { } why)
             return why;
-        var text = (await decisions.Find(thing.CaseId, work.Cancellation))!;
-        thing.Fields = PublicText.Masked(thing.Fields, text, thing.Decided);
-        thing.Sha256 = work.Publishes(thing.Fields);
-        (thing.PublishedAt, thing.ConfirmedBy, thing.ConfirmedByName) = (work.Now, work.Caller.PersonId, work.Caller.Name);
-        (thing.WithdrawnAt, thing.WithdrawnByName, thing.WithdrawnReason) = (null, null, null);
-        var shown = Project(thing, text);
-        if (await db.Decisions.SingleOrDefaultAsync(each => each.Id == thing.Id, work.Cancellation) is { } withdrawn)
+        var text = (await decisions.Find(entity.CaseId, work.Cancellation))!;
+        entity.Fields = PublicText.Masked(entity.Fields, text, entity.Decided);
+        entity.Sha256 = work.Publishes(entity.Fields);
+        (entity.PublishedAt, entity.ConfirmedBy, entity.ConfirmedByName) = (work.Now, work.Caller.PersonId, work.Caller.Name);
+        (entity.WithdrawnAt, entity.WithdrawnByName, entity.WithdrawnReason) = (null, null, null);
+        var shown = Project(entity, text);
+        if (await db.Decisions.SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation) is { } withdrawn)
             db.Entry(withdrawn).CurrentValues.SetValues(shown);
         else
             db.Add(shown);
-        work.Tell(new PublicationMoved(thing.Id));
+        work.Tell(new PublicationMoved(entity.Id));
         return null;
     }
 
-    public static Task<Done> Answer(Publication thing, Work work) => Task.FromResult(new Done(thing.Id, thing.PublishedAt!.Value, thing.Sha256!));
+    public static Task<Done> Answer(Publication entity, Work work) => Task.FromResult(new Done(entity.Id, entity.PublishedAt!.Value, entity.Sha256!));
 
     // The public never reads two penalties for one act: what this decision replaces goes with the same commit.
-    private async Task<Refusal?> WithdrawEarlier(Publication thing, Work work)
+    private async Task<Refusal?> WithdrawEarlier(Publication entity, Work work)
     {
         var shown = db.Publications.Where(p =>
-            p.CaseId == thing.CaseId && p.Id != thing.Id && (p.State == PublicationState.Published || p.State == PublicationState.Fallen)
+            p.CaseId == entity.CaseId && p.Id != entity.Id && (p.State == PublicationState.Published || p.State == PublicationState.Fallen)
         );
         foreach (var earlier in await shown.ToListAsync(work.Cancellation))
         {

@@ -5,17 +5,17 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>The decision stands after all. What is still public stays so; what was withdrawn meanwhile can be published again by a person.</summary>
 internal sealed class RestorePublication : ActOn<Publication, Plain>
 {
-    public override Task<Refusal?> Do(Publication thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(Publication entity, Plain ask, Work work)
     {
-        (thing.FellOn, thing.FellHow, thing.FallReason, thing.WithdrawBy) = (null, null, null, null);
-        thing.State = thing.State switch
+        (entity.FellOn, entity.FellHow, entity.FallReason, entity.WithdrawBy) = (null, null, null, null);
+        entity.State = entity.State switch
         {
             PublicationState.Fallen => PublicationState.Published,
-            PublicationState.Withdrawn or PublicationState.NotPublished when thing.WithheldFor is not null => PublicationState.Withholding,
-            PublicationState.NotPublished when !thing.NoPenalty => PublicationState.Prepared,
+            PublicationState.Withdrawn or PublicationState.NotPublished when entity.WithheldFor is not null => PublicationState.Withholding,
+            PublicationState.NotPublished when !entity.NoPenalty => PublicationState.Prepared,
             var stays => stays,
         };
-        work.Because("复议、诉讼的结果登记有误，已经撤回").Tell(new PublicationMoved(thing.Id));
+        work.Because("复议、诉讼的结果登记有误，已经撤回").Tell(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

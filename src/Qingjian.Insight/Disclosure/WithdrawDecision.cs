@@ -8,22 +8,22 @@ internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : Act
 {
     internal sealed record Done(string Id, DateTimeOffset WithdrawnAt);
 
-    public override async Task<Refusal?> Do(Publication thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Publication entity, Reasoned ask, Work work)
     {
         var reason = work.Act.Reason!;
-        (thing.WithdrawnAt, thing.WithdrawnByName, thing.WithdrawnReason) = (work.Now, work.Caller.Name, reason);
-        var shown = await db.Decisions.SingleAsync(decision => decision.Id == thing.Id, work.Cancellation);
+        (entity.WithdrawnAt, entity.WithdrawnByName, entity.WithdrawnReason) = (work.Now, work.Caller.Name, reason);
+        var shown = await db.Decisions.SingleAsync(decision => decision.Id == entity.Id, work.Cancellation);
         // Everybody reads the reason.
-        var rules = await decisions.Find(thing.CaseId, work.Cancellation) is { } text ? PublicText.Rules(text) : new([], []);
-        if (thing.FallReason is { } fall)
+        var rules = await decisions.Find(entity.CaseId, work.Cancellation) is { } text ? PublicText.Rules(text) : new([], []);
+        if (entity.FallReason is { } fall)
             rules = rules with { Keep = [.. rules.Keep, fall] };
         (shown.WithdrawnAt, shown.WithdrawnReason) = (work.Now, Mask.Text(reason, rules).After);
-        work.Tell(new PublicationMoved(thing.Id))
+        work.Tell(new PublicationMoved(entity.Id))
             .Act.Enter(
                 "publish",
                 new
                 {
-                    thing.Id,
+                    entity.Id,
                     withdrawn = work.Now,
                     reason,
                 }
@@ -31,5 +31,5 @@ internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : Act
         return null;
     }
 
-    public static Task<Done> Answer(Publication thing, Work work) => Task.FromResult(new Done(thing.Id, thing.WithdrawnAt!.Value));
+    public static Task<Done> Answer(Publication entity, Work work) => Task.FromResult(new Done(entity.Id, entity.WithdrawnAt!.Value));
 }

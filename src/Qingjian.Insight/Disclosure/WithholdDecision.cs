@@ -3,12 +3,12 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>批准不予公开: by a head who did not ask for it. The case can then be closed unpublished.</summary>
 internal sealed class WithholdDecision : ActOn<Publication, Plain>
 {
-    public override Task<Refusal?> Not(Publication thing, Work work) =>
-        Task.FromResult(work.Caller.Is(thing.WithheldAskedBy) ? Refusal.OfCaller("same-person", "提请不予公开的人员不得自己批准，请由其他负责人审批。") : null);
+    public override Task<Refusal?> Not(Publication entity, Work work) =>
+        Task.FromResult(work.Caller.Is(entity.WithheldAskedBy) ? Refusal.OfCaller("same-person", "提请不予公开的人员不得自己批准，请由其他负责人审批。") : null);
 
-    public override Task<Refusal?> Do(Publication thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(Publication entity, Plain ask, Work work)
     {
-        work.Say($"批准不予公开：{thing.WithheldFor?.InChinese()}").Tell(new PublicationMoved(thing.Id));
+        work.Say($"批准不予公开：{entity.WithheldFor?.InChinese()}").Tell(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

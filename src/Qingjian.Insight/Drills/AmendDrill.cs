@@ -13,14 +13,14 @@ internal sealed class AmendDrill(InsightDb db, DrillForm form) : ActOn<Drill, Am
         string Reason
     ) : IAsk, IReasoned;
 
-    public override async Task<Refusal?> Do(Drill thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Drill entity, Request ask, Work work)
     {
-        if (await form.Fill(thing, new(ask.Title, ask.FromDay, ask.ToDay, ask.Items, ask.PersonIds), work.Cancellation) is { } why)
+        if (await form.Fill(entity, new(ask.Title, ask.FromDay, ask.ToDay, ask.Items, ask.PersonIds), work.Cancellation) is { } why)
             return why;
-        var scores = await db.Set<DrillScore>().AsNoTracking().Where(score => score.DrillId == thing.Id).ToListAsync(work.Cancellation);
-        if (scores.Find(score => !thing.Items.Any(item => item.Title == score.Item && item.Measure is null && item.Most >= score.Score)) is { } lost)
+        var scores = await db.Set<DrillScore>().AsNoTracking().Where(score => score.DrillId == entity.Id).ToListAsync(work.Cancellation);
+        if (scores.Find(score => !entity.Items.Any(item => item.Title == score.Item && item.Measure is null && item.Most >= score.Score)) is { } lost)
             return Refusal.OfField("drill-scored", "items", $"“{lost.Item}”已经录入了成绩，不能删除、改名或者把满分改到成绩以下。请先清除这些成绩。");
-        work.Say($"修改方案，{thing.Participants.Count}人参加").Keep(thing.Items);
+        work.Say($"修改方案，{entity.Participants.Count}人参加").Keep(entity.Items);
         return null;
     }
 }

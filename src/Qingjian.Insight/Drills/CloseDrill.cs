@@ -11,16 +11,16 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : ActOn<Drill, Cl
         [Asks("授予集体的前几名")] int Units
     ) : IAsk;
 
-    public override Task<Refusal?> Not(Drill thing, Work work) =>
+    public override Task<Refusal?> Not(Drill entity, Work work) =>
         Task.FromResult(
-            work.Today < thing.ToDay ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(thing.ToDay)}结束。要提前结束，请先修改方案中的日期。") : null
+            work.Today < entity.ToDay ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(entity.ToDay)}结束。要提前结束，请先修改方案中的日期。") : null
         );
 
-    public override async Task<Refusal?> Do(Drill thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Drill entity, Request ask, Work work)
     {
         if (ask.Officers < 0 || ask.Units < 0)
             return Refusal.OfField("drill-honours", ask.Officers < 0 ? "officers" : "units", "名额不能是负数，请改正。");
-        if (!(await rank.Of(thing, work.Cancellation)).Try(out var counted, out var why))
+        if (!(await rank.Of(entity, work.Cancellation)).Try(out var counted, out var why))
             return why;
         var ranks = counted with
         {
@@ -30,9 +30,9 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : ActOn<Drill, Cl
             ],
             Units = [.. counted.Units.Select(one => one.Rank <= ask.Units && one.Points > 0 ? one with { Honour = Typed.Line(ask.UnitHonour) } : one)],
         };
-        db.Add(new KeptRanks { Id = thing.Id, Ranks = ranks });
+        db.Add(new KeptRanks { Id = entity.Id, Ranks = ranks });
         foreach (var one in ranks.Officers.Where(one => one.Honour is not null))
-            work.Tell(new OfficerHonoured(one.Person.Id, one.Honour!, $"{thing.Title}第{one.Rank}名", work.Today));
+            work.Tell(new OfficerHonoured(one.Person.Id, one.Honour!, $"{entity.Title}第{one.Rank}名", work.Today));
         work.Say($"公布名次，表彰个人{ranks.Officers.Count(one => one.Honour is not null)}名、集体{ranks.Units.Count(one => one.Honour is not null)}个")
             .Fixed(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(ranks, HouseJson.Options))));
         return null;

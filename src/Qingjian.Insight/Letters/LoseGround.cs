@@ -9,14 +9,14 @@ internal sealed class LoseGround : ActOn<JointLetter, LoseGround.Why>
     /// <param name="By">Last day to tell it.</param>
     internal sealed record Why(string Reason, DateOnly By) : IReasoned;
 
-    public override Task<Refusal?> Do(JointLetter thing, Why ask, Work work)
+    public override Task<Refusal?> Do(JointLetter entity, Why ask, Work work)
     {
-        if (thing.State == JointLetterState.Drafted)
-            thing.State = JointLetterState.Dropped;
+        if (entity.State == JointLetterState.Drafted)
+            entity.State = JointLetterState.Dropped;
         else
-            (thing.RecallReason, thing.RecallBy) = (ask.Reason, ask.By);
+            (entity.RecallReason, entity.RecallBy) = (ask.Reason, ask.By);
         // One letter is one commit: should the program die here, the others are told then.
-        work.Tell(new PublicationMoved(thing.PublicationId));
+        work.Tell(new PublicationMoved(entity.PublicationId));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,9 +6,9 @@ namespace Qingjian.Insight.Letters;
 [Issues("SANCTION-END")]
 internal sealed class RecallLetter : ActOn<JointLetter, Plain>
 {
-    public override async Task<Refusal?> Do(JointLetter thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(JointLetter entity, Plain ask, Work work)
     {
-        var paper = await work.Issue("SANCTION-END", head => Blocks(thing, head));
+        var paper = await work.Issue("SANCTION-END", head => Blocks(entity, head));
         work.Say($"通知停止联合惩戒 {paper.Number}");
         return null;
     }

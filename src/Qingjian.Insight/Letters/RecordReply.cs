@@ -10,14 +10,14 @@ internal sealed class RecordReply(FileStore files) : ActOn<JointLetter, RecordRe
         [Asks("复函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(JointLetter thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(JointLetter entity, Request ask, Work work)
     {
-        if (ask.RepliedOn < BeijingTime.DayOf(thing.DraftedAt))
+        if (ask.RepliedOn < BeijingTime.DayOf(entity.DraftedAt))
             return Refusal.OfField("reply-day", "repliedOn", "回复日期不能早于去函，也不能晚于今天。");
         IReadOnlyList<string> proofs = [.. (ask.FileIds ?? []).Distinct()];
         if ((await files.Find(proofs, work.Cancellation)).Count < proofs.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。");
-        (thing.RepliedOn, thing.Reply, thing.FileIds) = (ask.RepliedOn, ask.Reply.Trim(), proofs);
+        (entity.RepliedOn, entity.Reply, entity.FileIds) = (ask.RepliedOn, ask.Reply.Trim(), proofs);
         return null;
     }
 }

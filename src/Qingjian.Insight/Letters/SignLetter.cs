@@ -7,16 +7,16 @@ namespace Qingjian.Insight.Letters;
 [Issues("SANCTION")]
 internal sealed class SignLetter(InsightDb db) : ActOn<JointLetter, Plain>
 {
-    public override async Task<Refusal?> Not(JointLetter thing, Work work) =>
-        work.Caller.Is(thing.DraftedBy) ? Refusal.OfCaller("same-person", "起草人不得自己签发，请由其他负责人签发。")
-        : thing.ReplyBy <= work.Today ? Refusal.Of("reply-day", "函中请对方回复的期限已到，请不予签发，另行起草。")
-        : DraftLetter.Unfounded(await Publication(thing, work));
+    public override async Task<Refusal?> Not(JointLetter entity, Work work) =>
+        work.Caller.Is(entity.DraftedBy) ? Refusal.OfCaller("same-person", "起草人不得自己签发，请由其他负责人签发。")
+        : entity.ReplyBy <= work.Today ? Refusal.Of("reply-day", "函中请对方回复的期限已到，请不予签发，另行起草。")
+        : DraftLetter.Unfounded(await Publication(entity, work));
 
-    public override async Task<Refusal?> Do(JointLetter thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(JointLetter entity, Plain ask, Work work)
     {
-        var publication = await Publication(thing, work);
-        var paper = await work.Issue("SANCTION", head => Blocks(thing, publication, head));
-        thing.Number = paper.Number;
+        var publication = await Publication(entity, work);
+        var paper = await work.Issue("SANCTION", head => Blocks(entity, publication, head));
+        entity.Number = paper.Number;
         work.Say($"签发{paper.Number}");
         return null;
     }

@@ -42,7 +42,7 @@ internal static class PublicityOfCase
         {
             var of = publication.Id;
             var batches = db.Set<CreditEntry>().Where(e => e.PublicationId == of).Select(e => e.BatchId);
-            ILiving[] things =
+            ILiving[] entities =
             [
                 publication,
                 .. await db.Set<CreditBatch>()
@@ -55,7 +55,7 @@ internal static class PublicityOfCase
                 .. await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == of).OrderBy(r => r.AskedAt).ToListAsync(ct),
                 .. await db.Set<TypicalCase>().AsNoTracking().Where(t => t.PublicationId == of).ToListAsync(ct),
             ];
-            lines.AddRange(things.Select(thing => LineOf(thing, of)));
+            lines.AddRange(entities.Select(entity => LineOf(entity, of)));
         }
         return TypedResults.Ok(
             new View(
@@ -68,9 +68,9 @@ internal static class PublicityOfCase
         bool Runs(AnnouncementKind kind, string paperId) =>
             notices.Exists(a => a.Kind == kind && a.PaperId == paperId && a.State is AnnouncementState.Shown or AnnouncementState.Ran);
 
-        Line LineOf(ILiving thing, string? publicationId)
+        Line LineOf(ILiving entity, string? publicationId)
         {
-            var standing = thing.Standing();
+            var standing = entity.Standing();
             return new(
                 standing.Kind,
                 standing.Title,
@@ -80,7 +80,7 @@ internal static class PublicityOfCase
             )
             {
                 Next =
-                    thing is Publication && standing.Turns is [var turn, ..]
+                    entity is Publication && standing.Turns is [var turn, ..]
                         ? new(turn.Step, turn.Of == Duty.DecideCases ? "局领导" : "法制审核人员", turn.Due)
                         : null,
             };

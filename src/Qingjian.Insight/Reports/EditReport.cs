@@ -7,11 +7,11 @@ internal sealed class EditReport : ActOn<Report, EditReport.Request>
     /// <param name="Sections">All sections in order.</param>
     internal sealed record Request(long Version, IReadOnlyList<ReportSection> Sections) : IAsk;
 
-    public override Task<Refusal?> Do(Report thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Report entity, Request ask, Work work)
     {
         if (Fault(ask.Sections) is { } fault)
             return Task.FromResult<Refusal?>(fault);
-        thing.Sections = [.. ask.Sections.Select(each => new ReportSection(each.Heading.Trim(), each.Text.Trim()))];
+        entity.Sections = [.. ask.Sections.Select(each => new ReportSection(each.Heading.Trim(), each.Text.Trim()))];
         return Task.FromResult<Refusal?>(null);
     }
 

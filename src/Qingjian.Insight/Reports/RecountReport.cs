@@ -3,10 +3,10 @@ namespace Qingjian.Insight.Reports;
 /// <summary>重新统计: the figures as they are now, and all words anew from them.</summary>
 internal sealed class RecountReport(DraftReport draft) : ActOn<Report, Plain>
 {
-    public override async Task<Refusal?> Do(Report thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Report entity, Plain ask, Work work)
     {
-        (thing.Figures, thing.Sections) = await draft.Count(thing.Kind, thing.Division, thing.FromDay, thing.ToDay, work.Cancellation);
-        thing.MadeAt = work.Now;
+        (entity.Figures, entity.Sections) = await draft.Count(entity.Kind, entity.Division, entity.FromDay, entity.ToDay, work.Cancellation);
+        entity.MadeAt = work.Now;
         work.Say("重新统计，文字重新生成");
         return null;
     }

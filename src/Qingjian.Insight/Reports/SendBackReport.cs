@@ -7,9 +7,9 @@ internal sealed class SendBackReport : ActOn<Report, SendBackReport.Request>
     /// <param name="Reason">What is to be changed.</param>
     internal sealed record Request(long Version, string Reason = "") : IAsk, IReasoned;
 
-    public override Task<Refusal?> Do(Report thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Report entity, Request ask, Work work)
     {
-        thing.StandsSince = work.Now;
+        entity.StandsSince = work.Now;
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -3,11 +3,11 @@ namespace Qingjian.Insight.Reports;
 /// <summary>提交审批: whoever submits a report answers for it and does not approve it.</summary>
 internal sealed class SubmitReport : ActOn<Report, Opinion>
 {
-    public override Task<Refusal?> Not(Report thing, Work work) => Task.FromResult(thing.Incomplete());
+    public override Task<Refusal?> Not(Report entity, Work work) => Task.FromResult(entity.Incomplete());
 
-    public override Task<Refusal?> Do(Report thing, Opinion ask, Work work)
+    public override Task<Refusal?> Do(Report entity, Opinion ask, Work work)
     {
-        (thing.SubmittedBy, thing.StandsSince) = (work.Caller.PersonId, work.Now);
+        (entity.SubmittedBy, entity.StandsSince) = (work.Caller.PersonId, work.Now);
         work.Because(ask.Reason);
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,9 +5,9 @@ internal sealed class AnswerDoubt : ActOn<FigureDoubt, AnswerDoubt.Request>
 {
     internal sealed record Request(long Version, [Asks<FigureDoubt>(Hint = "公开显示在企业页面上；请写清数据是否更正，不要写个人信息")] string Answer) : IAsk;
 
-    public override Task<Refusal?> Do(FigureDoubt thing, Request ask, Work work)
+    public override Task<Refusal?> Do(FigureDoubt entity, Request ask, Work work)
     {
-        (thing.Answer, thing.AnsweredAt, thing.AnsweredBy) = (ask.Answer.Trim(), work.Now, work.Caller.PostTitle);
+        (entity.Answer, entity.AnsweredAt, entity.AnsweredBy) = (ask.Answer.Trim(), work.Now, work.Caller.PostTitle);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -24,11 +24,11 @@ internal sealed class TypicalSource(InsightDb db, IDecisions decisions)
 /// <summary>An act that works on the words of a typical case, and so needs its decision.</summary>
 internal abstract class ActOnTypical<TAsk>(TypicalSource source) : ActOn<TypicalCase, TAsk>
 {
-    public override async Task<Refusal?> Not(TypicalCase thing, Work work) =>
-        (await source.Of(thing.PublicationId, work.Cancellation)).Try(out _, out var why) ? null : why;
+    public override async Task<Refusal?> Not(TypicalCase entity, Work work) =>
+        (await source.Of(entity.PublicationId, work.Cancellation)).Try(out _, out var why) ? null : why;
 
-    public sealed override async Task<Refusal?> Do(TypicalCase thing, TAsk ask, Work work) =>
-        (await source.Of(thing.PublicationId, work.Cancellation)).Try(out var text, out var why) ? await Do(thing, ask, text, work) : why;
+    public sealed override async Task<Refusal?> Do(TypicalCase entity, TAsk ask, Work work) =>
+        (await source.Of(entity.PublicationId, work.Cancellation)).Try(out var text, out var why) ? await Do(entity, ask, text, work) : why;
 
-    protected abstract Task<Refusal?> Do(TypicalCase thing, TAsk ask, DecisionText text, Work work);
+    protected abstract Task<Refusal?> Do(TypicalCase entity, TAsk ask, DecisionText text, Work work);
 }

@@ -19,9 +19,9 @@ internal sealed class EditTypical(TypicalSource source) : ActOnTypical<EditTypic
             each => new PublicField(each.Item1, each.Item2, each.Item3.Trim(), "", [])
         );
 
-    protected override Task<Refusal?> Do(TypicalCase thing, Request ask, DecisionText text, Work work)
+    protected override Task<Refusal?> Do(TypicalCase entity, Request ask, DecisionText text, Work work)
     {
-        thing.Word(Fields(ask.Title, ask.Facts, ask.Handling, ask.Lesson), text, work.Caller.PersonId);
+        entity.Word(Fields(ask.Title, ask.Facts, ask.Handling, ask.Lesson), text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);
     }
 }

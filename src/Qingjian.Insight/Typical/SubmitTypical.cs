@@ -9,14 +9,14 @@ internal sealed class SubmitTypical(TypicalSource source) : ActOnTypical<SubmitT
     internal sealed record Request(long Version, [Asks("已逐项核对脱敏前后的文本", Hint = "简称、商标等仍能认出当事人的文字，请先改写。")] bool Compared)
         : IAsk;
 
-    public override async Task<Refusal?> Not(TypicalCase thing, Work work) =>
-        await base.Not(thing, work) ?? (thing.Fields.Said("lesson").Length == 0 ? Refusal.Of("typical-no-lesson", "请先编写案件启示。") : null);
+    public override async Task<Refusal?> Not(TypicalCase entity, Work work) =>
+        await base.Not(entity, work) ?? (entity.Fields.Said("lesson").Length == 0 ? Refusal.Of("typical-no-lesson", "请先编写案件启示。") : null);
 
-    protected override Task<Refusal?> Do(TypicalCase thing, Request ask, DecisionText text, Work work)
+    protected override Task<Refusal?> Do(TypicalCase entity, Request ask, DecisionText text, Work work)
     {
         if (!ask.Compared)
             return Task.FromResult<Refusal?>(Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再提交。"));
-        thing.Word(thing.Fields, text, work.Caller.PersonId);
+        entity.Word(entity.Fields, text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);
     }
 }

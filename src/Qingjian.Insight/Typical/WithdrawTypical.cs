@@ -5,10 +5,10 @@ namespace Qingjian.Insight.Typical;
 /// <summary>撤下. The reason stays inside the house: it could tell whose case this was.</summary>
 internal sealed class WithdrawTypical(InsightDb db) : ActOn<TypicalCase, Reasoned>
 {
-    public override async Task<Refusal?> Do(TypicalCase thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(TypicalCase entity, Reasoned ask, Work work)
     {
-        var how = await db.Publications.Where(p => p.Id == thing.PublicationId).Select(p => p.FellHow).SingleOrDefaultAsync(work.Cancellation);
-        if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == thing.Id, work.Cancellation) is { } shown)
+        var how = await db.Publications.Where(p => p.Id == entity.PublicationId).Select(p => p.FellHow).SingleOrDefaultAsync(work.Cancellation);
+        if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation) is { } shown)
             shown.WithdrawnReason = how is null ? "本案例已由发布单位撤下。" : $"本案例所依据的决定已被依法{how}，案例已撤下。";
         return null;
     }

@@ -6,12 +6,12 @@ namespace Qingjian.Insight.Yearly;
 /// anew.</summary>
 internal sealed class RenameYearly(InsightDb db) : ActOn<YearlyReport, string>
 {
-    public override async Task<Refusal?> Do(YearlyReport thing, string ask, Work work)
+    public override async Task<Refusal?> Do(YearlyReport entity, string ask, Work work)
     {
-        if (thing.PublishedOn is not null)
-            await WithdrawYearly.TakeDown(thing, db, work.Cancellation);
-        work.Because($"年报只统计了本地区，却署名{thing.Agency}。已改为{ask}，请重新提交批准。");
-        thing.Agency = ask;
+        if (entity.PublishedOn is not null)
+            await WithdrawYearly.TakeDown(entity, db, work.Cancellation);
+        work.Because($"年报只统计了本地区，却署名{entity.Agency}。已改为{ask}，请重新提交批准。");
+        entity.Agency = ask;
         return null;
     }
 }

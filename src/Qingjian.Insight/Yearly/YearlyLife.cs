@@ -74,9 +74,9 @@ internal sealed class FillYearly(CountYear count) : ActOn<YearlyReport, FillYear
     internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [Asks<YearlyReport>(Optional = true)] string? TypedNote = null)
         : IAsk;
 
-    public override async Task<Refusal?> Do(YearlyReport thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(YearlyReport entity, Request ask, Work work)
     {
-        var open = thing.Figures().Where(figure => figure.Parts.Count == 0).ToDictionary(figure => figure.Key);
+        var open = entity.Figures().Where(figure => figure.Parts.Count == 0).ToDictionary(figure => figure.Key);
         foreach (var (key, value) in ask.Figures)
             if (!open.TryGetValue(key, out var figure))
                 return Refusal.Of("yearly-figure", "年报里没有这个可以填写的数字，请刷新后重新填写。");
@@ -85,11 +85,11 @@ internal sealed class FillYearly(CountYear count) : ActOn<YearlyReport, FillYear
         var added = ask.Figures.Any(each => each.Value != 0 && open[each.Key].Counted is not null);
         if (added && Typed.Optional(ask.TypedNote) is null)
             return Refusal.OfField("yearly-note", "typedNote", "增减了系统统计的数字，请写明理由；这句话印在年报里。");
-        thing.TypedNote = added ? Typed.Line(ask.TypedNote) : null;
-        thing.Tables = [.. thing.Tables.Select(table => table with { Figures = [.. table.Figures.Select(Filled)] })];
+        entity.TypedNote = added ? Typed.Line(ask.TypedNote) : null;
+        entity.Tables = [.. entity.Tables.Select(table => table with { Figures = [.. table.Figures.Select(Filled)] })];
         var told = ask.Figures.Where(each => each.Value != 0).Select(each => $"{open[each.Key].Title}{Typed.Trimmed(each.Value)}");
         work.Because(string.Join('、', told));
-        return await count.Into(thing, work.Cancellation);
+        return await count.Into(entity, work.Cancellation);
 
         YearFigure Filled(YearFigure figure) =>
             figure with
@@ -107,9 +107,9 @@ internal sealed class EditYearly : ActOn<YearlyReport, EditYearly.Request>
         [Asks<YearlyReport>(Optional = true, Hint = "接在系统起草的文字后面，例如主要做法、问题和下一步的打算")] string? Words = null
     ) : IAsk;
 
-    public override Task<Refusal?> Do(YearlyReport thing, Request ask, Work work)
+    public override Task<Refusal?> Do(YearlyReport entity, Request ask, Work work)
     {
-        thing.Words = Typed.Text(ask.Words);
+        entity.Words = Typed.Text(ask.Words);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -123,10 +123,10 @@ internal sealed class RecountYearly(CountYear count) : ActOn<YearlyReport, Recou
         [Asks<YearlyReport>(Optional = true)] bool InYuan = false
     ) : IAsk;
 
-    public override Task<Refusal?> Do(YearlyReport thing, Request ask, Work work)
+    public override Task<Refusal?> Do(YearlyReport entity, Request ask, Work work)
     {
-        (thing.WithRevoked, thing.InYuan) = (ask.WithRevoked, ask.InYuan);
-        return count.Into(thing, work.Cancellation);
+        (entity.WithRevoked, entity.InYuan) = (ask.WithRevoked, ask.InYuan);
+        return count.Into(entity, work.Cancellation);
     }
 }
 
@@ -148,15 +148,15 @@ internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, Plain>
         ),
     ];
 
-    public override Task<Refusal?> Not(YearlyReport thing, Work work) => work.Check(Rules, (thing, work.Today));
+    public override Task<Refusal?> Not(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Today));
 
-    public override async Task<Refusal?> Do(YearlyReport thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(YearlyReport entity, Plain ask, Work work)
     {
-        if (!(await count.Tables(thing, work.Cancellation)).Try(out var now, out var why))
+        if (!(await count.Tables(entity, work.Cancellation)).Try(out var now, out var why))
             return why;
-        if (!now.SelectMany(table => table.Figures).Select(figure => figure.Counted).SequenceEqual(thing.Figures().Select(figure => figure.Counted)))
+        if (!now.SelectMany(table => table.Figures).Select(figure => figure.Counted).SequenceEqual(entity.Figures().Select(figure => figure.Counted)))
             return Refusal.Of("yearly-stale", "统计以后，这一年的记录有了变动。请点“重新统计”，核对后再提交。");
-        thing.SubmittedBy = work.Caller.PersonId;
+        entity.SubmittedBy = work.Caller.PersonId;
         return null;
     }
 }
@@ -172,13 +172,13 @@ internal sealed class PublishYearly(InsightDb db) : ActOn<YearlyReport, Plain>
         },
     ];
 
-    public override Task<Refusal?> Not(YearlyReport thing, Work work) => work.Check(Rules, (thing, work.Caller));
+    public override Task<Refusal?> Not(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Caller));
 
-    public override Task<Refusal?> Do(YearlyReport thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(YearlyReport entity, Plain ask, Work work)
     {
-        thing.PublishedOn = work.Today;
-        var docx = YearlyPaper.Write(thing);
-        db.ReportFiles.Add(new() { ReportId = thing.Id, Docx = docx });
+        entity.PublishedOn = work.Today;
+        var docx = YearlyPaper.Write(entity);
+        db.ReportFiles.Add(new() { ReportId = entity.Id, Docx = docx });
         work.Fixed(Convert.ToHexStringLower(SHA256.HashData(docx)));
         return Task.FromResult<Refusal?>(null);
     }
@@ -193,10 +193,10 @@ internal sealed class SendYearly : ActOn<YearlyReport, SendYearly.Request>
         [Asks("报送日期", Past = true)] DateOnly SentOn
     ) : IAsk;
 
-    public override Task<Refusal?> Do(YearlyReport thing, Request ask, Work work)
+    public override Task<Refusal?> Do(YearlyReport entity, Request ask, Work work)
     {
-        (thing.SentTo, thing.SentOn) = (Typed.Line(ask.SentTo), ask.SentOn);
-        work.Say($"{BeijingTime.InChinese(ask.SentOn)}报送{thing.SentTo}");
+        (entity.SentTo, entity.SentOn) = (Typed.Line(ask.SentTo), ask.SentOn);
+        work.Say($"{BeijingTime.InChinese(ask.SentOn)}报送{entity.SentTo}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -204,9 +204,9 @@ internal sealed class SendYearly : ActOn<YearlyReport, SendYearly.Request>
 /// <summary>撤下更正: it leaves the public site, and the corrected one has to be reported again.</summary>
 internal sealed class WithdrawYearly(InsightDb db) : ActOn<YearlyReport, Reasoned>
 {
-    public override async Task<Refusal?> Do(YearlyReport thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(YearlyReport entity, Reasoned ask, Work work)
     {
-        await TakeDown(thing, db, work.Cancellation);
+        await TakeDown(entity, db, work.Cancellation);
         return null;
     }
 

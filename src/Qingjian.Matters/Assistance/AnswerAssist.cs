@@ -13,9 +13,9 @@ internal sealed class AnswerAssist(FileStore files) : ActOn<AssistRequest, Answe
         [Asks("取证方式", Example = "例如：现场拍摄；复印件经核对与原件无误，原件存于该公司财务室")] string How
     ) : IAsk;
 
-    public override Task<Refusal?> Not(AssistRequest thing, Work work) => Task.FromResult(thing.NotHelper(work.Caller));
+    public override Task<Refusal?> Not(AssistRequest entity, Work work) => Task.FromResult(entity.NotHelper(work.Caller));
 
-    public override async Task<Refusal?> Do(AssistRequest thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(AssistRequest entity, Request ask, Work work)
     {
         if (ask.TakenAt > work.Now)
             return Refusal.OfField("assist-time", "takenAt", "取证时间不能晚于现在。");
@@ -31,7 +31,7 @@ internal sealed class AnswerAssist(FileStore files) : ActOn<AssistRequest, Answe
             work.Now,
             [.. found.Select(file => new Exhibit(file.Id, file.Name, file.Sha256))]
         );
-        (thing.Answer, thing.Custodies) = (ask.Answer.Trim(), [.. thing.Custodies, custody]);
+        (entity.Answer, entity.Custodies) = (ask.Answer.Trim(), [.. entity.Custodies, custody]);
         work.Say($"交回证据{found.Count}件").Because(ask.Answer).Keep(custody);
         return null;
     }

@@ -3,11 +3,11 @@ namespace Qingjian.Matters.Assistance;
 /// <summary>核对并接收: every file is read again and must have the digest with which it was handed over.</summary>
 internal sealed class ReceiveExhibits(FileStore files) : ActOn<AssistRequest, Plain>
 {
-    public override Task<Refusal?> Not(AssistRequest thing, Work work) => Task.FromResult(thing.NotAsker(work.Caller));
+    public override Task<Refusal?> Not(AssistRequest entity, Work work) => Task.FromResult(entity.NotAsker(work.Caller));
 
-    public override async Task<Refusal?> Do(AssistRequest thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(AssistRequest entity, Plain ask, Work work)
     {
-        List<Exhibit> exhibits = [.. thing.Custodies.SelectMany(custody => custody.Exhibits)];
+        List<Exhibit> exhibits = [.. entity.Custodies.SelectMany(custody => custody.Exhibits)];
         foreach (var exhibit in exhibits)
             if (!await files.IsWhole(exhibit.Sha256, work.Cancellation))
                 return Refusal.Of("exhibit-changed", $"“{exhibit.Name}”与交回时的校验码不符，或者已经丢失。请系统管理员从备份恢复后再接收。");

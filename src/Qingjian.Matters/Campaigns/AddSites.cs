@@ -19,22 +19,22 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
     public static Refusal? Reversed(DateTimeOffset begins, DateTimeOffset ends) =>
         ends > begins ? null : Refusal.OfField("campaign-days", "endsAt", "考试结束时间应在开考以后。");
 
-    public override Task<bool> Useful(Campaign thing, Work work) => Task.FromResult(thing.Kind == CampaignKind.Exams);
+    public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Kind == CampaignKind.Exams);
 
-    public override Task<Refusal?> Not(Campaign thing, Work work) =>
-        Task.FromResult(thing.Kind == CampaignKind.Exams ? null : Refusal.Of("campaign-no-exam", "只有绿色护考有考点。"));
+    public override Task<Refusal?> Not(Campaign entity, Work work) =>
+        Task.FromResult(entity.Kind == CampaignKind.Exams ? null : Refusal.Of("campaign-no-exam", "只有绿色护考有考点。"));
 
-    public override async Task<Refusal?> Do(Campaign thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
     {
         var group = Typed.Text(ask.Group) is { Length: > 0 } named ? named : null;
-        if ((Reversed(ask.BeginsAt, ask.EndsAt) ?? thing.Lacks(group, "group")) is { } unfit)
+        if ((Reversed(ask.BeginsAt, ask.EndsAt) ?? entity.Lacks(group, "group")) is { } unfit)
             return unfit;
         if (
             !QuietTimes.Read(ask.QuietHours).Try(out var hours, out var why)
             || !AddPoints.ReadPlaces(ask.Places, work.Caller, divisions).Try(out var places, out why)
         )
             return why;
-        var there = await rings.Sites(thing.Id, work.Cancellation);
+        var there = await rings.Sites(entity.Id, work.Cancellation);
         if (places.Count == 0 || there.Count + places.Count > Most)
             return Refusal.OfField("campaign-places", "places", $"一次行动可以有1到{Most}个考点。");
         var names = there.Select(site => Typed.NameKey(site.Name)).ToHashSet();
@@ -43,7 +43,7 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
         var sites = places.ConvertAll(place => new ExamSite
         {
             Id = NewId.Make(),
-            CampaignId = thing.Id,
+            CampaignId = entity.Id,
             Division = place.Division,
             Name = place.Name,
             Longitude = place.Longitude,
@@ -56,9 +56,9 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
             AddedAt = work.Now,
         });
         foreach (var site in sites)
-            work.Begins(site, "add", $"列为{thing.Title}的考点");
-        thing.Guests = NameList.Of([.. NameList.In(thing.Guests), .. sites.Select(site => site.Division[..6])]);
-        if (!(await rings.Gather(thing, sites, group, work)).Try(out var added, out why))
+            work.Begins(site, "add", $"列为{entity.Title}的考点");
+        entity.Guests = NameList.Of([.. NameList.In(entity.Guests), .. sites.Select(site => site.Division[..6])]);
+        if (!(await rings.Gather(entity, sites, group, work)).Try(out var added, out why))
             return why;
         work.Say($"添加{sites.Count}个考点，周边{ask.Radius}米内新列入{added}个点位");
         return null;
@@ -70,10 +70,10 @@ internal sealed class StaffSite : ActOn<ExamSite, StaffSite.Request>
 {
     internal sealed record Request(long Version, [Asks("考试期间值守", Picks = Picker.Colleagues)] string Keeper) : IAsk;
 
-    public override Task<Refusal?> Do(ExamSite thing, Request ask, Work work)
+    public override Task<Refusal?> Do(ExamSite entity, Request ask, Work work)
     {
-        work.Say(thing.Keeper is null ? $"值守：{ask.Keeper.Trim()}" : $"值守由{thing.Keeper}改为{ask.Keeper.Trim()}");
-        thing.Keeper = ask.Keeper.Trim();
+        work.Say(entity.Keeper is null ? $"值守：{ask.Keeper.Trim()}" : $"值守由{entity.Keeper}改为{ask.Keeper.Trim()}");
+        entity.Keeper = ask.Keeper.Trim();
         return Task.FromResult<Refusal?>(null);
     }
 }

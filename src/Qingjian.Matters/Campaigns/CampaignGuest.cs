@@ -35,20 +35,20 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : ActOn<Ca
                 .DistinctBy(one => one.PersonId),
         ];
 
-    public override async Task<Refusal?> Do(Campaign thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
     {
         var (group, certificate) = (Typed.Optional(ask.Group), Typed.Narrow(ask.Certificate));
-        if (thing.Lacks(group, "group") is { } lacking)
+        if (entity.Lacks(group, "group") is { } lacking)
             return lacking;
-        if ((await Offered(thing, work.Cancellation)).Find(one => one.PersonId == ask.PersonId) is not { } person)
+        if ((await Offered(entity, work.Cancellation)).Find(one => one.PersonId == ask.PersonId) is not { } person)
             return Refusal.OfField("guest-unknown", "personId", "请从列表中选择。还没有账号的，请安全管理员开设“外地参加人员”账号。");
-        var guest = await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == thing.Id && one.PersonId == person.PersonId, work.Cancellation);
+        var guest = await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == person.PersonId, work.Cancellation);
         if (guest is null)
             db.Add(
                 guest = new CampaignGuest
                 {
                     Id = NewId.Make(),
-                    CampaignId = thing.Id,
+                    CampaignId = entity.Id,
                     PersonId = person.PersonId,
                     Name = person.Name,
                     Unit = person.Unit,
@@ -68,11 +68,11 @@ internal sealed class EndGuest(MattersDb db) : ActOn<Campaign, EndGuest.Request>
 {
     internal sealed record Request(long Version, [Asks("人员")] string PersonId) : IAsk;
 
-    public override Task<bool> Useful(Campaign thing, Work work) => db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == thing.Id, work.Cancellation);
+    public override Task<bool> Useful(Campaign entity, Work work) => db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == entity.Id, work.Cancellation);
 
-    public override async Task<Refusal?> Do(Campaign thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
     {
-        if (await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == thing.Id && one.PersonId == ask.PersonId, work.Cancellation) is not { } guest)
+        if (await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == ask.PersonId, work.Cancellation) is not { } guest)
             return Refusal.OfField("guest-unknown", "personId", "他不在这次行动的外地人员里，请刷新后重新选择。");
         db.Remove(guest);
         work.Say($"取消邀请{guest.Unit}{guest.Name}");

@@ -18,29 +18,29 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
         Field = "members",
     };
 
-    public override async Task<Refusal?> Do(Campaign thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
     {
-        if (await work.Check([Members], await Stranger(thing, ask.Members, work.Cancellation)) is { } stranger)
+        if (await work.Check([Members], await Stranger(entity, ask.Members, work.Cancellation)) is { } stranger)
             return stranger;
         var book = await units.Book(work.Cancellation);
         if (
-            Names(ask.Partners).Select(partner => book.Unknown("partners", partner, thing.Division, work)).FirstOrDefault(why => why is not null) is { } unknown
+            Names(ask.Partners).Select(partner => book.Unknown("partners", partner, entity.Division, work)).FirstOrDefault(why => why is not null) is { } unknown
         )
             return unknown;
         var name = ask.Name.Trim();
-        var before = thing.Groups.FirstOrDefault(group => group.Name == name);
+        var before = entity.Groups.FirstOrDefault(group => group.Name == name);
         var group = new CampaignGroup(name, Typed.Text(ask.Duty) is { Length: > 0 } duty ? duty : before?.Duty ?? "", ask.Members.Trim())
         {
             Partners = Typed.Text(ask.Partners) is { Length: > 0 } partners ? partners : null,
         };
-        thing.Groups = before is null ? [.. thing.Groups, group] : [.. thing.Groups.Select(each => each == before ? group : each)];
+        entity.Groups = before is null ? [.. entity.Groups, group] : [.. entity.Groups.Select(each => each == before ? group : each)];
         work.Say($"{name}：{group.Members}{(group.Partners is null ? "" : $"；{group.Partners}")}");
         return null;
     }
 
-    private async Task<string?> Stranger(Campaign thing, string members, CancellationToken ct)
+    private async Task<string?> Stranger(Campaign entity, string members, CancellationToken ct)
     {
-        var known = (await officers.Colleagues(thing.Division, ct))
+        var known = (await officers.Colleagues(entity.Division, ct))
             .SelectMany(each => new[] { each.Name, $"{each.Name}（{each.Organisation.ShortName}）" })
             .Select(Typed.NameKey)
             .ToHashSet();
@@ -61,15 +61,15 @@ internal sealed class SharePoints(MattersDb db) : ActOn<Campaign, SharePoints.Re
         [Asks("调出的检查组", Most = 30, Optional = true, Hint = "不选为还没有分组的点位")] string? From = null
     ) : IAsk;
 
-    public override Task<bool> Useful(Campaign thing, Work work) => Task.FromResult(thing.Groups.Count > 0);
+    public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Groups.Count > 0);
 
-    public override async Task<Refusal?> Do(Campaign thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
     {
         var (from, to) = (Typed.Text(ask.From) is { Length: > 0 } named ? named : null, ask.To.Trim());
-        if ((thing.Lacks(from, "from") ?? thing.Lacks(to, "to")) is { } lacking)
+        if ((entity.Lacks(from, "from") ?? entity.Lacks(to, "to")) is { } lacking)
             return lacking;
         var points = await db.Set<CampaignPoint>()
-            .Where(each => each.CampaignId == thing.Id && each.State == PointState.Waiting && each.Group == from)
+            .Where(each => each.CampaignId == entity.Id && each.State == PointState.Waiting && each.Group == from)
             .OrderBy(each => each.Near ?? "")
             .ThenBy(each => each.Id)
             .Take(ask.Count)
@@ -89,14 +89,14 @@ internal sealed class RegroupPoint(MattersDb db) : ActOn<CampaignPoint, RegroupP
 {
     internal sealed record Request(long Version, [Asks("检查组", Most = 30)] string Group) : IAsk;
 
-    public override async Task<Refusal?> Do(CampaignPoint thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, Request ask, Work work)
     {
-        if (await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
+        if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
             return Refusal.Of("campaign-ended", "行动已经结束，不能再改分组。");
         if (campaign.Lacks(ask.Group.Trim(), "group") is { } lacking)
             return lacking;
-        work.Say($"由{thing.Group ?? "未分组"}改分给{ask.Group.Trim()}");
-        thing.Group = ask.Group.Trim();
+        work.Say($"由{entity.Group ?? "未分组"}改分给{ask.Group.Trim()}");
+        entity.Group = ask.Group.Trim();
         return null;
     }
 }

@@ -7,7 +7,7 @@ internal static class CorrectCampaign
 {
     public static Task<Refusal?> FollowCampaign(Correcting<Campaign> slip)
     {
-        if (slip.Thing is { Approval: { } approval } campaign && (campaign.From < approval.From || campaign.Until > approval.Until))
+        if (slip.Entity is { Approval: { } approval } campaign && (campaign.From < approval.From || campaign.Until > approval.Until))
             slip.Stays(
                 "批准和公布的期间",
                 $"仍是{BeijingTime.InChinese(approval.From)}至{BeijingTime.InChinese(approval.Until)}；超出的部分须重新报批，再更正批准"
@@ -17,7 +17,7 @@ internal static class CorrectCampaign
 
     public static async Task<Refusal?> WithdrawCampaign(Correcting<Campaign> slip)
     {
-        var (db, id) = (slip.Get<MattersDb>(), slip.Thing.Id);
+        var (db, id) = (slip.Get<MattersDb>(), slip.Entity.Id);
         var points = await db.Set<CampaignPoint>().EvenWithheld().Where(each => each.CampaignId == id).ToListAsync(slip.Work.Cancellation);
         if (points.Exists(point => point.VisitedAt is not null || point.TaskId is not null))
             return Refusal.Of("campaign-begun", "已经有点位检查过或者派发了检查，不能撤回；请结束行动，并在总结里写明原因。");
@@ -31,7 +31,7 @@ internal static class CorrectCampaign
 
     public static async Task<Refusal?> FollowPoint(Correcting<CampaignPoint> slip)
     {
-        var point = slip.Thing;
+        var point = slip.Entity;
         if (await slip.Get<MattersDb>().Set<Problem>().FirstOrDefaultAsync(each => each.Id == point.ProblemId, slip.Work.Cancellation) is not { } problem)
             return null;
         if (problem.State != ProblemState.Listed)
@@ -46,7 +46,7 @@ internal static class CorrectCampaign
 
     public static async Task<Refusal?> FollowSite(Correcting<ExamSite> slip)
     {
-        var (site, rings) = (slip.Thing, slip.Get<ExamRings>());
+        var (site, rings) = (slip.Entity, slip.Get<ExamRings>());
         if (AddSites.Reversed(site.BeginsAt, site.EndsAt) is { } reversed)
             return reversed;
         if (!QuietTimes.Read(site.QuietHours).Try(out var hours, out var why))
@@ -67,29 +67,29 @@ internal static class CorrectCampaign
 /// <summary>撤回考点: the points that waited only for its sake wait no longer.</summary>
 internal sealed class DropSite(ExamRings rings) : ActOn<ExamSite, Reasoned>
 {
-    public override Task<Refusal?> Do(ExamSite thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(ExamSite entity, Reasoned ask, Work work)
     {
-        thing.State = ExamSiteState.Withdrawn;
-        return rings.Follow(thing, thing.Name, work);
+        entity.State = ExamSiteState.Withdrawn;
+        return rings.Follow(entity, entity.Name, work);
     }
 }
 
 /// <summary>撤回结果 that was entered at the wrong point: it waits again, and its problem leaves the list.</summary>
 internal sealed class ReopenPoint(MattersDb db) : ActOn<CampaignPoint, Reasoned>
 {
-    public override async Task<Refusal?> Not(CampaignPoint thing, Work work) =>
-        thing.TaskId is not null ? Refusal.Of("point-inspected", "这个结果来自检查笔录，请在任务中办理。")
-        : (await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation))?.State != CampaignState.Running ? Refusal.Of("campaign-not-running", "行动已经结束。")
-        : await ProblemOf(thing, work.Cancellation) is { State: not ProblemState.Listed } problem
+    public override async Task<Refusal?> Not(CampaignPoint entity, Work work) =>
+        entity.TaskId is not null ? Refusal.Of("point-inspected", "这个结果来自检查笔录，请在任务中办理。")
+        : (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation))?.State != CampaignState.Running ? Refusal.Of("campaign-not-running", "行动已经结束。")
+        : await ProblemOf(entity, work.Cancellation) is { State: not ProblemState.Listed } problem
             ? Refusal.Of("point-problem", $"问题{problem.Number}已经交办，请先在它的页面撤回。")
         : null;
 
-    public override async Task<Refusal?> Do(CampaignPoint thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, Reasoned ask, Work work)
     {
-        if (await ProblemOf(thing, work.Cancellation) is { } problem && await work.Along<Problem, DropProblem, Reasoned>(problem, ask) is { } refused)
+        if (await ProblemOf(entity, work.Cancellation) is { } problem && await work.Along<Problem, DropProblem, Reasoned>(problem, ask) is { } refused)
             return refused;
-        work.Say($"撤回结果：{thing.State.InChinese()}{(thing.Note is null ? "" : $"，{thing.Note}")}");
-        (thing.Note, thing.VisitedBy, thing.VisitedAt, thing.ProblemId, thing.FileIds) = (null, null, null, null, []);
+        work.Say($"撤回结果：{entity.State.InChinese()}{(entity.Note is null ? "" : $"，{entity.Note}")}");
+        (entity.Note, entity.VisitedBy, entity.VisitedAt, entity.ProblemId, entity.FileIds) = (null, null, null, null, []);
         return null;
     }
 

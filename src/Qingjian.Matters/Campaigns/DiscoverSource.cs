@@ -29,14 +29,14 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         [Asks("责任主体", Most = 100, Optional = true, Hint = "还不知道的留空，之后在档案里补")] string? Owner = null
     ) : IAsk;
 
-    public override async Task<bool> Useful(CampaignPoint thing, Work work) => await Not(thing, work) is null;
+    public override async Task<bool> Useful(CampaignPoint entity, Work work) => await Not(entity, work) is null;
 
-    public override async Task<Refusal?> Not(CampaignPoint thing, Work work) =>
-        await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is { Kind: CampaignKind.Survey, State: CampaignState.Running }
+    public override async Task<Refusal?> Not(CampaignPoint entity, Work work) =>
+        await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is { Kind: CampaignKind.Survey, State: CampaignState.Running }
             ? null
             : Refusal.Of("survey-not-running", "只有进行中的排查可以登记新发现的污染源。");
 
-    public override async Task<Refusal?> Do(CampaignPoint thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, Request ask, Work work)
     {
         if (
             divisions.AtOrIn(ask.Longitude, ask.Latitude, work.Caller.DivisionCode) is not { } division
@@ -56,14 +56,14 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         var point = new CampaignPoint
         {
             Id = NewId.Make(),
-            CampaignId = thing.CampaignId,
+            CampaignId = entity.CampaignId,
             Division = division,
             Name = name,
             EnterpriseId = NewId.Make(),
             Longitude = ask.Longitude,
             Latitude = ask.Latitude,
-            Near = thing.Name,
-            Group = thing.Group,
+            Near = entity.Name,
+            Group = entity.Group,
             Note = owner,
             FileIds = ask.FileIds,
             VisitedBy = work.Caller.Name,
@@ -72,8 +72,8 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         };
         var kind = CodeOf(ask.Kind);
         work.Say($"发现{name}")
-            .Begins(point, "discover", $"在{thing.Name}排查发现，{owner}")
-            .Tell(new SourceFound(point.EnterpriseId, kind, name, division, ask.Longitude, ask.Latitude, $"{work.Caller.Name}在{thing.Name}排查发现。{owner}"));
+            .Begins(point, "discover", $"在{entity.Name}排查发现，{owner}")
+            .Tell(new SourceFound(point.EnterpriseId, kind, name, division, ask.Longitude, ask.Latitude, $"{work.Caller.Name}在{entity.Name}排查发现。{owner}"));
         return null;
     }
 

@@ -24,5 +24,5 @@ internal sealed class DropPoint : ActOn<CampaignPoint, DropPoint.Why>
 {
     internal sealed record Why(string Reason) : IReasoned;
 
-    public override Task<Refusal?> Do(CampaignPoint thing, Why ask, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Do(CampaignPoint entity, Why ask, Work work) => Task.FromResult<Refusal?>(null);
 }

@@ -60,9 +60,9 @@ internal sealed class LeaveRing : ActOn<CampaignPoint, Plain>
 {
     public const string Note = "考点改动后不在禁噪范围内";
 
-    public override Task<Refusal?> Do(CampaignPoint thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(CampaignPoint entity, Plain ask, Work work)
     {
-        thing.Note = Note;
+        entity.Note = Note;
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -72,16 +72,16 @@ internal sealed class PledgePoint(MattersDb db) : ActOn<CampaignPoint, PledgePoi
 {
     internal sealed record Request(long Version, [Asks("承诺的日期", Optional = true, Past = true, Hint = "登记错了的，清空日期")] DateOnly? On = null) : IAsk;
 
-    public override async Task<bool> Useful(CampaignPoint thing, Work work) => await Not(thing, work) is null;
+    public override async Task<bool> Useful(CampaignPoint entity, Work work) => await Not(entity, work) is null;
 
-    public override async Task<Refusal?> Not(CampaignPoint thing, Work work) =>
-        await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is { Kind: CampaignKind.Exams, State: not CampaignState.Ended }
+    public override async Task<Refusal?> Not(CampaignPoint entity, Work work) =>
+        await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is { Kind: CampaignKind.Exams, State: not CampaignState.Ended }
             ? null
             : Refusal.Of("campaign-no-exam", "只有还没有结束的绿色护考可以登记承诺停工。");
 
-    public override Task<Refusal?> Do(CampaignPoint thing, Request ask, Work work)
+    public override Task<Refusal?> Do(CampaignPoint entity, Request ask, Work work)
     {
-        thing.PledgedOn = ask.On;
+        entity.PledgedOn = ask.On;
         work.Say(ask.On is { } day ? $"{BeijingTime.InChinese(day)}承诺考试期间停工" : "撤回承诺停工的登记");
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,20 +5,20 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>派发检查 of an enterprise of the campaign: a task like any other, with its approval and within the visits of the year.</summary>
 internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask maker) : ActOn<CampaignPoint, Plain>
 {
-    public override Task<Refusal?> Not(CampaignPoint thing, Work work) =>
-        Task.FromResult(thing.EnterpriseId is null ? Refusal.Of("point-no-firm", "这个点位不是登记的企业，请直接登记结果。") : null);
+    public override Task<Refusal?> Not(CampaignPoint entity, Work work) =>
+        Task.FromResult(entity.EnterpriseId is null ? Refusal.Of("point-no-firm", "这个点位不是登记的企业，请直接登记结果。") : null);
 
-    public override async Task<Refusal?> Do(CampaignPoint thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, Plain ask, Work work)
     {
-        if (await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is not { State: CampaignState.Running } campaign)
+        if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: CampaignState.Running } campaign)
             return Refusal.Of("campaign-not-running", "行动还没有启动，或者已经结束。");
-        if (await sources.Enterprise(thing.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
-            return Refusal.Of("point-closed", $"{thing.Name}已不在生产，请登记为未能检查。");
-        var task = await maker.For(source, new(campaign.Title, campaign.Scheme) { CampaignId = campaign.Id, PointId = thing.Id }, work.Cancellation);
+        if (await sources.Enterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
+            return Refusal.Of("point-closed", $"{entity.Name}已不在生产，请登记为未能检查。");
+        var task = await maker.For(source, new(campaign.Title, campaign.Scheme) { CampaignId = campaign.Id, PointId = entity.Id }, work.Cancellation);
         if (campaign.Matters.Count > 0)
             task.Matters = campaign.Matters;
         work.Begins(task, "plan", $"发起检查，来自{campaign.Title}").Say("派发检查").At($"/tasks/{task.Id}");
-        thing.TaskId = task.Id;
+        entity.TaskId = task.Id;
         return null;
     }
 }
@@ -26,11 +26,11 @@ internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask make
 /// <summary>The sealed record of the inspection says how it stands.</summary>
 internal sealed class EndPoint : ActOn<CampaignPoint, Visit>
 {
-    public override Task<Refusal?> Do(CampaignPoint thing, Visit ask, Work work)
+    public override Task<Refusal?> Do(CampaignPoint entity, Visit ask, Work work)
     {
-        (thing.Note, thing.VisitedBy, thing.VisitedAt) = (ask.Findings, work.Caller.Name, work.Now);
+        (entity.Note, entity.VisitedBy, entity.VisitedAt) = (ask.Findings, work.Caller.Name, work.Now);
         if (ask.Found)
-            thing.State = PointState.Found;
+            entity.State = PointState.Found;
         return Task.FromResult<Refusal?>(null);
     }
 }

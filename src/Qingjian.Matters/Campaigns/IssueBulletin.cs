@@ -13,16 +13,16 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : A
         [Asks("下一步安排", Most = 2000, Hint = "下周或者下月查哪些点位、要求是什么")] string Next
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(Campaign thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
     {
         if (ask.Until < ask.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");
-        if (ask.From < thing.From || ask.Until > work.Today)
-            return Refusal.OfField("campaign-span", ask.Until > work.Today ? "until" : "from", $"通报的时间在行动开始（{thing.From:yyyy-MM-dd}）到今天之间。");
-        var (whole, span) = (await progress.Of(thing.Id, null, null, work.Cancellation), await progress.Of(thing.Id, ask.From, ask.Until, work.Cancellation));
+        if (ask.From < entity.From || ask.Until > work.Today)
+            return Refusal.OfField("campaign-span", ask.Until > work.Today ? "until" : "from", $"通报的时间在行动开始（{entity.From:yyyy-MM-dd}）到今天之间。");
+        var (whole, span) = (await progress.Of(entity.Id, null, null, work.Cancellation), await progress.Of(entity.Id, ask.From, ask.Until, work.Cancellation));
         var worst = await db.Set<Problem>()
             .AsNoTracking()
-            .Where(each => each.CampaignId == thing.Id && each.FoundOn >= ask.From && each.FoundOn <= ask.Until && each.State != ProblemState.Withdrawn)
+            .Where(each => each.CampaignId == entity.Id && each.FoundOn >= ask.From && each.FoundOn <= ask.Until && each.State != ProblemState.Withdrawn)
             .OrderBy(each => each.ListedAt)
             .Take(30)
             .ToListAsync(work.Cancellation);
@@ -30,7 +30,7 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : A
         return await work.Issue(
             "BULLETIN",
             [
-                new("行动名称", thing.Title),
+                new("行动名称", entity.Title),
                 new("时间", $"{PaperWords.Of(ask.From)}至{PaperWords.Of(ask.Until)}"),
                 new("本期检查", $"检查点位{span.Totals.Done}个，发现问题的{span.Totals.Found}个。"),
                 new(

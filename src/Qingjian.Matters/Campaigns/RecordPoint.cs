@@ -24,38 +24,38 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
         [Asks("照片", Optional = true, Hint = "更正结果时不再上传的，保留原来的照片")] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(CampaignPoint thing, Work work) =>
+    public override Task<Refusal?> Not(CampaignPoint entity, Work work) =>
         Task.FromResult(
-            work.Caller.IsOutside && thing.TaskId is not null ? Refusal.Of("point-inspected", "这个点位由本地执法人员检查，请点“登记协同情况”。") : null
+            work.Caller.IsOutside && entity.TaskId is not null ? Refusal.Of("point-inspected", "这个点位由本地执法人员检查，请点“登记协同情况”。") : null
         );
 
-    public override async Task<Refusal?> Do(CampaignPoint thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, Request ask, Work work)
     {
         var note = Typed.Text(ask.Note);
         if (ask.Result != PointResult.Clean && note.Length == 0)
             return Refusal.OfField("point-note", "note", ask.Result == PointResult.Found ? "请写明有什么问题。" : "请写明为什么没有查成。");
-        if ((await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation))?.State != CampaignState.Running)
+        if ((await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation))?.State != CampaignState.Running)
             return Refusal.Of("campaign-not-running", "行动还没有启动，或者已经结束。");
         if ((await files.Find([.. ask.FileIds ?? []], work.Cancellation)).Count < (ask.FileIds?.Distinct().Count() ?? 0))
             return Refusal.OfField("file-unknown", "fileIds", "有照片没有找到，请重新上传。");
-        var photos = ask.FileIds ?? (db.Entry(thing).Property(point => point.State).OriginalValue == PointState.Clean ? thing.FileIds : []);
-        (thing.Note, thing.FileIds, thing.VisitedBy, thing.VisitedAt) = (note.Length > 0 ? note : null, photos, work.Caller.Name, work.Now);
+        var photos = ask.FileIds ?? (db.Entry(entity).Property(point => point.State).OriginalValue == PointState.Clean ? entity.FileIds : []);
+        (entity.Note, entity.FileIds, entity.VisitedBy, entity.VisitedAt) = (note.Length > 0 ? note : null, photos, work.Caller.Name, work.Now);
         work.Say($"登记结果：{ask.Result.InChinese()}");
         if (ask.Result == PointResult.Missed)
-            thing.State = PointState.Missed;
+            entity.State = PointState.Missed;
         if (ask.Result != PointResult.Found)
             return null;
-        thing.State = PointState.Found;
+        entity.State = PointState.Found;
         var problem = await list.Make(
-            new(ProblemSource.Campaign, thing.Division, thing.EnterpriseId, thing.Name, thing.Near ?? thing.Name, note, work.Today)
+            new(ProblemSource.Campaign, entity.Division, entity.EnterpriseId, entity.Name, entity.Near ?? entity.Name, note, work.Today)
             {
-                BeforeIds = thing.FileIds,
-                CampaignId = thing.CampaignId,
+                BeforeIds = entity.FileIds,
+                CampaignId = entity.CampaignId,
             },
             work.Cancellation
         );
-        thing.ProblemId = problem.Id;
-        work.Begins(problem, "list", $"列入问题清单，来自点位 {thing.Name}");
+        entity.ProblemId = problem.Id;
+        work.Begins(problem, "list", $"列入问题清单，来自点位 {entity.Name}");
         return null;
     }
 }

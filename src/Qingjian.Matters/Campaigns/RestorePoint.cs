@@ -3,15 +3,15 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>重新列入: a point that was removed waits again. Labels and rings do not bring it back by themselves.</summary>
 internal sealed class RestorePoint(MattersDb db) : ActOn<CampaignPoint, Plain>
 {
-    public override async Task<Refusal?> Do(CampaignPoint thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, Plain ask, Work work)
     {
-        if (await db.FindAsync<Campaign>([thing.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended })
+        if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended })
             return Refusal.Of("campaign-ended", "行动已经结束，不能再添加点位。");
         var others = await db.Set<CampaignPoint>()
             .AsNoTracking()
-            .Where(each => each.CampaignId == thing.CampaignId && each.Id != thing.Id && each.State != PointState.Removed)
-            .Where(each => each.EnterpriseId == thing.EnterpriseId)
+            .Where(each => each.CampaignId == entity.CampaignId && each.Id != entity.Id && each.State != PointState.Removed)
+            .Where(each => each.EnterpriseId == entity.EnterpriseId)
             .ToListAsync(work.Cancellation);
-        return AddPoints.Fresh([thing], others) is [] ? Refusal.Of("point-known", $"{thing.Name}已经在这次行动中，不必重新列入。") : null;
+        return AddPoints.Fresh([entity], others) is [] ? Refusal.Of("point-known", $"{entity.Name}已经在这次行动中，不必重新列入。") : null;
     }
 }

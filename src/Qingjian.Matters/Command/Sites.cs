@@ -10,9 +10,9 @@ internal sealed record Whereabouts(double Longitude, double Latitude)
 internal sealed class Sites(MattersDb db, ISources sources)
 {
     /// <returns>The site of each of these by its source and its clue; null where neither has one.</returns>
-    public async Task<Func<string?, string?, Whereabouts?>> Of(IEnumerable<(string? EnterpriseId, string? ClueId)> things, CancellationToken ct)
+    public async Task<Func<string?, string?, Whereabouts?>> Of(IEnumerable<(string? EnterpriseId, string? ClueId)> entities, CancellationToken ct)
     {
-        var all = things.ToList();
+        var all = entities.ToList();
         var firms = await sources.Enterprises([.. all.Select(each => each.EnterpriseId).OfType<string>().Distinct()], ct);
         var ids = all.Select(each => each.ClueId).OfType<string>().ToList();
         var seen = await db

@@ -28,28 +28,28 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
         },
     ];
 
-    public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
     {
         var firm = string.IsNullOrEmpty(ask.EnterpriseId) ? null : await sources.Enterprise(ask.EnterpriseId, work.Cancellation);
         if (!string.IsNullOrEmpty(ask.EnterpriseId) && firm is null)
             return Refusal.OfField("complaint-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
-        var (mask, _) = await seal.Recall(thing, firm?.Id, work.Cancellation);
-        ask = ask with { Matter = db.Seal(thing.Id, "受理时写的事项", ask.Matter, mask) };
-        var place = db.Seal(thing.Id, "受理时写的地点", Typed.Text(ask.Place), mask);
+        var (mask, _) = await seal.Recall(entity, firm?.Id, work.Cancellation);
+        ask = ask with { Matter = db.Seal(entity.Id, "受理时写的事项", ask.Matter, mask) };
+        var place = db.Seal(entity.Id, "受理时写的地点", Typed.Text(ask.Place), mask);
         if (DocumentNumber.Read(ask.JoinNumber) is { Length: > 0 } number)
         {
-            var other = await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Number == number && each.Id != thing.Id, work.Cancellation);
+            var other = await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Number == number && each.Id != entity.Id, work.Cancellation);
             if (other?.ClueId is not { } shared)
                 return Refusal.OfField("complaint-join", "joinNumber", "没有找到这个编号的举报件，或者它还没有受理。");
             var joined = await db.Clues.IgnoreQueryFilters().SingleAsync(clue => clue.Id == shared, work.Cancellation);
-            if (work.CheckNow(JoinRules, (other, joined, thing.ReceivedAt)) is { } ended)
+            if (work.CheckNow(JoinRules, (other, joined, entity.ReceivedAt)) is { } ended)
                 return ended;
             if (
                 ClueLife.Open.Contains(joined.State)
-                && await work.Along<Clue, AddToClue, AddToClue.Further>(joined, new(thing.Number, ask.Matter.Trim())) is { } why
+                && await work.Along<Clue, AddToClue, AddToClue.Further>(joined, new(entity.Number, ask.Matter.Trim())) is { } why
             )
                 return why;
-            (thing.ClueId, thing.EnterpriseId, thing.EnterpriseName) = (shared, other.EnterpriseId, other.EnterpriseName);
+            (entity.ClueId, entity.EnterpriseId, entity.EnterpriseName) = (shared, other.EnterpriseId, other.EnterpriseName);
             work.Because(ask.Matter).Say($"受理，与{other.Number}一并办理");
         }
         else if (firm is null && place.Length == 0)
@@ -60,26 +60,26 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
                 new NewClue
                 {
                     SourceCode = "public_complaint",
-                    SourceSubcode = thing.Channel == Channel.Media ? "media" : null,
-                    FoundAt = thing.ReceivedAt,
+                    SourceSubcode = entity.Channel == Channel.Media ? "media" : null,
+                    FoundAt = entity.ReceivedAt,
                     EnterpriseId = firm?.Id,
                     Target = firm?.Name ?? place,
-                    Division = firm?.Division ?? thing.Division,
+                    Division = firm?.Division ?? entity.Division,
                     // What the informant wrote of the place may tell who he is.
                     Place = place.Length > 0 ? place : Raised.Place(firm, null),
-                    Element = thing.Kind.Element(),
+                    Element = entity.Kind.Element(),
                     Content = ask.Matter.Trim(),
                 },
                 work.Cancellation
             );
             clue.AssignBy = receive.Last("complaint_assign", work.Today);
-            work.Begins(clue, "register", $"登记线索，来自群众举报{thing.Number}");
-            (thing.ClueId, thing.EnterpriseId, thing.EnterpriseName) = (clue.Id, firm?.Id, firm?.Name);
+            work.Begins(clue, "register", $"登记线索，来自群众举报{entity.Number}");
+            (entity.ClueId, entity.EnterpriseId, entity.EnterpriseName) = (clue.Id, firm?.Id, firm?.Name);
             work.Say($"受理，登记线索{clue.Number}").At($"/clues/{clue.Id}");
         }
-        thing.AcceptedAt = work.Now;
-        thing.CloseBy = receive.Last("complaint_close", work.Today);
-        thing.DueAt = ReceiveComplaint.Nearer(thing.CloseBy, thing.OuterDueAt);
+        entity.AcceptedAt = work.Now;
+        entity.CloseBy = receive.Last("complaint_close", work.Today);
+        entity.DueAt = ReceiveComplaint.Nearer(entity.CloseBy, entity.OuterDueAt);
         return null;
     }
 

@@ -6,17 +6,17 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>After each act on a complaint: its clue and task bear the nearest last day of the orders that still wait for them.</summary>
 internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable timetable) : IAfterEachAct<Complaint>
 {
-    public async Task Run(Complaint thing, Work work)
+    public async Task Run(Complaint entity, Work work)
     {
-        await seal.Run(thing, work);
-        await Carry(thing, work);
+        await seal.Run(entity, work);
+        await Carry(entity, work);
     }
 
     /// <summary>Also for the clue that the complaint has just left.</summary>
-    public async Task Carry(Complaint thing, Work work)
+    public async Task Carry(Complaint entity, Work work)
     {
-        var stored = db.Entry(thing).Property(one => one.ClueId).OriginalValue;
-        foreach (var id in new[] { stored, thing.ClueId }.OfType<string>().Distinct())
+        var stored = db.Entry(entity).Property(one => one.ClueId).OriginalValue;
+        foreach (var id in new[] { stored, entity.ClueId }.OfType<string>().Distinct())
         {
             if (await db.ClueOf(id, work.Cancellation) is not { } clue)
                 continue;

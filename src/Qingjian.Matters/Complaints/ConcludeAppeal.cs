@@ -10,7 +10,7 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
         [Asks("举报人收到的日期", Past = true, Code = "complaint-appeal-day")] DateOnly ToldOn
     ) : IAsk;
 
-    public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(thing.OpenAppeal is not null);
+    public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.OpenAppeal is not null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
@@ -25,14 +25,14 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Request ask, Work work)
     {
-        var open = thing.OpenAppeal!;
+        var open = entity.OpenAppeal!;
         if (work.CheckNow(RequestRules, (open.AskedOn, ask.ToldOn)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        thing.Appeals = [.. thing.Appeals.SkipLast(1), open with { Result = ask.Result, Opinion = ask.Opinion.Trim(), ToldOn = ask.ToldOn }];
+        entity.Appeals = [.. entity.Appeals.SkipLast(1), open with { Result = ask.Result, Opinion = ask.Opinion.Trim(), ToldOn = ask.ToldOn }];
         work.Say($"{open.Body}{open.Stage.InChinese()}：{ask.Result.InChinese()}").Because(ask.Opinion);
         return Task.FromResult<Refusal?>(null);
     }

@@ -26,7 +26,7 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         IReadOnlyList<string>? Matters = null
     ) : IAsk;
 
-    public override async Task<bool> Useful(Complaint thing, Work work) => thing.State == ComplaintState.Received || await WaitsForCrew(thing, work);
+    public override async Task<bool> Useful(Complaint entity, Work work) => entity.State == ComplaintState.Received || await WaitsForCrew(entity, work);
 
     private sealed record Sent(Complaint Complaint, Request Ask);
 
@@ -70,17 +70,17 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             Field = field,
         };
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
     {
-        var fresh = thing.State == ComplaintState.Received;
-        if (work.CheckNow(RequestRules, new(thing, ask)) is { } unfit)
+        var fresh = entity.State == ComplaintState.Received;
+        if (work.CheckNow(RequestRules, new(entity, ask)) is { } unfit)
             return unfit;
-        if (fresh && await accept.Do(thing, new(ask.Version, ask.Matter!, ask.EnterpriseId, ask.Place), work) is { } refused)
+        if (fresh && await accept.Do(entity, new(ask.Version, ask.Matter!, ask.EnterpriseId, ask.Place), work) is { } refused)
             return refused;
-        await lastDay.Carry(thing, work);
-        var clue = (await db.ClueOf(thing.ClueId, work.Cancellation))!;
+        await lastDay.Carry(entity, work);
+        var clue = (await db.ClueOf(entity.ClueId, work.Cancellation))!;
         if (
             clue.State != ClueState.Inspecting
             && await work.Along<Clue, VerifyClue, VerifyClue.Request>(clue, new(clue.Version, "群众举报，派员现场核查。", null)) is { } unverified
@@ -88,8 +88,8 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             return unverified;
         var task = (await db.TaskOf(clue.TaskId, work.Cancellation))!;
         task.Matters = [.. task.Matters.Union(ask.Matters ?? [])];
-        task.FeedbackBy = ask.FeedbackBy ?? CountedBack(thing, ask, work);
-        var (mask, _) = await seal.Recall(thing, thing.EnterpriseId, work.Cancellation);
+        task.FeedbackBy = ask.FeedbackBy ?? CountedBack(entity, ask, work);
+        var (mask, _) = await seal.Recall(entity, entity.EnterpriseId, work.Cancellation);
         var instruction = mask.Hide(Typed.Text(ask.Instruction));
         // Where the bureau asks for a form or another role at a step, the task waits there.
         if (
@@ -109,12 +109,12 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         return await work.Along<FieldTask, DispatchTask, DispatchTask.Request>(task, new(task.Version, ask.Lead, ask.Second, ask.VisitOn, instruction));
     }
 
-    private DateTimeOffset? CountedBack(Complaint thing, Request ask, Work work) =>
-        thing.OuterDueAt is { } last ? timetable.FeedbackBy(last, DispatchTask.Instant(ask.VisitOn ?? work.Today, work.Now)) : null;
+    private DateTimeOffset? CountedBack(Complaint entity, Request ask, Work work) =>
+        entity.OuterDueAt is { } last ? timetable.FeedbackBy(last, DispatchTask.Instant(ask.VisitOn ?? work.Today, work.Now)) : null;
 
-    private async Task<bool> WaitsForCrew(Complaint thing, Work work)
+    private async Task<bool> WaitsForCrew(Complaint entity, Work work)
     {
-        var (clues, tasks) = (db.Clues.Where(clue => clue.Id == thing.ClueId && clue.CaseId == null), db.Tasks);
+        var (clues, tasks) = (db.Clues.Where(clue => clue.Id == entity.ClueId && clue.CaseId == null), db.Tasks);
         return await clues.AnyAsync(
             clue =>
                 clue.State == ClueState.Registered

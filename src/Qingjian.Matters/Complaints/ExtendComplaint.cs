@@ -15,24 +15,24 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
             ),
         ];
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Reasoned ask, Work work)
     {
-        (thing.Extended, thing.ExtendedFor, thing.CloseBy) = (true, ask.Reason.Trim(), Extended(thing, work));
-        thing.DueAt = ReceiveComplaint.Nearer(thing.CloseBy, thing.OuterDueAt);
-        if (await IsHis(thing, work))
+        (entity.Extended, entity.ExtendedFor, entity.CloseBy) = (true, ask.Reason.Trim(), Extended(entity, work));
+        entity.DueAt = ReceiveComplaint.Nearer(entity.CloseBy, entity.OuterDueAt);
+        if (await IsHis(entity, work))
             work.Say(work.Act.Title + OwnApproval.Noted);
         return null;
     }
 
     // He is one of the two officers who look into it.
-    private Task<bool> IsHis(Complaint thing, Work work)
+    private Task<bool> IsHis(Complaint entity, Work work)
     {
-        var (me, sent) = (work.Caller.PersonId, db.Clues.Where(clue => clue.Id == thing.ClueId).Select(clue => clue.TaskId));
+        var (me, sent) = (work.Caller.PersonId, db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId));
         return db.Tasks.AnyAsync(task => sent.Contains(task.Id) && (task.LeadPersonId == me || task.SecondPersonId == me), work.Cancellation);
     }
 
-    private DateTimeOffset? Extended(Complaint thing, Work work) =>
-        receive.Last("complaint_close", BeijingTime.DayOf(thing.AcceptedAt ?? work.Now), work.Today);
+    private DateTimeOffset? Extended(Complaint entity, Work work) =>
+        receive.Last("complaint_close", BeijingTime.DayOf(entity.AcceptedAt ?? work.Now), work.Today);
 }

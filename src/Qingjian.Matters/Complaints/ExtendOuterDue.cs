@@ -11,7 +11,7 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
         [Asks("延期的理由", Most = 500)] string Reason
     ) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(thing.OuterDueAt is not null);
+    public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.OuterDueAt is not null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
@@ -28,19 +28,19 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Request ask, Work work)
     {
-        var (was, day) = (thing.OuterDueAt!.Value, BeijingTime.DayOf(ask.Until));
+        var (was, day) = (entity.OuterDueAt!.Value, BeijingTime.DayOf(ask.Until));
         // A day without a time lasts to its end.
         if (ask.Until == BeijingTime.StartOf(day) && ask.Until <= work.Now.AddYears(1))
             ask = ask with { Until = BeijingTime.EndOf(day) };
         if (work.CheckNow(RequestRules, (was, ask.Until, work.Now)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        thing.OuterDueAt = ask.Until;
-        thing.DueAt = ReceiveComplaint.Nearer(thing.State == ComplaintState.Received ? thing.AcceptBy : thing.CloseBy, ask.Until);
-        work.Say($"{thing.Channel.InChinese()}的期限由{OuterLimit.Moment(was)}延至{OuterLimit.Moment(ask.Until)}");
+        entity.OuterDueAt = ask.Until;
+        entity.DueAt = ReceiveComplaint.Nearer(entity.State == ComplaintState.Received ? entity.AcceptBy : entity.CloseBy, ask.Until);
+        work.Say($"{entity.Channel.InChinese()}的期限由{OuterLimit.Moment(was)}延至{OuterLimit.Moment(ask.Until)}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -18,16 +18,16 @@ internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardC
         ),
     ];
 
-    public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
     {
-        (thing.ForwardedTo, thing.Reply, thing.RepliedAt) = (ask.To.Trim(), ask.Reply.Trim(), work.Now);
-        work.Say($"转{thing.ForwardedTo}").Because(ask.Reply);
+        (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (ask.To.Trim(), ask.Reply.Trim(), work.Now);
+        work.Say($"转{entity.ForwardedTo}").Because(ask.Reply);
         // The clue goes along, unless others complain of the same.
-        if (await db.Clues.IgnoreQueryFilters().FirstOrDefaultAsync(clue => clue.Id == thing.ClueId, work.Cancellation) is not { } clue)
+        if (await db.Clues.IgnoreQueryFilters().FirstOrDefaultAsync(clue => clue.Id == entity.ClueId, work.Cancellation) is not { } clue)
             return null;
-        if (await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id && each.Id != thing.Id && each.State == ComplaintState.Accepted, work.Cancellation))
+        if (await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id && each.Id != entity.Id && each.State == ComplaintState.Accepted, work.Cancellation))
             return null;
         return work.CheckNow(Rules, clue)
-            ?? await work.Along<Clue, TransferClue, TransferClue.Request>(clue, new(clue.Version, thing.ForwardedTo, ask.Reply.Trim(), null));
+            ?? await work.Along<Clue, TransferClue, TransferClue.Request>(clue, new(clue.Version, entity.ForwardedTo, ask.Reply.Trim(), null));
     }
 }

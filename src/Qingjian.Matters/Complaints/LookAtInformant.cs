@@ -39,13 +39,13 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
             LookAtReporter.NotInvestigator(db).For<(Complaint Complaint, Work Work)>(it => (it.Complaint.ClueId, it.Work.Cancellation)),
         ];
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Reasoned ask, Work work)
     {
-        var given = await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == thing.Id, work.Cancellation);
+        var given = await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation);
         var (name, phone) = given is null ? ("", "") : (secrets.Open(given.SealedName), secrets.Open(given.SealedPhone));
-        work.Makes(new Person(name, phone, await db.Originals(thing.Id, work.Cancellation)));
+        work.Makes(new Person(name, phone, await db.Originals(entity.Id, work.Cancellation)));
         return null;
     }
 }

@@ -7,11 +7,11 @@ internal sealed class RateReply : ActOn<Complaint, RateReply.Request>
 
     private static readonly Rule<Complaint>[] Rules = [new("complaint-rated", "只评价一次", "", it => it.Satisfaction is not null, "已经评价过了，谢谢。")];
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Request ask, Work work)
     {
-        (thing.Satisfaction, thing.Remark) = (ask.Satisfaction, Typed.Text(ask.Remark) is { Length: > 0 } said ? said : null);
+        (entity.Satisfaction, entity.Remark) = (ask.Satisfaction, Typed.Text(ask.Remark) is { Length: > 0 } said ? said : null);
         work.Say($"举报人评价：{ask.Satisfaction.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -10,7 +10,7 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
         [Asks("请求的理由", Most = 1000)] string Reason
     ) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(thing.NextAppeal is not null);
+    public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.NextAppeal is not null);
 
     private static readonly Rule<Complaint>[] Rules =
     [
@@ -42,14 +42,14 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
 
     private static string Article(AppealStage stage) => stage == AppealStage.Review ? "第三十五条" : "第三十六条";
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
     {
-        var (stage, from) = thing.NextAppeal!.Value;
-        if (await work.Check(RequestRules, (stage, from, receive.AppealBy(thing), ask.On)) is { } why)
+        var (stage, from) = entity.NextAppeal!.Value;
+        if (await work.Check(RequestRules, (stage, from, receive.AppealBy(entity), ask.On)) is { } why)
             return why;
-        thing.Appeals = [.. thing.Appeals, new(stage, ask.Body.Trim(), ask.On, receive.Last($"{Appeal.LimitOf(stage)}_answer", ask.On))];
+        entity.Appeals = [.. entity.Appeals, new(stage, ask.Body.Trim(), ask.On, receive.Last($"{Appeal.LimitOf(stage)}_answer", ask.On))];
         work.Say($"举报人向{ask.Body.Trim()}请求{stage.InChinese()}");
         return null;
     }

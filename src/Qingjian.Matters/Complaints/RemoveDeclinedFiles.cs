@@ -22,7 +22,7 @@ internal sealed class RemoveDeclinedFiles(MattersDb db, Desk<Complaint> desk, St
             {
                 // Given up first, so that none is forgotten; those that a complaint still names stay.
                 await strangers.GiveUp(ids, ct);
-                await desk.Each<DetachFiles, DetachFiles.These>([one.Id], thing => thing.RepliedAt <= before ? new(ids) : null, ct);
+                await desk.Each<DetachFiles, DetachFiles.These>([one.Id], entity => entity.RepliedAt <= before ? new(ids) : null, ct);
             }
         await strangers.Sweep(ct);
     }
@@ -33,9 +33,9 @@ internal sealed class DetachFiles : ActOn<Complaint, DetachFiles.These>
 {
     internal sealed record These(IReadOnlyList<string> Ids);
 
-    public override Task<Refusal?> Do(Complaint thing, These ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, These ask, Work work)
     {
-        thing.FileIds = [.. thing.FileIds.Except(ask.Ids)];
+        entity.FileIds = [.. entity.FileIds.Except(ask.Ids)];
         work.Say($"不予受理后保留期满，删除所附的{ask.Ids.Count}个文件");
         return Task.FromResult<Refusal?>(null);
     }

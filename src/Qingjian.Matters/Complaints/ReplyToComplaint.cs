@@ -27,29 +27,29 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
             ),
         ];
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
     {
-        (thing.Reply, thing.RepliedAt) = (ask.Reply.Trim(), work.Now);
-        thing.Proved = ask.Proved ?? thing.Proved;
+        (entity.Reply, entity.RepliedAt) = (ask.Reply.Trim(), work.Now);
+        entity.Proved = ask.Proved ?? entity.Proved;
         // The words stay on the complaint, where they are corrected.
-        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == thing.ClueId, work.Cancellation) is { Reply: null } clue)
-            clue.Tell($"已答复，见举报件{thing.Number}。", work);
-        if (ask.TaskVersion is { } read && await Review(thing, read, work) is { } unreviewed)
+        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == entity.ClueId, work.Cancellation) is { Reply: null } clue)
+            clue.Tell($"已答复，见举报件{entity.Number}。", work);
+        if (ask.TaskVersion is { } read && await Review(entity, read, work) is { } unreviewed)
             return unreviewed;
         if (!ask.All)
             return null;
-        var others = db.Set<Complaint>().Where(each => each.ClueId == thing.ClueId && each.Id != thing.Id && each.State == ComplaintState.Accepted);
+        var others = db.Set<Complaint>().Where(each => each.ClueId == entity.ClueId && each.Id != entity.Id && each.State == ComplaintState.Accepted);
         foreach (var other in await others.ToListAsync(work.Cancellation))
             if (await work.Along<Complaint, ReplyToComplaint, Request>(other, ask with { All = false, TaskVersion = null }) is { } why)
                 return why;
         return null;
     }
 
-    private async Task<Refusal?> Review(Complaint thing, long read, Work work)
+    private async Task<Refusal?> Review(Complaint entity, long read, Work work)
     {
-        var sent = db.Clues.Where(clue => clue.Id == thing.ClueId).Select(clue => clue.TaskId);
+        var sent = db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId);
         var task = await db.Tasks.FirstOrDefaultAsync(each => sent.Contains(each.Id), work.Cancellation);
         if (task?.Version != read)
             return Refusal.Of("complaint-findings-changed", "核查情况刚刚有了变化，请看过后再答复。");
@@ -57,7 +57,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
             return why;
         // Where the bureau asks for a form or another role to close it, the task waits there.
         return task.State == TaskState.Verified && TaskRules.Step.WhyNow((task, work)) is null
-            ? await work.Along<FieldTask, CloseTask, Remarked>(task, new(read, $"随{thing.Number}的答复办结"))
+            ? await work.Along<FieldTask, CloseTask, Remarked>(task, new(read, $"随{entity.Number}的答复办结"))
             : null;
     }
 }

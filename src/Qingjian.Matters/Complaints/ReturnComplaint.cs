@@ -9,7 +9,7 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
         [Asks<Complaint>("异议的理由", In = nameof(Complaint.Reply), Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
     ) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Complaint thing, Work work) => Task.FromResult(HandedOver(thing));
+    public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(HandedOver(entity));
 
     private Rule<(Complaint Complaint, Work Work)>[] Rules =>
         [
@@ -23,14 +23,14 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
             ),
         ];
 
-    public override Task<Refusal?> Not(Complaint thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(Complaint thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Request ask, Work work)
     {
-        (thing.ForwardedTo, thing.Reply, thing.RepliedAt) = (ask.To.Trim(), ask.Reason.Trim(), work.Now);
-        work.Say($"提出异议，退回{thing.ForwardedTo}");
+        (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (ask.To.Trim(), ask.Reason.Trim(), work.Now);
+        work.Say($"提出异议，退回{entity.ForwardedTo}");
         return Task.FromResult<Refusal?>(null);
     }
 
-    private static bool HandedOver(Complaint thing) => thing.Channel is Channel.Superior or Channel.CityLine;
+    private static bool HandedOver(Complaint entity) => entity.Channel is Channel.Superior or Channel.CityLine;
 }

@@ -76,10 +76,10 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
     }
 
     /// <summary>After each act.</summary>
-    public async Task Run(Complaint thing, Work work)
+    public async Task Run(Complaint entity, Work work)
     {
-        var (mask, _) = await Recall(thing, thing.EnterpriseId, work.Cancellation);
-        Texts(db, thing, mask);
+        var (mask, _) = await Recall(entity, entity.EnterpriseId, work.Cancellation);
+        Texts(db, entity, mask);
         work.Say(mask.Hide(work.Act.Title));
         if (work.Act.Reason is { } reason)
             work.Because(mask.Hide(reason));

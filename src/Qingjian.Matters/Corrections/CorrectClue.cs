@@ -76,7 +76,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     /// <summary>The clue with its new values, also where it follows a complaint.</summary>
     public async Task<Refusal?> Correct(Correcting<Clue> slip)
     {
-        var (clue, ct) = (slip.Thing, slip.Work.Cancellation);
+        var (clue, ct) = (slip.Entity, slip.Work.Cancellation);
         await informants.Hide(slip);
         if (slip.Changed(nameof(clue.SourceCode)))
             slip.Set(each => each.SourceSubcode, null);
@@ -111,7 +111,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     /// <summary>Ends it with its tasks, or takes it out of a task that other clues still need.</summary>
     public async Task<Refusal?> Withdraw(Correcting<Clue> slip, bool withComplaints = false)
     {
-        var (clue, work) = (slip.Thing, slip.Work);
+        var (clue, work) = (slip.Entity, slip.Work);
         if (!withComplaints && await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id, work.Cancellation))
             return Refusal.Of("correction-complaint", "这条线索来自举报件。请在举报件上更正或撤回，线索和任务会随之办理。");
         if (await Withheld(slip) is { } barred)
@@ -140,7 +140,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
     // Whoever may not know of the visit gets one answer however far it has come, and cannot hold it up by a request.
     private async Task<Refusal?> Withheld(Correcting<Clue> slip)
     {
-        var coming = (await TasksOf(slip.Thing, slip.Work.Cancellation)).Where(task => !CorrectTask.WasVisited(task)).Select(task => task.Id).ToList();
+        var coming = (await TasksOf(slip.Entity, slip.Work.Cancellation)).Where(task => !CorrectTask.WasVisited(task)).Select(task => task.Id).ToList();
         return !slip.IsApproved && await db.WithheldVisits().AnyAsync(visit => coming.Contains(visit.ObjectId), slip.Work.Cancellation)
             ? Refusal.Of("correction-barred", "线索已经在办理。有错的请告诉大队长，由他更正或撤回。")
             : null;
@@ -150,7 +150,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
 
     private void Recount(Correcting<Clue> slip)
     {
-        var (clue, before) = (slip.Thing, slip.Thing.FilingDue);
+        var (clue, before) = (slip.Entity, slip.Entity.FilingDue);
         clue.FilingFrom = BeijingTime.DayOf(clue.FoundAt);
         (clue.FilingWarn, clue.FilingDue) = clue.FilingExtendedOn is { } asked ? filing.Extended(clue.FilingFrom, asked) : filing.Start(clue.FilingFrom);
         if (before == clue.FilingDue)
@@ -162,7 +162,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
 
     private async Task Move(Correcting<Clue> slip)
     {
-        var (clue, ct) = (slip.Thing, slip.Work.Cancellation);
+        var (clue, ct) = (slip.Entity, slip.Work.Cancellation);
         var firm = clue.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
         if (clue.EnterpriseId is null)
             slip.Set(each => each.Target, Unknown);
@@ -186,7 +186,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
 
     private static async Task<Refusal?> Follow(Correcting<Clue> slip, FieldTask task)
     {
-        var (clue, tasks) = (slip.Thing, slip.Get<CorrectTask>());
+        var (clue, tasks) = (slip.Entity, slip.Get<CorrectTask>());
         var name = await tasks.Named(task, slip.IsPreview, slip.Work.Cancellation);
         if (CorrectTask.WasVisited(task))
         {

@@ -52,7 +52,7 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Correct(Correcting<Complaint> slip)
     {
-        var (one, ct) = (slip.Thing, slip.Work.Cancellation);
+        var (one, ct) = (slip.Entity, slip.Work.Cancellation);
         if (slip.Secrets.Count > 0)
             return await Reseal(slip);
 
@@ -80,7 +80,7 @@ internal sealed class CorrectComplaint(
 
     private void Recount(Correcting<Complaint> slip)
     {
-        var (one, before) = (slip.Thing, slip.Thing.DueAt);
+        var (one, before) = (slip.Entity, slip.Entity.DueAt);
         if (slip.Changed(nameof(one.ReceivedAt)))
             one.AcceptBy = receive.Last("complaint_accept", BeijingTime.DayOf(one.ReceivedAt)) ?? one.ReceivedAt;
         if (slip.Changed(nameof(one.ReceivedAt), nameof(one.OuterDueAt)))
@@ -97,7 +97,7 @@ internal sealed class CorrectComplaint(
 
     private async Task Retell(Correcting<Complaint> slip)
     {
-        var (one, old) = (slip.Thing, slip.Was(each => each.Reply));
+        var (one, old) = (slip.Entity, slip.Was(each => each.Reply));
         slip.Follows("举报人的查询页", "显示更正后的内容；答复的日期和申请复查的期限照旧");
         if (one.ClueId is null || !slip.Changed(nameof(one.Reply)))
             return;
@@ -113,7 +113,7 @@ internal sealed class CorrectComplaint(
 
     private static bool Reopens(Correcting<Complaint> slip, Clue? clue)
     {
-        var one = slip.Thing;
+        var one = slip.Entity;
         if (one is not { State: ComplaintState.Replied, ImportedOn: null, EnterpriseId: { } firm })
             return false;
         if (!slip.Changed(nameof(one.EnterpriseId)) || clue?.EnterpriseId == firm)
@@ -126,7 +126,7 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Reopen(Correcting<Complaint> slip, Clue? clue)
     {
-        var (one, ct, clues) = (slip.Thing, slip.Work.Cancellation, slip.Get<CorrectClue>());
+        var (one, ct, clues) = (slip.Entity, slip.Work.Cancellation, slip.Get<CorrectClue>());
         if (slip.Changed(nameof(one.Reply), nameof(one.Proved), nameof(one.CalledBack)))
             return Refusal.Of("correction-value", "更正被反映方后可以重新办理。答复、是否属实和回访情况请另行更正，不要一起提交。");
         if (clue is not null)
@@ -155,7 +155,7 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Follow(Correcting<Complaint> slip, Clue clue)
     {
-        var (one, ct, clues) = (slip.Thing, slip.Work.Cancellation, slip.Get<CorrectClue>());
+        var (one, ct, clues) = (slip.Entity, slip.Work.Cancellation, slip.Get<CorrectClue>());
         var (others, fixedFor, name) = (await Others(one, ct), await clues.Fixed(clue, ct), $"线索 {clue.Number}");
         var moves = slip.Changed(nameof(one.EnterpriseId)) && clue.EnterpriseId != one.EnterpriseId;
         if (moves && fixedFor is not null)
@@ -198,7 +198,7 @@ internal sealed class CorrectComplaint(
     {
         if (!slip.Changed(nameof(Complaint.ForwardedTo)) || clue is not { State: ClueState.Transferred, TransferOutcome: null })
             return null;
-        var to = slip.Thing.ForwardedTo!;
+        var to = slip.Entity.ForwardedTo!;
         return
             clue.TransferredTo == slip.Was(each => each.ForwardedTo)
             && slip.Decide($"线索 {clue.Number}", $"已经发函移送{clue.TransferredTo}", "线索一并改送，另出移送函")
@@ -209,16 +209,16 @@ internal sealed class CorrectComplaint(
     // The complaint leaves its clue. One that is still to be answered gets a clue of its own, about the right enterprise.
     private async Task<Refusal?> Part(Correcting<Complaint> slip, Clue old)
     {
-        slip.Thing.ClueId = null;
+        slip.Entity.ClueId = null;
         slip.ReliedOn("举报件要离开原来的线索");
-        if (slip.Thing.State == ComplaintState.Accepted)
+        if (slip.Entity.State == ComplaintState.Accepted)
             await Renew(slip, old);
         return null;
     }
 
     private async Task Renew(Correcting<Complaint> slip, Clue? old)
     {
-        var (one, work) = (slip.Thing, slip.Work);
+        var (one, work) = (slip.Entity, slip.Work);
         var firm = one.EnterpriseId is { } id ? await sources.Enterprise(id, work.Cancellation) : null;
         var clue = await entry.Make(
             new NewClue
@@ -243,7 +243,7 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Reseal(Correcting<Complaint> slip)
     {
-        var (one, ct) = (slip.Thing, slip.Work.Cancellation);
+        var (one, ct) = (slip.Entity, slip.Work.Cancellation);
         if (await db.Set<Reward>().AnyAsync(each => each.ComplaintId == one.Id && each.State != RewardState.Refused, ct))
             return Refusal.Of("correction-rewarded", "这件举报已经提出奖励，举报人的姓名和电话不能再改。");
         if (slip.Secrets.Values.Any(PersonalText.IsMasked))
@@ -265,7 +265,7 @@ internal sealed class CorrectComplaint(
         if (phone is not null)
             row.Property(each => each.SealedPhone).CurrentValue = secrets.Seal(phone);
         var mask = await masks.Of((name ?? "", phone ?? ""), one.EnterpriseId, [], [one.Text, one.Place], ct);
-        SealInformant.Texts(db, slip.Set(each => each.Named, true).Thing, mask);
+        SealInformant.Texts(db, slip.Set(each => each.Named, true).Entity, mask);
         slip.Reason = mask.Hide(slip.Reason);
         slip.Stays("办理记录和存证", "只记改过这一项，不记姓名和电话");
         return null;
@@ -273,7 +273,7 @@ internal sealed class CorrectComplaint(
 
     private async Task<Refusal?> Withdraw(Correcting<Complaint> slip)
     {
-        var (one, ct) = (slip.Thing, slip.Work.Cancellation);
+        var (one, ct) = (slip.Entity, slip.Work.Cancellation);
         if (await db.Set<Reward>().AnyAsync(each => each.ComplaintId == one.Id && each.State != RewardState.Refused, ct))
             return Refusal.Of("correction-rewarded", "这件举报已经提出奖励，不能撤回。");
         slip.Follows("举报人的查询页", "这一件的查询码不再查得到");

@@ -36,7 +36,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
 
     private static async Task<Refusal?> Withdraw(Correcting<Problem> slip)
     {
-        var one = slip.Thing;
+        var one = slip.Entity;
         if (one.Owner is { } owner)
             slip.Follows(owner, "问题从它的待办和月调度表里撤下；已经发给它的文书请另行告知作废");
         return await slip.Work.Along<Problem, WithdrawProblem, Plain>(one, new(one.Version));
@@ -44,7 +44,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
 
     private async Task<Refusal?> Correct(Correcting<Problem> slip)
     {
-        var (one, work) = (slip.Thing, slip.Work);
+        var (one, work) = (slip.Entity, slip.Work);
 
         if (slip.Changed(nameof(one.EnterpriseId)) && one.EnterpriseId is null)
         {
@@ -82,7 +82,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
 
     private async Task Move(Correcting<Problem> slip)
     {
-        var (one, ct) = (slip.Thing, slip.Work.Cancellation);
+        var (one, ct) = (slip.Entity, slip.Work.Cancellation);
         var old = slip.Was(each => each.EnterpriseId) is { } was ? await sources.Enterprise(was, ct) : null;
         if (one.Place == old?.Address && await sources.Enterprise(one.EnterpriseId!, ct) is { Address.Length: > 0 } firm)
             slip.Set(each => each.Place, firm.Address, "地点");
@@ -92,7 +92,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
 
     private async Task<Refusal?> Reissue(Correcting<Problem> slip)
     {
-        var one = slip.Thing;
+        var one = slip.Entity;
         var printed = slip.Changed(nameof(one.Owner), nameof(one.Demand), nameof(one.MendBy), nameof(one.Target), nameof(one.Place), nameof(one.Matter));
         if (!printed || !ProblemLife.Open.Contains(one.State) || one is not { Demand: { } demand, MendBy: { } last })
             return null;

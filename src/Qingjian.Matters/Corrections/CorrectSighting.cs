@@ -29,7 +29,7 @@ internal sealed class CorrectSighting(MattersDb db)
 
     private async Task<Refusal?> Correct(Correcting<Sighting> slip)
     {
-        var (sighting, ct) = (slip.Thing, slip.Work.Cancellation);
+        var (sighting, ct) = (slip.Entity, slip.Work.Cancellation);
         if (slip.Changed(nameof(sighting.CreditCode)) && sighting.CreditCode.Length > 0)
         {
             if (!CreditCode.Read(sighting.CreditCode).Try(out var read, out var why))
@@ -63,7 +63,7 @@ internal sealed class CorrectSighting(MattersDb db)
     private async Task<Refusal?> Withdraw(Correcting<Sighting> slip)
     {
         slip.Stays("手机上的现场记录", "照片和记录留存");
-        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == slip.Thing.ClueId, slip.Work.Cancellation) is not { } clue)
+        if (await db.Clues.FirstOrDefaultAsync(each => each.Id == slip.Entity.ClueId, slip.Work.Cancellation) is not { } clue)
             return null;
         if (!CorrectClue.IsOpenToChange(clue))
             return Refusal.Of("correction-visited", "线索已经核查、移送或作出决定，不能撤回。");

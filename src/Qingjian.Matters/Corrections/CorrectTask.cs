@@ -86,7 +86,7 @@ internal sealed class CorrectTask(
     /// <summary>The task with its new values: checks them as a dispatch does, and sends it out anew where it was approved.</summary>
     public async Task<Refusal?> Correct(Correcting<FieldTask> slip)
     {
-        var (task, work) = (slip.Thing, slip.Work);
+        var (task, work) = (slip.Entity, slip.Work);
         await informants.Hide(slip);
         var relied = await IsReliedOn(task, work);
         if (relied)
@@ -119,7 +119,7 @@ internal sealed class CorrectTask(
     /// <summary>Calls it off where it still runs. Its clues wait for a review again.</summary>
     public async Task<Refusal?> Withdraw(Correcting<FieldTask> slip, bool withClue = false)
     {
-        var (task, work) = (slip.Thing, slip.Work);
+        var (task, work) = (slip.Entity, slip.Work);
         await informants.Hide(slip);
         (task.OuterChannel, task.OuterDueAt) = (null, null);
         var clues = await db.Clues.Where(clue => clue.TaskId == task.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation);
@@ -155,7 +155,7 @@ internal sealed class CorrectTask(
 
     private async Task<Refusal?> Move(Correcting<FieldTask> slip)
     {
-        var (task, work) = (slip.Thing, slip.Work);
+        var (task, work) = (slip.Entity, slip.Work);
         if (task.EnterpriseId is null)
         {
             slip.Set(each => each.OutletId, null).Set(each => each.OutletName, null);

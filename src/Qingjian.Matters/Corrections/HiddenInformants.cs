@@ -12,7 +12,7 @@ internal sealed class HiddenInformants(MattersDb db, InformantMasks masks, SealI
     {
         if (slip.IsPreview)
             return;
-        var clue = slip.Thing;
+        var clue = slip.Entity;
         foreach (var mask in await Of(clue, slip.Work.Cancellation))
         {
             slip.Reason = mask.Hide(slip.Reason);
@@ -31,7 +31,7 @@ internal sealed class HiddenInformants(MattersDb db, InformantMasks masks, SealI
     {
         if (slip.IsPreview)
             return;
-        var task = slip.Thing;
+        var task = slip.Entity;
         if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(each => each.Id == task.ClueId, slip.Work.Cancellation) is not { } clue)
             return;
         foreach (var mask in await Of(clue, slip.Work.Cancellation))

@@ -53,13 +53,13 @@ internal static class TakeDraft
     )
         where T : class, ILiving
     {
-        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } thing)
+        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } entity)
             return Problems.NotFound();
         if (!Settle(tickets.Open(request.Ticket, id), request.Decisions).Try(out var settled, out var why))
             return why.ToProblem();
-        var work = desk.BeginChange(thing, "take-draft", settled.Title, ct).Because(settled.Decisions);
+        var work = desk.BeginChange(entity, "take-draft", settled.Title, ct).Because(settled.Decisions);
         work.Keep(new { settled.CallId });
-        await desk.Commit(thing, work);
+        await desk.Commit(entity, work);
         return TypedResults.Ok(new Taken(settled.Text));
     }
 

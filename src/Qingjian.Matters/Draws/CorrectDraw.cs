@@ -10,7 +10,7 @@ internal static class CorrectDraw
         slip.Stays("抽取结果", "名单、随机种子和抽中的对象不变");
         if (!slip.Changed(nameof(Draw.PublishBy)))
             return null;
-        var (id, was, now) = (slip.Thing.Id, BeijingTime.EndOf(slip.Was(draw => draw.PublishBy)), BeijingTime.EndOf(slip.Thing.PublishBy));
+        var (id, was, now) = (slip.Entity.Id, BeijingTime.EndOf(slip.Was(draw => draw.PublishBy)), BeijingTime.EndOf(slip.Entity.PublishBy));
         var open = slip.Get<MattersDb>().Tasks.Where(task => task.DrawId == id && task.DueAt == was && !TaskLife.Ended.Contains(task.State));
         var tasks = await open.ToListAsync(slip.Work.Cancellation);
         foreach (var task in tasks)

@@ -13,20 +13,20 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
     /// <param name="Cause">Key of a cause, as the draw's progress lists it.</param>
     internal sealed record Request(long Version, string Cause) : IAsk;
 
-    public override async Task<Refusal?> Do(Draw thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Draw entity, Request ask, Work work)
     {
-        var schedule = await schedules.Of(thing, null, work.Cancellation);
+        var schedule = await schedules.Of(entity, null, work.Cancellation);
         var causes = schedule.Causes();
         if (causes.Find(each => each.Key == ask.Cause) is not { Remedy: DrawRemedy.Inspector or DrawRemedy.Firm or DrawRemedy.Replan } cause)
             return Refusal.Of("draw-cause-gone", "这个原因已经不存在，或者不用递补，请刷新后再看。");
-        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Cancellation);
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         var round = new Round(
-            thing,
+            entity,
             lists,
-            new(lists.Pool, Convert.FromHexString(secrets.Open(lists.SealedSecret)), thing.Value!),
+            new(lists.Pool, Convert.FromHexString(secrets.Open(lists.SealedSecret)), entity.Value!),
             schedule,
-            await db.Set<DrawnSource>().AsNoTracking().Where(each => each.DrawId == thing.Id).ToListAsync(work.Cancellation),
-            await db.Set<DrawSubstitution>().CountAsync(each => each.DrawId == thing.Id, work.Cancellation)
+            await db.Set<DrawnSource>().AsNoTracking().Where(each => each.DrawId == entity.Id).ToListAsync(work.Cancellation),
+            await db.Set<DrawSubstitution>().CountAsync(each => each.DrawId == entity.Id, work.Cancellation)
         );
         var (ids, done) = (cause.Tasks.Select(task => task.Id).ToList(), 0);
         foreach (var task in await db.Tasks.Where(row => ids.Contains(row.Id)).OrderBy(row => row.Id).ToListAsync(work.Cancellation))
@@ -52,7 +52,7 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
         }
         db.AddRange(round.Lines);
         if (!causes.Where(each => each.Key != cause.Key).SelectMany(each => each.Tasks).Any(DrawSchedule.IsSent))
-            thing.BlockedSince = null;
+            entity.BlockedSince = null;
         work.Say($"{cause.Words}：{cause.Remedy.InChinese()}{done}家{(done < ids.Count ? $"，另有{ids.Count - done}家没有可递补的" : "")}");
         return null;
     }

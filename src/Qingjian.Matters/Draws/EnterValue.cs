@@ -8,20 +8,20 @@ internal sealed class EnterValue : ActOn<Draw, EnterValue.Request>
     internal sealed record Request(long Version, [Asks("公开随机数", Most = 200, Hint = "照公告录入，各数之间空一格，例如：04 11 17 22 28 31 09")] string Value)
         : IAsk;
 
-    public override Task<Refusal?> Not(Draw thing, Work work) =>
+    public override Task<Refusal?> Not(Draw entity, Work work) =>
         Task.FromResult(
-            work.Now < (thing.ValueAt ?? BeijingTime.StartOf(thing.ValueOn))
+            work.Now < (entity.ValueAt ?? BeijingTime.StartOf(entity.ValueOn))
                 ? Refusal.Of(
                     "draw-value-unknown",
-                    $"{thing.ValueName}在{(thing.ValueAt is { } at ? PaperWords.Of(at) : PaperWords.Of(thing.ValueOn))}公布，到时再录入。"
+                    $"{entity.ValueName}在{(entity.ValueAt is { } at ? PaperWords.Of(at) : PaperWords.Of(entity.ValueOn))}公布，到时再录入。"
                 )
                 : null
         );
 
-    public override Task<Refusal?> Do(Draw thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Draw entity, Request ask, Work work)
     {
-        (thing.Value, thing.EnteredBy, thing.EnteredAt) = (Plain(ask.Value), work.Caller.PersonId, work.Now);
-        work.Say($"录入{thing.ValueName}：{thing.Value}");
+        (entity.Value, entity.EnteredBy, entity.EnteredAt) = (Plain(ask.Value), work.Caller.PersonId, work.Now);
+        work.Say($"录入{entity.ValueName}：{entity.Value}");
         return Task.FromResult<Refusal?>(null);
     }
 

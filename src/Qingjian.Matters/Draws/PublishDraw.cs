@@ -14,27 +14,27 @@ internal sealed class PublishDraw(MattersDb db) : ActOn<Draw, Plain>
         return drawn.CountAsync(task => !TaskLife.Ended.Contains(task.State) || open.Any(host => host.Id == task.MergedInto), ct);
     }
 
-    public override async Task<Refusal?> Not(Draw thing, Work work) =>
-        await OpenVisits(db, thing.Id, work.Cancellation) is > 0 and var open
+    public override async Task<Refusal?> Not(Draw entity, Work work) =>
+        await OpenVisits(db, entity.Id, work.Cancellation) is > 0 and var open
             ? Refusal.Of("draw-unfinished", $"还有{open}家的任务没有办结。现在公开会走漏消息；都办结后自动公开。")
             : null;
 
-    public override async Task<Refusal?> Do(Draw thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Draw entity, Plain ask, Work work)
     {
-        var visits = await ListDraws.Results(db, thing.Id, work.Cancellation);
-        (thing.PublishedAt, thing.BlockedSince) = (work.Now, null);
+        var visits = await ListDraws.Results(db, entity.Id, work.Cancellation);
+        (entity.PublishedAt, entity.BlockedSince) = (work.Now, null);
         var missed = visits.Count(each => each.Task.Found is null);
         work.Say($"{(missed == 0 ? $"{visits.Count}家全部查完" : $"查完{visits.Count - missed}家，{missed}家没有检查")}，公开名单、随机种子和结果");
-        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Cancellation);
-        foreach (var department in thing.Partners)
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
+        foreach (var department in entity.Partners)
         {
             var results = visits.Where(each => each.Source.Class == JointLists.Class).Select(each => Result(each, lists, department));
             Field[] letter =
             [
                 new("主送单位", department),
-                new("抽查", $"{thing.Year}年第{thing.Quarter}季度部门联合抽查（{thing.Number}）已经结束，现将结果函告你单位。名单和抽取方法已经公开。"),
+                new("抽查", $"{entity.Year}年第{entity.Quarter}季度部门联合抽查（{entity.Number}）已经结束，现将结果函告你单位。名单和抽取方法已经公开。"),
                 new("检查结果", string.Join("\n", results)),
-                new("联系人", thing.PreparedBy),
+                new("联系人", entity.PreparedBy),
             ];
             if (await work.Issue("JOINT", letter) is { } why)
                 return why;
@@ -55,15 +55,15 @@ internal sealed class PublishDraw(MattersDb db) : ActOn<Draw, Plain>
 /// <summary>先公开已办结的: from now on each visit is public when it has ended. The secret would name the others, so it waits for the last one.</summary>
 internal sealed class PublishFinished(MattersDb db) : ActOn<Draw, Plain>
 {
-    public override Task<bool> Useful(Draw thing, Work work) => Task.FromResult(thing.PartlyAt is null);
+    public override Task<bool> Useful(Draw entity, Work work) => Task.FromResult(entity.PartlyAt is null);
 
-    public override async Task<Refusal?> Do(Draw thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Draw entity, Plain ask, Work work)
     {
-        if (thing.PartlyAt is not null)
+        if (entity.PartlyAt is not null)
             return Refusal.Of("draw-partly-public", "已办结的已经公开，其余的办结一家、公开一家。");
-        var visits = await ListDraws.Results(db, thing.Id, work.Cancellation);
+        var visits = await ListDraws.Results(db, entity.Id, work.Cancellation);
         var open = visits.Count(each => !TaskLife.Ended.Contains(each.Task.State));
-        thing.PartlyAt = work.Now;
+        entity.PartlyAt = work.Now;
         work.Say($"先公开已办结的{visits.Count - open}家；其余{open}家办结后公开，随机种子随最后一家公开");
         return null;
     }

@@ -7,16 +7,16 @@ namespace Qingjian.Matters.Draws;
 /// <summary>复核并抽取: a second person types the public value too; what follows from it becomes tasks, each with the two inspectors drawn.</summary>
 internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask maker, SecretBox secrets) : ActOn<Draw, EnterValue.Request>
 {
-    public override Task<Refusal?> Not(Draw thing, Work work) =>
-        Task.FromResult(work.Caller.Is(thing.EnteredBy) ? Refusal.OfCaller("draw-same-person", "公开随机数由您录入，请由另一人复核。") : null);
+    public override Task<Refusal?> Not(Draw entity, Work work) =>
+        Task.FromResult(work.Caller.Is(entity.EnteredBy) ? Refusal.OfCaller("draw-same-person", "公开随机数由您录入，请由另一人复核。") : null);
 
-    public override async Task<Refusal?> Do(Draw thing, EnterValue.Request ask, Work work)
+    public override async Task<Refusal?> Do(Draw entity, EnterValue.Request ask, Work work)
     {
-        if (EnterValue.Plain(ask.Value) != thing.Value)
+        if (EnterValue.Plain(ask.Value) != entity.Value)
             return Refusal.OfField("draw-value-differs", "value", "与第一人录入的不一致，请对照公告核对；第一人录错的，请退回重录。");
-        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Cancellation);
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         var people = lists.Inspectors.ToDictionary(each => each.Number);
-        var picks = Drawing.Run(lists.Pool, Convert.FromHexString(secrets.Open(lists.SealedSecret)), thing.Value);
+        var picks = Drawing.Run(lists.Pool, Convert.FromHexString(secrets.Open(lists.SealedSecret)), entity.Value);
         var objects = DrawPool.Read(lists.Pool).Objects.ToDictionary(each => each.Id);
         var firms = await sources.Enterprises([.. picks.Select(pick => pick.Id)], work.Cancellation);
         foreach (var (place, pick) in picks.Index())
@@ -24,19 +24,19 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask make
             var team = pick.Inspectors.Select(number => people[number]).ToList();
             var firm = firms.GetValueOrDefault(pick.Id);
             var own = team.Where(each => each.Department is null).Select(each => each.PersonId).ToList();
-            var task = await maker.For(thing, objects[pick.Id], firm, own, work.Cancellation);
+            var task = await maker.For(entity, objects[pick.Id], firm, own, work.Cancellation);
             if (team.FindAll(each => each.Department is not null) is [_, ..] partners)
                 task.Partners = string.Join("，", partners.Select(each => $"{each.Department} {each.Name}"));
             // The lists are sealed, so it stays drawn; but nobody of this area may go there any more.
             var moved = firm is null && pick.Class != Candidates.Bodies;
             if (moved)
                 (task.State, task.ClosedAt) = (TaskState.Dismissed, work.Now);
-            work.Begins(task, "initiate", moved ? $"{thing.Number}抽中；封存名单后已迁出本辖区，不再检查" : $"{thing.Number}抽中");
+            work.Begins(task, "initiate", moved ? $"{entity.Number}抽中；封存名单后已迁出本辖区，不再检查" : $"{entity.Number}抽中");
             db.Add(
                 new DrawnSource
                 {
                     Id = NewId.Make(),
-                    DrawId = thing.Id,
+                    DrawId = entity.Id,
                     Place = place + 1,
                     Class = pick.Class,
                     EnterpriseId = pick.Id,
@@ -47,7 +47,7 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask make
                 }
             );
         }
-        thing.DrawnAt = work.Now;
+        entity.DrawnAt = work.Now;
         work.Say($"抽中{picks.Count}家");
         return null;
     }

@@ -34,9 +34,9 @@ internal sealed class NoteBlocked : ActOn<Draw, NoteBlocked.Found>
 {
     internal sealed record Found(int Visits);
 
-    public override Task<Refusal?> Do(Draw thing, Found ask, Work work)
+    public override Task<Refusal?> Do(Draw entity, Found ask, Work work)
     {
-        thing.BlockedSince = ask.Visits > 0 ? work.Now : null;
+        entity.BlockedSince = ask.Visits > 0 ? work.Now : null;
         work.Say(ask.Visits > 0 ? $"{ask.Visits}家不能按排期检查，需要递补或重新排期" : "已派发的都能按排期检查");
         return Task.FromResult<Refusal?>(null);
     }

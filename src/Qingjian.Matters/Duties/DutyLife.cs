@@ -31,17 +31,17 @@ internal sealed class ReportProgress(FileStore files) : ActOn<DutyItem, ReportPr
         [Asks("佐证材料", Optional = true, Hint = "完成的必须附上")] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(DutyItem thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(DutyItem entity, Request ask, Work work)
     {
         if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        var proofs = thing.FileIds.Concat(ask.FileIds ?? []).Distinct().ToList();
+        var proofs = entity.FileIds.Concat(ask.FileIds ?? []).Distinct().ToList();
         if (ask.Percent == 100 && proofs.Count == 0)
             return Refusal.OfField("duty-proof", "fileIds", "完成的任务请附上佐证材料。");
-        (thing.Percent, thing.Progress, thing.FileIds, thing.ChangedAt) = (ask.Percent, ask.Progress.Trim(), proofs, work.Now);
+        (entity.Percent, entity.Progress, entity.FileIds, entity.ChangedAt) = (ask.Percent, ask.Progress.Trim(), proofs, work.Now);
         if (ask.Percent == 100)
-            (thing.ReportedBy, thing.State) = (work.Caller.PersonId, Reported);
-        work.Say($"进展{ask.Percent}%：{thing.Progress}");
+            (entity.ReportedBy, entity.State) = (work.Caller.PersonId, Reported);
+        work.Say($"进展{ask.Percent}%：{entity.Progress}");
         return null;
     }
 }
@@ -51,10 +51,10 @@ internal sealed class Postpone : ActOn<DutyItem, Postpone.Request>
 {
     internal sealed record Request(long Version, [Asks("新的期限")] DateOnly DueOn, [Asks("理由", Most = 500)] string Reason) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Do(DutyItem thing, Request ask, Work work)
+    public override Task<Refusal?> Do(DutyItem entity, Request ask, Work work)
     {
-        work.Say($"期限由{thing.DueOn:yyyy-MM-dd}调整为{ask.DueOn:yyyy-MM-dd}");
-        thing.DueOn = ask.DueOn;
+        work.Say($"期限由{entity.DueOn:yyyy-MM-dd}调整为{ask.DueOn:yyyy-MM-dd}");
+        entity.DueOn = ask.DueOn;
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -25,11 +25,11 @@ internal sealed class MeasureDuty(CountDuty count) : ActOn<DutyItem, MeasureDuty
     internal sealed record Request(long Version, [Asks("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null)
         : IAsk;
 
-    public override async Task<Refusal?> Do(DutyItem thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(DutyItem entity, Request ask, Work work)
     {
-        thing.Measure = ask.Measure;
-        if (await count.Of(thing, work.Cancellation) is { } counted)
-            counted.Enter(thing, work);
+        entity.Measure = ask.Measure;
+        if (await count.Of(entity, work.Cancellation) is { } counted)
+            counted.Enter(entity, work);
         work.Say(ask.Measure is { } measure ? $"按{measure.InChinese()}计算进展" : "改回人工报进展");
         return null;
     }
@@ -38,10 +38,10 @@ internal sealed class MeasureDuty(CountDuty count) : ActOn<DutyItem, MeasureDuty
 /// <summary>The count has changed.</summary>
 internal sealed class RecountDuty : ActOn<DutyItem, CountDuty.Counted>
 {
-    public override Task<Refusal?> Do(DutyItem thing, CountDuty.Counted ask, Work work)
+    public override Task<Refusal?> Do(DutyItem entity, CountDuty.Counted ask, Work work)
     {
-        ask.Enter(thing, work);
-        work.Say($"进展{thing.Percent}%：{thing.Progress}");
+        ask.Enter(entity, work);
+        work.Say($"进展{entity.Percent}%：{entity.Progress}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,11 +8,11 @@ internal sealed class AddMilestone : ActOn<DutyItem, AddMilestone.Request>
 {
     internal sealed record Request(long Version, [Asks("节点", Most = 100, Example = "例如：完成招标")] string Name, [Asks("期限")] DateOnly DueOn) : IAsk;
 
-    public override Task<Refusal?> Do(DutyItem thing, Request ask, Work work)
+    public override Task<Refusal?> Do(DutyItem entity, Request ask, Work work)
     {
-        if (ask.DueOn < work.Today || ask.DueOn > thing.DueOn)
-            return Task.FromResult<Refusal?>(Refusal.OfField("milestone-day", "dueOn", $"节点的期限在今天和任务的期限{thing.DueOn:yyyy-MM-dd}之间。"));
-        thing.Milestones = [.. thing.Milestones.Append(new(ask.Name.Trim(), ask.DueOn)).OrderBy(each => each.DueOn)];
+        if (ask.DueOn < work.Today || ask.DueOn > entity.DueOn)
+            return Task.FromResult<Refusal?>(Refusal.OfField("milestone-day", "dueOn", $"节点的期限在今天和任务的期限{entity.DueOn:yyyy-MM-dd}之间。"));
+        entity.Milestones = [.. entity.Milestones.Append(new(ask.Name.Trim(), ask.DueOn)).OrderBy(each => each.DueOn)];
         work.Say($"添加节点：{ask.DueOn:yyyy-MM-dd}前{ask.Name.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -21,15 +21,15 @@ internal sealed class AddMilestone : ActOn<DutyItem, AddMilestone.Request>
 /// <summary>完成节点: the next open one.</summary>
 internal sealed class ReachMilestone : ActOn<DutyItem, Plain>
 {
-    public override Task<bool> Useful(DutyItem thing, Work work) => Task.FromResult(thing.Milestones.Any(each => each.DoneOn is null));
+    public override Task<bool> Useful(DutyItem entity, Work work) => Task.FromResult(entity.Milestones.Any(each => each.DoneOn is null));
 
-    public override Task<Refusal?> Do(DutyItem thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(DutyItem entity, Plain ask, Work work)
     {
-        if (thing.Milestones.FirstOrDefault(each => each.DoneOn is null) is not { } next)
+        if (entity.Milestones.FirstOrDefault(each => each.DoneOn is null) is not { } next)
             return Task.FromResult<Refusal?>(Refusal.Of("milestone-none", "没有未完成的节点。"));
-        (thing.Milestones, thing.ChangedAt) = ([.. thing.Milestones.Select(each => each == next ? next with { DoneOn = work.Today } : each)], work.Now);
-        if (thing.Measure is null)
-            thing.Percent = Math.Max(thing.Percent, thing.Milestones.Count(each => each.DoneOn is not null) * 100 / thing.Milestones.Count);
+        (entity.Milestones, entity.ChangedAt) = ([.. entity.Milestones.Select(each => each == next ? next with { DoneOn = work.Today } : each)], work.Now);
+        if (entity.Measure is null)
+            entity.Percent = Math.Max(entity.Percent, entity.Milestones.Count(each => each.DoneOn is not null) * 100 / entity.Milestones.Count);
         work.Say($"完成节点：{next.Name}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -69,12 +69,12 @@ internal sealed class EmergencyLimits(IOptions<HouseOptions> house)
     public string KeyOf(string factor, DateOnly day) => Named(factor, day).FirstOrDefault()?.Code ?? Typed.NameKey(factor);
 
     /// <summary>Judges every value anew, after a point or a limit has changed.</summary>
-    public void Judge(Emergency thing) => thing.Values = [.. thing.Values.Select(value => Judged(thing, value))];
+    public void Judge(Emergency entity) => entity.Values = [.. entity.Values.Select(value => Judged(entity, value))];
 
-    public WatchValue Judged(Emergency thing, WatchValue value)
+    public WatchValue Judged(Emergency entity, WatchValue value)
     {
-        var (point, said) = (thing.Points.First(each => each.Name == value.Point), value.Said ?? value.Over);
-        var limit = Of(thing, point, value.Factor, BeijingTime.DayOf(value.At));
+        var (point, said) = (entity.Points.First(each => each.Name == value.Point), value.Said ?? value.Over);
+        var limit = Of(entity, point, value.Factor, BeijingTime.DayOf(value.At));
         var open = value with { Over = said, Said = said, Limit = limit, Number = null };
         if (!Typed.Reading(value.Value).Try(out var read, out _))
             return open with { Open = "数值读不懂" };
@@ -101,10 +101,10 @@ internal sealed class EmergencyLimits(IOptions<HouseOptions> house)
     }
 
     /// <summary>The limit of a factor at a point: of its standard, else one that was set for the event, else that of sources of drinking water.</summary>
-    public WatchLimit? Of(Emergency thing, WatchPoint point, string factor, DateOnly day)
+    public WatchLimit? Of(Emergency entity, WatchPoint point, string factor, DateOnly day)
     {
         var (known, key) = (Named(factor, day).ToList(), KeyOf(factor, day));
-        var own = thing.Limits.FirstOrDefault(each => KeyOf(each.Factor, day) == key);
+        var own = entity.Limits.FirstOrDefault(each => KeyOf(each.Factor, day) == key);
         return point.Standard switch
         {
             >= WatchStandard.Water1 and <= WatchStandard.Water5 => OfClass(water.On(day), (int)point.Standard.Value) ?? own ?? Drinking(),

@@ -60,11 +60,11 @@ internal static class ListEmergencies
 
     private static async Task<Results<Ok<List<Planned>>, ProblemHttpResult>> Plan(string id, MattersDb db, EmergencyLimits limits, CancellationToken ct)
     {
-        if (await db.Set<Emergency>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } thing)
+        if (await db.Set<Emergency>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } entity)
             return Problems.NotFound();
         var lines =
-            from line in WatchPlan.Of(thing, db.Now)
-            let limit = limits.Of(thing, thing.Points.First(point => point.Name == line.Point), line.Factor, BeijingTime.DayOf(thing.ReportedAt))
+            from line in WatchPlan.Of(entity, db.Now)
+            let limit = limits.Of(entity, entity.Points.First(point => point.Name == line.Point), line.Factor, BeijingTime.DayOf(entity.ReportedAt))
             select new Planned(line, limit, limit is null ? null : EmergencyLimits.Words(limit));
         return TypedResults.Ok(lines.ToList());
     }

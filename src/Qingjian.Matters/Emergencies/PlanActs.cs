@@ -12,11 +12,11 @@ internal sealed class DraftWatchPlan : ActOn<Emergency, DraftWatchPlan.Request>
         [Asks("是湖泊或者水库", Optional = true)] bool Lake = false
     ) : IAsk;
 
-    public override Task<bool> Useful(Emergency thing, Work work) => Task.FromResult(thing.Points.Count == 0);
+    public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Points.Count == 0);
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
-        if (thing.Points.Count > 0)
+        if (entity.Points.Count > 0)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-planned", "已经有监测点，请用“布设监测点”增加，或者调整已有的点位。"));
         string[] names = ask.Standard switch
         {
@@ -25,11 +25,11 @@ internal sealed class DraftWatchPlan : ActOn<Emergency, DraftWatchPlan.Request>
             WatchStandard.Other => ["对照点", "事发点"],
             _ => ask.Lake ? ["对照点", "事发点", "出水口"] : ["上游对照断面", "控制断面", "下游削减断面"],
         };
-        thing.Points =
+        entity.Points =
         [
             .. names.Select(name => new WatchPoint(name, null, null, ask.Factors.Trim(), ask.Standard, ask.Lake, ask.EveryHours, ask.Who.Trim(), work.Now)),
         ];
-        work.Say($"制定监测方案：{string.Join('、', names)}；{AdjustWatchPoint.Words(thing.Points[0])}");
+        work.Say($"制定监测方案：{string.Join('、', names)}；{AdjustWatchPoint.Words(entity.Points[0])}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -67,11 +67,11 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
             }.Where(each => !string.IsNullOrEmpty(each))
         );
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
-        if (thing.Points.FirstOrDefault(each => each.Name == ask.Point) is not { } old)
+        if (entity.Points.FirstOrDefault(each => each.Name == ask.Point) is not { } old)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个点位，请刷新页面。"));
-        var stopped = ask.Stopped || thing.State != EmergencyState.Responding;
+        var stopped = ask.Stopped || entity.State != EmergencyState.Responding;
         var now = old with
         {
             Name = ask.Name.Trim(),
@@ -84,14 +84,14 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
             Latitude = ask.Latitude,
             Stopped = stopped,
         };
-        if (AddWatchPoint.Fault(thing, now, old, divisions) is { } why)
+        if (AddWatchPoint.Fault(entity, now, old, divisions) is { } why)
             return Task.FromResult<Refusal?>(why);
         if ((now.Factors, now.EveryHours, now.Stopped) != (old.Factors, old.EveryHours, old.Stopped))
-            now = now with { Since = work.Now, MissedBefore = WatchPlan.MissedAt(thing, old, work.Now) };
-        var gone = ask.Stopped && !thing.Values.Any(value => value.Point == old.Name);
-        thing.Points = [.. thing.Points.Where(each => !gone || each != old).Select(each => each == old ? now : each)];
-        thing.Values = [.. thing.Values.Select(value => value.Point == old.Name ? value with { Point = now.Name } : value)];
-        limits.Judge(thing);
+            now = now with { Since = work.Now, MissedBefore = WatchPlan.MissedAt(entity, old, work.Now) };
+        var gone = ask.Stopped && !entity.Values.Any(value => value.Point == old.Name);
+        entity.Points = [.. entity.Points.Where(each => !gone || each != old).Select(each => each == old ? now : each)];
+        entity.Values = [.. entity.Values.Select(value => value.Point == old.Name ? value with { Point = now.Name } : value)];
+        limits.Judge(entity);
         work.Say(gone ? $"去掉点位{old.Name}" : $"调整点位：{now.Name}（{Words(now)}）；原为{old.Name}（{Words(old)}）");
         return Task.FromResult<Refusal?>(null);
     }
@@ -108,15 +108,15 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : ActOn<Emergency, S
         [Asks("依据", Most = 200, Hint = "参照的标准及其条款，或者专家组的意见")] string Basis
     ) : IAsk;
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
         var (factor, key) = (ask.Factor.Trim(), limits.KeyOf(ask.Factor, work.Today));
-        var old = thing.Limits.FirstOrDefault(each => limits.KeyOf(each.Factor, work.Today) == key);
+        var old = entity.Limits.FirstOrDefault(each => limits.KeyOf(each.Factor, work.Today) == key);
         if (ask.Upper is null && old is null)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-limit", "upper", "请填写限值。"));
         WatchLimit[] set = ask.Upper is null ? [] : [new(factor, null, ask.Upper, ask.Unit.Trim(), $"参照{ask.Basis.Trim()}")];
-        thing.Limits = [.. thing.Limits.Where(each => each != old), .. set];
-        limits.Judge(thing);
+        entity.Limits = [.. entity.Limits.Where(each => each != old), .. set];
+        limits.Judge(entity);
         var was = old is null ? "" : $"（原{EmergencyLimits.Words(old)}）";
         work.Say(set is [var now] ? $"设定{factor}的限值{EmergencyLimits.Words(now)}{was}，{now.Basis}" : $"取消{factor}的参照限值{was}");
         return Task.FromResult<Refusal?>(null);
@@ -128,11 +128,11 @@ internal sealed class StrikeValue : ActOn<Emergency, StrikeValue.Request>
 {
     internal sealed record Request(long Version, int Round, string Point, string Factor, [Asks("理由", Most = 500)] string Reason) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
-        if (thing.Values.FirstOrDefault(each => (each.Round, each.Point, each.Factor) == (ask.Round, ask.Point, ask.Factor)) is not { } wrong)
+        if (entity.Values.FirstOrDefault(each => (each.Round, each.Point, each.Factor) == (ask.Round, ask.Point, ask.Factor)) is not { } wrong)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个结果，请刷新页面。"));
-        thing.Values = [.. thing.Values.Where(each => each != wrong)];
+        entity.Values = [.. entity.Values.Where(each => each != wrong)];
         work.Say($"撤销第{wrong.Round}轮的结果：{wrong.Point} {wrong.Factor} {wrong.Value}{wrong.Unit}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -141,9 +141,9 @@ internal sealed class StrikeValue : ActOn<Emergency, StrikeValue.Request>
 /// <summary>终止响应: no more samples are due, and what was missed until now stays on record.</summary>
 internal sealed class EndResponse : ActOn<Emergency, Reasoned>
 {
-    public override Task<Refusal?> Do(Emergency thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Reasoned ask, Work work)
     {
-        thing.Points = [.. thing.Points.Select(point => point with { MissedBefore = WatchPlan.MissedAt(thing, point, work.Now), Stopped = true })];
+        entity.Points = [.. entity.Points.Select(point => point with { MissedBefore = WatchPlan.MissedAt(entity, point, work.Now), Stopped = true })];
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -11,13 +11,13 @@ internal sealed class RecordSupply : ActOn<Emergency, RecordSupply.Request>
         [Asks("来源", Most = 100, Example = "例如：市应急物资库")] string From
     ) : IAsk;
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
         var now = new UsedSupply(ask.Name.Trim(), ask.Amount, ask.Unit.Trim(), ask.From.Trim(), work.Now);
-        var old = thing.Supplies.FirstOrDefault(each => (each.Name, each.From) == (now.Name, now.From));
+        var old = entity.Supplies.FirstOrDefault(each => (each.Name, each.From) == (now.Name, now.From));
         if (old is null && now.Amount == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("supply-amount", "amount", "请填写数量。"));
-        thing.Supplies = [.. thing.Supplies.Where(each => each != old).Append(now).Where(each => each.Amount > 0)];
+        entity.Supplies = [.. entity.Supplies.Where(each => each != old).Append(now).Where(each => each.Amount > 0)];
         work.Say($"调用{now.From}的{now.Name}{now.Amount}{now.Unit}{(old is null ? "" : $"（原{old.Amount}{old.Unit}）")}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -35,14 +35,14 @@ internal sealed class RecordDrill : ActOn<Emergency, RecordDrill.Request>
         [Asks("评估和发现的问题", Most = 2000)] string Findings
     ) : IAsk;
 
-    public override Task<bool> Useful(Emergency thing, Work work) => Task.FromResult(thing.Drill);
+    public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Drill);
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
-        if (!thing.Drill)
+        if (!entity.Drill)
             return Task.FromResult<Refusal?>(Refusal.Of("not-a-drill", "这是真实的事件，没有演练记录。"));
-        work.Say($"{(thing.DrillNotes is null ? "填写" : "更正")}演练记录：{ask.Way.InChinese()}，{ask.People}人参加");
-        thing.DrillNotes = new(ask.Way, ask.Units.Trim(), ask.People, ask.Subjects.Trim(), ask.Findings.Trim());
+        work.Say($"{(entity.DrillNotes is null ? "填写" : "更正")}演练记录：{ask.Way.InChinese()}，{ask.People}人参加");
+        entity.DrillNotes = new(ask.Way, ask.Units.Trim(), ask.People, ask.Subjects.Trim(), ask.Findings.Trim());
         work.Because($"参加单位：{ask.Units.Trim()}；科目：{ask.Subjects.Trim()}；评估：{ask.Findings.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }

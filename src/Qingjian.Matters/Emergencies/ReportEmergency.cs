@@ -23,21 +23,21 @@ internal sealed class ReportEmergency(MattersDb db) : ActOn<Emergency, ReportEme
         [Asks("处置情况和下一步", Most = 3000)] string Text
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
-        thing.Reports++;
-        var rounds = thing.Values.GroupBy(each => each.Round).OrderByDescending(of => of.Key).Take(2).ToList();
-        thing.Complete(ask.Kind.InChinese(), work, $"第{thing.Reports}期快报");
-        work.Say($"第{thing.Reports}期快报（{ask.Kind.InChinese()}），报{ask.To.Trim()}");
+        entity.Reports++;
+        var rounds = entity.Values.GroupBy(each => each.Round).OrderByDescending(of => of.Key).Take(2).ToList();
+        entity.Complete(ask.Kind.InChinese(), work, $"第{entity.Reports}期快报");
+        work.Say($"第{entity.Reports}期快报（{ask.Kind.InChinese()}），报{ask.To.Trim()}");
         return await work.Issue(
             "EMERGENCY",
             [
                 new("报送单位", ask.To.Trim()),
-                new("期次", $"第{thing.Reports}期，{ask.Kind.InChinese()}{(thing.Drill ? "（演练）" : "")}"),
-                new("事件", thing.Named),
-                new("级别", thing.Level.InChinese()),
-                new("时间和地点", $"{PaperWords.Of(thing.HappenedAt)}，{thing.Place}"),
-                new("基本情况", thing.Matter),
+                new("期次", $"第{entity.Reports}期，{ask.Kind.InChinese()}{(entity.Drill ? "（演练）" : "")}"),
+                new("事件", entity.Named),
+                new("级别", entity.Level.InChinese()),
+                new("时间和地点", $"{PaperWords.Of(entity.HappenedAt)}，{entity.Place}"),
+                new("基本情况", entity.Matter),
                 new(
                     "应急监测",
                     rounds.Count == 0
@@ -56,8 +56,8 @@ internal sealed class ReportEmergency(MattersDb db) : ActOn<Emergency, ReportEme
                 new("处置情况和下一步", ask.Text.Trim()),
             ],
             // A drill leaves no gap in the numbers of real reports.
-            thing.Drill
-                ? $"演练快报〔{work.Today.Year}〕{await db.NextNumber("drill-report", thing.Division, work.Today.Year, work.Cancellation)}号"
+            entity.Drill
+                ? $"演练快报〔{work.Today.Year}〕{await db.NextNumber("drill-report", entity.Division, work.Today.Year, work.Cancellation)}号"
                 : null
         );
     }

@@ -5,16 +5,16 @@ internal sealed class DoStep : ActOn<Emergency, DoStep.Request>
 {
     internal sealed record Request(long Version, [Asks("步骤", Most = 40)] string Name, [Asks("完成情况", Most = 500)] string Note) : IAsk;
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
         var name = Typed.Text(ask.Name);
-        if (thing.Steps.FirstOrDefault(each => each.Name == name) is not { } step)
+        if (entity.Steps.FirstOrDefault(each => each.Name == name) is not { } step)
             return Task.FromResult<Refusal?>(
-                Refusal.OfField("step-unknown", "name", $"没有这个步骤，步骤有：{string.Join("、", thing.Steps.Select(each => each.Name))}。")
+                Refusal.OfField("step-unknown", "name", $"没有这个步骤，步骤有：{string.Join("、", entity.Steps.Select(each => each.Name))}。")
             );
         if (step.DoneAt is not null)
             return Task.FromResult<Refusal?>(Refusal.OfField("step-done", "name", $"{name}已由{step.By}完成。"));
-        thing.Complete(name, work, ask.Note.Trim());
+        entity.Complete(name, work, ask.Note.Trim());
         work.Say($"{name}：{ask.Note.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -36,24 +36,24 @@ internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, Add
     ) : IAsk;
 
     /// <param name="old">What the point was before; null for a new one.</param>
-    public static Refusal? Fault(Emergency thing, WatchPoint point, WatchPoint? old, IDivisions divisions)
+    public static Refusal? Fault(Emergency entity, WatchPoint point, WatchPoint? old, IDivisions divisions)
     {
-        if (thing.Points.Any(each => each != old && each.Name == point.Name))
+        if (entity.Points.Any(each => each != old && each.Name == point.Name))
             return Refusal.OfField("watch-known", "name", "已经有这个点位。");
         if (point.Longitude is null != point.Latitude is null)
             return Refusal.OfField("watch-place", point.Longitude is null ? "longitude" : "latitude", "经度和纬度要一起填写。");
-        return point is { Longitude: { } lon, Latitude: { } lat } && divisions.At(lon, lat) is { } at && at[..4] != thing.Division[..4]
+        return point is { Longitude: { } lon, Latitude: { } lat } && divisions.At(lon, lat) is { } at && at[..4] != entity.Division[..4]
             ? Refusal.OfField("watch-place", "longitude", $"这个位置在{divisions.NameOf(at)}，请核对经度和纬度。")
             : null;
     }
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
         var (name, factors) = (ask.Name.Trim(), ask.Factors.Trim());
         var point = new WatchPoint(name, ask.Longitude, ask.Latitude, factors, ask.Standard, ask.Lake, ask.EveryHours, ask.Who?.Trim(), work.Now);
-        if (Fault(thing, point, null, divisions) is { } why)
+        if (Fault(entity, point, null, divisions) is { } why)
             return Task.FromResult<Refusal?>(why);
-        thing.Points = [.. thing.Points, point];
+        entity.Points = [.. entity.Points, point];
         work.Say($"布设监测点：{name}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -77,11 +77,11 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
         [Asks("第几轮", Optional = true, Hint = "不填就是新的一轮")] int? Round = null
     ) : IAsk;
 
-    public override Task<bool> Useful(Emergency thing, Work work) => Task.FromResult(thing.Points.Count > 0);
+    public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Points.Count > 0);
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
-        var last = thing.Values.Count == 0 ? 0 : thing.Values.Max(each => each.Round);
+        var last = entity.Values.Count == 0 ? 0 : entity.Values.Max(each => each.Round);
         var round = ask.Round ?? last + 1;
         if (round < 1 || round > last + 1)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-round", "round", $"现在到第{last}轮，可以补录以前的，或者录第{last + 1}轮。"));
@@ -91,7 +91,7 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
         foreach (var line in ask.Lines.Split('\n').Select(each => each.Trim()).Where(each => each.Length > 0))
         {
             // The name of a point may hold blanks.
-            var point = thing.Points.Where(each => Begins(line, each.Name)).MaxBy(each => each.Name.Length);
+            var point = entity.Points.Where(each => Begins(line, each.Name)).MaxBy(each => each.Name.Length);
             var cells = Cells(line[(point?.Name.Length ?? 0)..]);
             // The page offers a line for each factor of the plan; what was not measured stays without a value.
             if (point is not null && cells.Count == 1 && WatchPlan.FactorsOf(point).Contains(cells[0]))
@@ -107,14 +107,14 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
             var (key, unit) = (limits.KeyOf(cells[0], work.Today), cells.Count > 2 && cells[2] != "超标" ? cells[2] : "");
             var factor = WatchPlan.FactorsOf(point).FirstOrDefault(each => limits.KeyOf(each, work.Today) == key) ?? cells[0];
             values.RemoveAll(each => each.Point == point.Name && each.Factor == factor);
-            values.Add(limits.Judged(thing, new(round, point.Name, factor, cells[1], unit, cells[^1] == "超标", ask.At, work.Caller.Name)));
+            values.Add(limits.Judged(entity, new(round, point.Name, factor, cells[1], unit, cells[^1] == "超标", ask.At, work.Caller.Name)));
         }
         if (values.Count == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-line", "lines", "请在点位和项目后面填上数值。"));
         // What is entered again for the same round corrects what stood there.
-        var before = thing.Values.Where(each => values.Exists(now => now.Round == each.Round && now.Point == each.Point && now.Factor == each.Factor)).ToList();
-        thing.Values = [.. thing.Values.Except(before), .. values];
-        thing.Complete("布点监测", work, $"第{round}轮监测");
+        var before = entity.Values.Where(each => values.Exists(now => now.Round == each.Round && now.Point == each.Point && now.Factor == each.Factor)).ToList();
+        entity.Values = [.. entity.Values.Except(before), .. values];
+        entity.Complete("布点监测", work, $"第{round}轮监测");
         work.Say(
             $"第{round}轮监测：{EmergencyLimits.Summary(values)}"
                 + (before.Count == 0 ? "" : $"；更正{string.Join("、", before.Select(each => $"{each.Point}{each.Factor}（原{each.Value}{each.Unit}）"))}")
@@ -135,14 +135,14 @@ internal sealed class ChangeLevel(EmergencyLaw law) : ActOn<Emergency, ChangeLev
 {
     internal sealed record Request(long Version, [Asks("级别")] EmergencyLevel Level, [Asks("依据", Most = 500)] string Reason) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
-        if (thing.Level == ask.Level)
+        if (entity.Level == ask.Level)
             return Task.FromResult<Refusal?>(Refusal.OfField("level-same", "level", "已经是这个级别。"));
-        var times = law.For(ask.Level, thing.ReportedAt, BeijingTime.DayOf(thing.ReportedAt)).ToDictionary(each => each.Name, each => each.DueAt);
-        thing.Steps = [.. thing.Steps.Select(each => each.DoneAt is null && times.TryGetValue(each.Name, out var due) ? each with { DueAt = due } : each)];
-        work.Say($"级别由{thing.Level.InChinese()}调整为{ask.Level.InChinese()}");
-        thing.Level = ask.Level;
+        var times = law.For(ask.Level, entity.ReportedAt, BeijingTime.DayOf(entity.ReportedAt)).ToDictionary(each => each.Name, each => each.DueAt);
+        entity.Steps = [.. entity.Steps.Select(each => each.DoneAt is null && times.TryGetValue(each.Name, out var due) ? each with { DueAt = due } : each)];
+        work.Say($"级别由{entity.Level.InChinese()}调整为{ask.Level.InChinese()}");
+        entity.Level = ask.Level;
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -156,10 +156,10 @@ internal sealed class ReviewEmergency : ActOn<Emergency, ReviewEmergency.Request
         [Asks("损害评估", Optional = true, Most = 2000, Hint = "评估机构、报告编号和直接经济损失；没有评估的不填")] string? Assessment = null
     ) : IAsk;
 
-    public override Task<Refusal?> Do(Emergency thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
     {
-        thing.Lessons = ask.Lessons.Trim();
-        thing.Assessment = Typed.Optional(ask.Assessment);
+        entity.Lessons = ask.Lessons.Trim();
+        entity.Assessment = Typed.Optional(ask.Assessment);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -11,18 +11,18 @@ internal static partial class WatchPlan
 
     public static IReadOnlyList<string> FactorsOf(WatchPoint point) => [.. Between().Split(point.Factors).Where(each => each.Length > 0).Distinct()];
 
-    public static IEnumerable<Line> Of(Emergency thing, DateTimeOffset now) =>
-        from point in thing.Points
-        from factor in FactorsOf(point).Concat(thing.Values.Where(value => value.Point == point.Name).Select(value => value.Factor)).DistinctBy(Typed.NameKey)
-        select LineOf(thing, point, factor, now);
+    public static IEnumerable<Line> Of(Emergency entity, DateTimeOffset now) =>
+        from point in entity.Points
+        from factor in FactorsOf(point).Concat(entity.Values.Where(value => value.Point == point.Name).Select(value => value.Factor)).DistinctBy(Typed.NameKey)
+        select LineOf(entity, point, factor, now);
 
     /// <summary>What a point has missed in all, to be kept when its line of the plan ends.</summary>
-    public static int MissedAt(Emergency thing, WatchPoint point, DateTimeOffset now) =>
-        point.MissedBefore + FactorsOf(point).Sum(factor => LineOf(thing, point, factor, now).Missed);
+    public static int MissedAt(Emergency entity, WatchPoint point, DateTimeOffset now) =>
+        point.MissedBefore + FactorsOf(point).Sum(factor => LineOf(entity, point, factor, now).Missed);
 
-    private static Line LineOf(Emergency thing, WatchPoint point, string factor, DateTimeOffset now)
+    private static Line LineOf(Emergency entity, WatchPoint point, string factor, DateTimeOffset now)
     {
-        var values = thing.Values.Where(each => each.Point == point.Name && Typed.NameKey(each.Factor) == Typed.NameKey(factor)).ToList();
+        var values = entity.Values.Where(each => each.Point == point.Name && Typed.NameKey(each.Factor) == Typed.NameKey(factor)).ToList();
         var good = values.OrderByDescending(each => each.At).TakeWhile(each => !each.Over && EmergencyLimits.IsJudged(each)).Count();
         if (point is not { EveryHours: { } hours, Since: { } since, Stopped: false } || !FactorsOf(point).Contains(factor))
             return new(point.Name, factor, null, 0, good);

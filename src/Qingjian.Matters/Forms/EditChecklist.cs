@@ -9,17 +9,17 @@ internal sealed class EditChecklist(ChecklistDrafts drafts) : ActOn<OwnChecklist
     /// <param name="Form">The whole form; its id stays the code of the checklist.</param>
     internal sealed record Request(long Version, FormDefinition Form) : IAsk;
 
-    public override Task<Refusal?> Not(OwnChecklist thing, Work work) => Task.FromResult(thing.NotOf(work.Caller));
+    public override Task<Refusal?> Not(OwnChecklist entity, Work work) => Task.FromResult(entity.NotOf(work.Caller));
 
-    public override Task<Refusal?> Do(OwnChecklist thing, Request ask, Work work)
+    public override Task<Refusal?> Do(OwnChecklist entity, Request ask, Work work)
     {
         var items = ask.Form.Items;
         if (items.Count > ChecklistFlaws.MostQuestions || JsonSerializer.Serialize(ask.Form, HouseJson.Options).Length > MostCharacters)
             return Task.FromResult<Refusal?>(Refusal.Of("checklist-too-large", $"清单太长，最多{ChecklistFlaws.MostQuestions}题。请按行业分成几份清单。"));
         if (items.Any(each => !ChecklistFlaws.IsName(each.Id)) || items.DistinctBy(each => each.Id).Count() < items.Count)
             return Task.FromResult<Refusal?>(Refusal.Of("checklist-names", "各题的编号须互不相同，只能用文字、数字、下划线、连字符和点。请改正后再保存。"));
-        drafts.Put(thing, ask.Form);
-        work.Say($"保存草稿，共{thing.Questions}项").Fixed(thing.Sha256);
+        drafts.Put(entity, ask.Form);
+        work.Say($"保存草稿，共{entity.Questions}项").Fixed(entity.Sha256);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,22 +8,22 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : ActOn
         [Asks("生效日期", Hint = "从这一天起开始的检查使用这一版；已经开始的笔录不变", DaysAhead = 365, Code = "checklist-day")] DateOnly FirstDay
     ) : IAsk;
 
-    public override async Task<Refusal?> Not(OwnChecklist thing, Work work)
+    public override async Task<Refusal?> Not(OwnChecklist entity, Work work)
     {
-        if (work.Caller.Is(thing.ImportedBy))
+        if (work.Caller.Is(entity.ImportedBy))
             return Refusal.Of("checklist-own", "起草或者导入清单的人不能自己启用，请由另一人启用。");
-        return await db.EditionsOf(thing.Division, thing.Code).FirstOrDefaultAsync(each => each.State == ChecklistState.Scheduled, work.Cancellation) is { } waiting
+        return await db.EditionsOf(entity.Division, entity.Code).FirstOrDefaultAsync(each => each.State == ChecklistState.Scheduled, work.Cancellation) is { } waiting
             ? Refusal.Of("checklist-scheduled", $"第{waiting.Edition}版还在等待生效。请先停用那一版，或者等它生效后再启用。")
             : null;
     }
 
-    public override async Task<Refusal?> Do(OwnChecklist thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(OwnChecklist entity, Request ask, Work work)
     {
-        (thing.FirstDay, thing.Guests) = (ask.FirstDay, NameList.Of(Below(thing.Division)));
-        work.Say($"启用，自{BeijingTime.InChinese(ask.FirstDay)}起使用").Fixed(thing.Sha256);
+        (entity.FirstDay, entity.Guests) = (ask.FirstDay, NameList.Of(Below(entity.Division)));
+        work.Say($"启用，自{BeijingTime.InChinese(ask.FirstDay)}起使用").Fixed(entity.Sha256);
         if (ask.FirstDay == work.Today)
-            return await ReplaceChecklist.Before(thing, db, work);
-        thing.State = ChecklistState.Scheduled;
+            return await ReplaceChecklist.Before(entity, db, work);
+        entity.State = ChecklistState.Scheduled;
         return null;
     }
 

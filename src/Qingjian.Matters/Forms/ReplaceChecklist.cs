@@ -12,9 +12,9 @@ internal sealed class ReplaceChecklist : ActOn<OwnChecklist, OwnChecklist>
         return null;
     }
 
-    public override Task<Refusal?> Do(OwnChecklist thing, OwnChecklist ask, Work work)
+    public override Task<Refusal?> Do(OwnChecklist entity, OwnChecklist ask, Work work)
     {
-        thing.LastDay = ask.FirstDay?.AddDays(-1);
+        entity.LastDay = ask.FirstDay?.AddDays(-1);
         work.Say($"由第{ask.Edition}版替换").At($"/checklists/{ask.Id}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -3,9 +3,9 @@ namespace Qingjian.Matters.Forms;
 /// <summary>停用: no further inspection begins with it, today's neither.</summary>
 internal sealed class RetireChecklist : ActOn<OwnChecklist, Reasoned>
 {
-    public override Task<Refusal?> Do(OwnChecklist thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(OwnChecklist entity, Reasoned ask, Work work)
     {
-        thing.LastDay = work.Today.AddDays(-1);
+        entity.LastDay = work.Today.AddDays(-1);
         return Task.FromResult<Refusal?>(null);
     }
 }

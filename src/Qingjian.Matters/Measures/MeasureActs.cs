@@ -68,7 +68,7 @@ internal sealed class EnforceMeasure(FileStore files) : ActOn<LinkedMeasure, Enf
         [Asks("回函", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(LinkedMeasure thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(LinkedMeasure entity, Request ask, Work work)
     {
         if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
@@ -78,8 +78,8 @@ internal sealed class EnforceMeasure(FileStore files) : ActOn<LinkedMeasure, Enf
                 ask.From > work.Today ? "from" : "until",
                 ask.From > work.Today ? "开始日期不能晚于今天。" : "结束日期不能早于开始日期。"
             );
-        (thing.From, thing.Until, thing.FileIds) = (ask.From, ask.Until, [.. thing.FileIds, .. ask.FileIds ?? []]);
-        work.Say($"{thing.By}自{ask.From:yyyy-MM-dd}起{thing.Kind.InChinese()}");
+        (entity.From, entity.Until, entity.FileIds) = (ask.From, ask.Until, [.. entity.FileIds, .. ask.FileIds ?? []]);
+        work.Say($"{entity.By}自{ask.From:yyyy-MM-dd}起{entity.Kind.InChinese()}");
         return null;
     }
 }

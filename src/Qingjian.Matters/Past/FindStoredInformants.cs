@@ -87,20 +87,20 @@ internal sealed class FindStoredInformants(MattersDb db, HouseStore house, SealI
 
     private void Note(Clue clue, InformantMask mask)
     {
-        var thing = ("clue", clue.Id, clue.Number);
-        Note(thing, "事项", clue.Content, mask);
-        Note(thing, "地点", clue.Place, mask);
+        var entity = ("clue", clue.Id, clue.Number);
+        Note(entity, "事项", clue.Content, mask);
+        Note(entity, "地点", clue.Place, mask);
         // The name of a firm came from the register, not from him.
         if (clue.EnterpriseId is null)
-            Note(thing, "对象", clue.Target, mask);
+            Note(entity, "对象", clue.Target, mask);
     }
 
-    private void Note((string Type, string Id, string Number) thing, string label, string text, InformantMask mask, bool officePhones = false)
+    private void Note((string Type, string Id, string Number) entity, string label, string text, InformantMask mask, bool officePhones = false)
     {
         if (mask.QuotesIn(text, officePhones) is not { Count: > 0 } found)
             return;
         quotes.UnionWith(found);
-        originals.Add((thing.Type, thing.Id, thing.Number, label, text));
+        originals.Add((entity.Type, entity.Id, entity.Number, label, text));
     }
 
     // The quotes first, for they need no key. The originals are copied because a later act may save the text as it was read.

@@ -128,10 +128,10 @@ internal sealed class ImportPastComplaints(PastOffice office, Desk<Complaint> de
         return cells => Task.FromResult(Row(cells, own, ct));
     }
 
-    protected override async Task Clear(Complaint thing, bool forGood, CancellationToken ct)
+    protected override async Task Clear(Complaint entity, bool forGood, CancellationToken ct)
     {
         if (forGood)
-            Db.RemoveRange(await Db.Set<InformantWords>().Where(each => each.ObjectId == thing.Id).ToListAsync(ct));
+            Db.RemoveRange(await Db.Set<InformantWords>().Where(each => each.ObjectId == entity.Id).ToListAsync(ct));
     }
 
     private PastRow<Complaint> Row(Cells cells, HashSet<string> own, CancellationToken ct)

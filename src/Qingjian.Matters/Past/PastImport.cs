@@ -51,7 +51,7 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
     protected abstract Task<Func<Cells, Task<PastRow<T>>>> Read(CancellationToken ct);
 
     /// <summary>Removes what was made along with a thing, before it is made anew or removed itself.</summary>
-    protected virtual Task Clear(T thing, bool forGood, CancellationToken ct) => Task.CompletedTask;
+    protected virtual Task Clear(T entity, bool forGood, CancellationToken ct) => Task.CompletedTask;
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
@@ -278,14 +278,14 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
             await Clear(was, forGood: false, ct);
         kept.Number = await Db.DoneBy(Importer, async () =>
         {
-            var (thing, number) = await past.Make(kept.Id, was is null ? null : kept.Number);
+            var (entity, number) = await past.Make(kept.Id, was is null ? null : kept.Number);
             if (was is not null)
             {
-                thing.Version = was.Version;
-                Db.Entry(was).CurrentValues.SetValues(thing);
+                entity.Version = was.Version;
+                Db.Entry(was).CurrentValues.SetValues(entity);
             }
             var line = $"{(was is null ? "导入" : change)}{BeijingTime.InChinese(past.Day)}的{Kind.InChinese()}";
-            desk.AddNew(was ?? thing, Brings, line, reason: reason);
+            desk.AddNew(was ?? entity, Brings, line, reason: reason);
             return number;
         });
         (kept.RowKey, kept.Division, kept.EnterpriseId, kept.Day) = (past.Key!, past.Party.Division, past.Party.Source?.Id, past.Day);
@@ -296,8 +296,8 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
     // Its lines in the time line and the evidence log stay, as all do.
     private async Task Drop(BroughtIn row, CancellationToken ct)
     {
-        var thing = await Db.Set<T>().SingleAsync(each => each.Id == row.Id, ct);
-        await Clear(thing, forGood: true, ct);
-        Db.RemoveRange(thing, row);
+        var entity = await Db.Set<T>().SingleAsync(each => each.Id == row.Id, ct);
+        await Clear(entity, forGood: true, ct);
+        Db.RemoveRange(entity, row);
     }
 }

@@ -32,7 +32,7 @@ internal sealed class PermitChecklist(
         {
             if (item.AskedFor == General && IsAsked(item, form))
                 continue;
-            foreach (var (name, hint) in (await Things(item.AskedFor, file, ct)).DistinctBy(thing => thing.Name))
+            foreach (var (name, hint) in (await Things(item.AskedFor, file, ct)).DistinctBy(entity => entity.Name))
             {
                 // Braces in a sentence are blanks for the officer.
                 string Named(string text) => text.Replace("〔〕", name.Replace('{', '（').Replace('}', '）'), StringComparison.Ordinal);

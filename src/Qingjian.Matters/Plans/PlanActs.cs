@@ -169,15 +169,15 @@ internal sealed class ChangeLine(IDivisions divisions) : ActOn<YearPlan, ChangeL
         [Asks("四季度")] int Fourth
     ) : IAsk;
 
-    public override Task<Refusal?> Do(YearPlan thing, Request ask, Work work)
+    public override Task<Refusal?> Do(YearPlan entity, Request ask, Work work)
     {
         var code = divisions.CodeOf(ask.County, work.Caller.Division);
         int[] quarters = [ask.First, ask.Second, ask.Third, ask.Fourth];
-        if (thing.Lines.FirstOrDefault(line => line.Division == code || Typed.NameKey(line.Name) == Typed.NameKey(ask.County)) is not { } line)
+        if (entity.Lines.FirstOrDefault(line => line.Division == code || Typed.NameKey(line.Name) == Typed.NameKey(ask.County)) is not { } line)
             return Task.FromResult<Refusal?>(Refusal.OfField("plan-county", "county", "计划里没有这个区县，请核对名称。"));
         if (quarters.Any(count => count < 0) || quarters.Sum() > line.Enterprises * 4)
             return Task.FromResult<Refusal?>(Refusal.OfField("plan-count", "first", $"{line.Name}有{line.Enterprises}家在产企业，请核对数字。"));
-        thing.Lines = [.. thing.Lines.Select(each => each == line ? line with { Quarters = quarters } : each)];
+        entity.Lines = [.. entity.Lines.Select(each => each == line ? line with { Quarters = quarters } : each)];
         work.Say($"{line.Name}由{string.Join("、", line.Quarters)}家调整为{string.Join("、", quarters)}家");
         return Task.FromResult<Refusal?>(null);
     }
@@ -196,6 +196,6 @@ internal sealed class ReviseLine(ChangeLine change) : ActOn<YearPlan, ReviseLine
         [Asks("理由", Most = 500)] string Reason
     ) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Do(YearPlan thing, Request ask, Work work) =>
-        change.Do(thing, new(ask.Version, ask.County, ask.First, ask.Second, ask.Third, ask.Fourth), work);
+    public override Task<Refusal?> Do(YearPlan entity, Request ask, Work work) =>
+        change.Do(entity, new(ask.Version, ask.County, ask.First, ask.Second, ask.Third, ask.Fourth), work);
 }

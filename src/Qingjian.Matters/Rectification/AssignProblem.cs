@@ -12,21 +12,21 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : ActOn<Pr
         [Asks<Problem>(Optional = true, Hint = "不选的，交给有问题的企业；不是企业的，交给所在区县的分局")] string? Owner = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
     {
-        var owner = Typed.Text(ask.Owner) is { Length: > 0 } named ? named : await Usual(thing, work.Cancellation);
+        var owner = Typed.Text(ask.Owner) is { Length: > 0 } named ? named : await Usual(entity, work.Cancellation);
         if (owner is null)
             return Refusal.OfField("problem-owner", "owner", "这个区县没有登记分局，请选择责任单位。");
         var book = await units.Book(work.Cancellation);
-        if (owner != thing.Target && book.Unknown("owner", owner, thing.Division, work) is { } unknown)
+        if (owner != entity.Target && book.Unknown("owner", owner, entity.Division, work) is { } unknown)
             return unknown;
-        thing.HandTo(owner, book.Find(owner, thing.Division));
-        var demand = string.IsNullOrWhiteSpace(ask.Demand) ? ProblemPapers.DraftDemand(thing.Matter, thing.Target) : ask.Demand.Trim();
-        (thing.Demand, thing.MendBy, thing.AssignedIn) = (demand, ask.MendBy, work.Caller.DivisionCode);
-        work.Say($"交办{thing.Owner}，{ask.MendBy:yyyy-MM-dd}前整改");
-        return await work.Issue("PROBLEM", ProblemPapers.Facts(thing, ("整改要求", thing.Demand), ("整改期限", PaperWords.Of(ask.MendBy))));
+        entity.HandTo(owner, book.Find(owner, entity.Division));
+        var demand = string.IsNullOrWhiteSpace(ask.Demand) ? ProblemPapers.DraftDemand(entity.Matter, entity.Target) : ask.Demand.Trim();
+        (entity.Demand, entity.MendBy, entity.AssignedIn) = (demand, ask.MendBy, work.Caller.DivisionCode);
+        work.Say($"交办{entity.Owner}，{ask.MendBy:yyyy-MM-dd}前整改");
+        return await work.Issue("PROBLEM", ProblemPapers.Facts(entity, ("整改要求", entity.Demand), ("整改期限", PaperWords.Of(ask.MendBy))));
     }
 
-    private async Task<string?> Usual(Problem thing, CancellationToken ct) =>
-        thing.EnterpriseId is not null ? thing.Target : (await officers.OrganisationFor(thing.Division, OrganisationKind.Branch, ct))?.Name;
+    private async Task<string?> Usual(Problem entity, CancellationToken ct) =>
+        entity.EnterpriseId is not null ? entity.Target : (await officers.OrganisationFor(entity.Division, OrganisationKind.Branch, ct))?.Name;
 }

@@ -10,19 +10,19 @@ internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem
         new("problem-own", "不由提交整改的人验收", "", it => it.Work.Caller.Is(it.Problem.MendedBy), "提交整改的人不能自己验收，请由另一人销号。"),
     ];
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Request ask, Work work)
     {
-        Close(thing, law.On(work.Today), work.Because(ask.Opinion));
+        Close(entity, law.On(work.Today), work.Because(ask.Opinion));
         return Task.FromResult<Refusal?>(null);
     }
 
-    public static void Close(Problem thing, ProblemSteps steps, Work work)
+    public static void Close(Problem entity, ProblemSteps steps, Work work)
     {
-        (thing.ClosedBy, thing.ClosedAt) = (work.Caller.Name, work.Now);
+        (entity.ClosedBy, entity.ClosedAt) = (work.Caller.Name, work.Now);
         // What came back once is always looked at again.
-        if (thing.EnterpriseId is not null && (thing.RecurrenceOf is not null || steps.IsSampled(thing.Id)))
-            thing.RecheckOn = work.Today.AddDays(steps.LookBackAfter);
+        if (entity.EnterpriseId is not null && (entity.RecurrenceOf is not null || steps.IsSampled(entity.Id)))
+            entity.RecheckOn = work.Today.AddDays(steps.LookBackAfter);
     }
 }

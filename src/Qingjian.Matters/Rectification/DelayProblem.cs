@@ -9,7 +9,7 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
         [Asks("延期的理由", Most = 1000, Hint = "为什么不能按期完成，已经做了什么")] string Reason
     ) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.DelayUntil is null);
+    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is null);
 
     private static readonly Rule<Problem>[] Rules =
     [
@@ -24,13 +24,13 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Request ask, Work work)
     {
-        if (work.CheckNow(RequestRules, (thing.MendBy, ask.Until)) is { } why)
+        if (work.CheckNow(RequestRules, (entity.MendBy, ask.Until)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        (thing.DelayUntil, thing.DelayReason, thing.DelayAskedBy, thing.DelayAskedAt) = (ask.Until, ask.Reason.Trim(), work.Caller.PersonId, work.Now);
+        (entity.DelayUntil, entity.DelayReason, entity.DelayAskedBy, entity.DelayAskedAt) = (ask.Until, ask.Reason.Trim(), work.Caller.PersonId, work.Now);
         work.Say($"申请延期至{PaperWords.Of(ask.Until)}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -42,7 +42,7 @@ internal sealed class PleadDelay : AskDelay;
 /// <summary>The decision on a request for more time, by whoever handed the problem out.</summary>
 internal abstract class DecideDelay<TAsk> : ActOn<Problem, TAsk>
 {
-    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.DelayUntil is not null);
+    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is not null);
 
     private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
     [
@@ -53,21 +53,21 @@ internal abstract class DecideDelay<TAsk> : ActOn<Problem, TAsk>
         ProblemRules.ByAssigner,
     ];
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, (entity, work));
 }
 
 /// <summary>同意延期, with a notice to whoever mends it.</summary>
 [Issues("PROBDELAY")]
 internal sealed class GrantDelay : DecideDelay<Plain>
 {
-    public override Task<Refusal?> Do(Problem thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Plain ask, Work work)
     {
-        var (was, until) = (PaperWords.Of(thing.MendBy!.Value), PaperWords.Of(thing.DelayUntil!.Value));
-        (thing.MendBy, thing.DelayUntil) = (thing.DelayUntil, null);
+        var (was, until) = (PaperWords.Of(entity.MendBy!.Value), PaperWords.Of(entity.DelayUntil!.Value));
+        (entity.MendBy, entity.DelayUntil) = (entity.DelayUntil, null);
         return work.Say($"同意延期：整改期限由{was}改为{until}")
             .Issue(
                 "PROBDELAY",
-                ProblemPapers.Facts(thing, ("原定期限", was), ("延期理由", thing.DelayReason!), ("延期至", until), ("签发人", work.Caller.Name))
+                ProblemPapers.Facts(entity, ("原定期限", was), ("延期理由", entity.DelayReason!), ("延期至", until), ("签发人", work.Caller.Name))
             );
     }
 }
@@ -75,9 +75,9 @@ internal sealed class GrantDelay : DecideDelay<Plain>
 /// <summary>不同意延期.</summary>
 internal sealed class RefuseDelay : DecideDelay<Reasoned>
 {
-    public override Task<Refusal?> Do(Problem thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Reasoned ask, Work work)
     {
-        thing.DelayUntil = null;
+        entity.DelayUntil = null;
         return Task.FromResult<Refusal?>(null);
     }
 }

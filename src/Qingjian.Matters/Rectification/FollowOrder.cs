@@ -27,22 +27,22 @@ internal sealed class FollowOrder : ActOn<Problem, FollowOrder.Ordered>
         return problem.State == ProblemState.Listed || reopened || replaced ? ProblemState.Assigned : null;
     }
 
-    public override Task<Refusal?> Do(Problem thing, Ordered ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Ordered ask, Work work)
     {
-        thing.State = Next(thing, ask) ?? thing.State;
+        entity.State = Next(entity, ask) ?? entity.State;
         if (ask.Replaces)
-            (thing.Demand, thing.MendBy) = (ask.Demand, ask.MendBy);
-        (thing.Owner, thing.Demand, thing.MendBy) = (thing.Owner ?? thing.Target, thing.Demand ?? ask.Demand, thing.MendBy ?? ask.MendBy);
-        (thing.Mending, thing.MendedAt) = (null, null);
+            (entity.Demand, entity.MendBy) = (ask.Demand, ask.MendBy);
+        (entity.Owner, entity.Demand, entity.MendBy) = (entity.Owner ?? entity.Target, entity.Demand ?? ask.Demand, entity.MendBy ?? ask.MendBy);
+        (entity.Mending, entity.MendedAt) = (null, null);
         if (ask.Revoked)
         {
-            (thing.Owner, thing.Demand, thing.MendBy) = (null, null, null);
+            (entity.Owner, entity.Demand, entity.MendBy) = (null, null, null);
             work.Say($"{ask.Number}已撤销，恢复为待交办");
         }
         else if (ask.CorrectedOn is { } day)
         {
-            thing.Mending = $"经{ask.ReinspectedBy}于{BeijingTime.InChinese(day)}复查，{ask.Number}责令改正的下列事项已经改正：{ask.Demand}";
-            thing.MendedAt = work.Now;
+            entity.Mending = $"经{ask.ReinspectedBy}于{BeijingTime.InChinese(day)}复查，{ask.Number}责令改正的下列事项已经改正：{ask.Demand}";
+            entity.MendedAt = work.Now;
             work.Say($"{ask.Number}于{BeijingTime.InChinese(day)}复查，已经改正；请核对问题是否全部改正，再销号");
         }
         else

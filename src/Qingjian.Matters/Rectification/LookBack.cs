@@ -7,18 +7,18 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : ActOn<Problem
 {
     internal sealed record Due;
 
-    public override async Task<Refusal?> Do(Problem thing, Due ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Due ask, Work work)
     {
-        if (await sources.Enterprise(thing.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
+        if (await sources.Enterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
         {
-            thing.RecheckOn = null;
+            entity.RecheckOn = null;
             work.Say("企业已不在生产，不再回头看");
             return null;
         }
-        var task = await maker.For(source, new("回头看", $"{thing.Number}已销号，核实是否反弹：{thing.Matter}") { ProblemId = thing.Id }, work.Cancellation);
-        work.Begins(task, "plan", $"发起回头看，来自问题 {thing.Number}");
+        var task = await maker.For(source, new("回头看", $"{entity.Number}已销号，核实是否反弹：{entity.Matter}") { ProblemId = entity.Id }, work.Cancellation);
+        work.Begins(task, "plan", $"发起回头看，来自问题 {entity.Number}");
         work.At($"/tasks/{task.Id}");
-        thing.RecheckTaskId = task.Id;
+        entity.RecheckTaskId = task.Id;
         return null;
     }
 }
@@ -26,7 +26,7 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : ActOn<Problem
 /// <summary>The result that brought it was entered by mistake.</summary>
 internal sealed class DropProblem : ActOn<Problem, Reasoned>
 {
-    public override Task<Refusal?> Do(Problem thing, Reasoned ask, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Do(Problem entity, Reasoned ask, Work work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>What the 回头看 found.</summary>
@@ -34,9 +34,9 @@ internal sealed class EndLookBack : ActOn<Problem, EndLookBack.Result>
 {
     internal sealed record Result(bool Recurred);
 
-    public override Task<Refusal?> Do(Problem thing, Result ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Result ask, Work work)
     {
-        thing.Recurred = ask.Recurred;
+        entity.Recurred = ask.Recurred;
         work.Say(ask.Recurred ? "回头看：问题反弹" : "回头看：没有反弹");
         return Task.FromResult<Refusal?>(null);
     }

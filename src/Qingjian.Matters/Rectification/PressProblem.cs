@@ -8,18 +8,18 @@ internal sealed class UrgeProblem : ActOn<Problem, UrgeProblem.Request>
 {
     internal sealed record Request(long Version, [Asks("督办要求", Most = 1000)] string Demand) : IAsk;
 
-    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.MendBy < work.Today);
+    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(ProblemRules.Pressing, (thing, work));
+    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
 
-    public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Request ask, Work work)
     {
-        thing.PressedOn = work.Today;
-        return work.Say($"督办{thing.Owner}")
-            .Because(thing.Lateness(work))
+        entity.PressedOn = work.Today;
+        return work.Say($"督办{entity.Owner}")
+            .Because(entity.Lateness(work))
             .Issue(
                 "PROBURGE",
-                ProblemPapers.Facts(thing, ("原定期限", PaperWords.Of(thing.MendBy!.Value)), ("督办要求", ask.Demand.Trim()), ("签发人", work.Caller.Name))
+                ProblemPapers.Facts(entity, ("原定期限", PaperWords.Of(entity.MendBy!.Value)), ("督办要求", ask.Demand.Trim()), ("签发人", work.Caller.Name))
             );
     }
 }
@@ -40,22 +40,22 @@ internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
         new("problem-talk", "约谈时间还没有过去", "", it => it.At < it.Now, "约谈时间已经过去，请改正。") { Field = "at" },
     ];
 
-    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.MendBy < work.Today);
+    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(ProblemRules.Pressing, (thing, work));
+    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
 
-    public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
     {
         if (work.CheckNow(RequestRules, (ask.At, work.Now)) is { } why)
             return why;
-        thing.PressedOn = BeijingTime.DayOf(ask.At);
-        return await work.Say($"通知约谈{thing.Owner}")
-            .Because(thing.Lateness(work))
+        entity.PressedOn = BeijingTime.DayOf(ask.At);
+        return await work.Say($"通知约谈{entity.Owner}")
+            .Because(entity.Lateness(work))
             .Issue(
                 "PROBTALK",
                 ProblemPapers.Facts(
-                    thing,
-                    ("原定期限", PaperWords.Of(thing.MendBy!.Value)),
+                    entity,
+                    ("原定期限", PaperWords.Of(entity.MendBy!.Value)),
                     ("约谈时间", PaperWords.Of(ask.At)),
                     ("约谈地点", ask.Place.Trim()),
                     ("约谈事项", ask.Topic.Trim()),
@@ -76,17 +76,17 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
         [Asks("请对方反馈的期限", DaysAhead = 365, Code = "problem-due")] DateOnly ReplyBy
     ) : IAsk;
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check([ProblemRules.ByAssigner], (thing, work));
+    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check([ProblemRules.ByAssigner], (entity, work));
 
-    public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
     {
         var book = await units.Book(work.Cancellation);
-        if (book.Unknown("to", ask.To, thing.Division, work) is { } unknown)
+        if (book.Unknown("to", ask.To, entity.Division, work) is { } unknown)
             return unknown;
-        var unit = book.Find(ask.To, thing.Division);
+        var unit = book.Find(ask.To, entity.Division);
         var to = unit?.Name ?? Typed.Line(ask.To);
-        var before = await db.Papers(thing.Id, work.Cancellation);
-        string[] told = [.. ProblemPapers.Recorded(thing, before, work.Today)];
+        var before = await db.Papers(entity.Id, work.Cancellation);
+        string[] told = [.. ProblemPapers.Recorded(entity, before, work.Today)];
         await work.Say($"发函移交{to}")
             .Issue(
                 "PROBMOVE",
@@ -94,23 +94,23 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
                     [
                         Flush($"{to}："),
                         Body(
-                            $"{PaperWords.Of(thing.FoundOn)}发现，{thing.Target}（地点：{thing.Place}）存在以下问题：{Ended(thing.Matter)}问题编号为{thing.Number}。"
+                            $"{PaperWords.Of(entity.FoundOn)}发现，{entity.Target}（地点：{entity.Place}）存在以下问题：{Ended(entity.Matter)}问题编号为{entity.Number}。"
                         ),
                         .. told.Select(Body),
                         Body($"现将该问题移交你单位。{Ended(ask.Demand)}请于{PaperWords.Of(ask.ReplyBy)}前将办理情况函告我单位。"),
                         Ending($"签发人：{work.Caller.Name}"),
                         head.Sign,
                     ],
-                correctsId: thing.State == ProblemState.HandedOver ? before.LastOrDefault(paper => paper.Code == "PROBMOVE")?.Id : null
+                correctsId: entity.State == ProblemState.HandedOver ? before.LastOrDefault(paper => paper.Code == "PROBMOVE")?.Id : null
             );
         // One that was never handed out is the addressee's to mend.
-        if (thing.Owner is null || thing.Owner == thing.HandedTo)
+        if (entity.Owner is null || entity.Owner == entity.HandedTo)
         {
-            thing.HandTo(to, unit);
-            (thing.MendBy, thing.AssignedIn) = (ask.ReplyBy, work.Caller.DivisionCode);
-            thing.FollowedIn ??= thing.Division;
+            entity.HandTo(to, unit);
+            (entity.MendBy, entity.AssignedIn) = (ask.ReplyBy, work.Caller.DivisionCode);
+            entity.FollowedIn ??= entity.Division;
         }
-        thing.HandedTo = to;
+        entity.HandedTo = to;
         return null;
     }
 }
@@ -120,10 +120,10 @@ internal sealed class ProposeStep : ActOn<Problem, ProposeStep.Due>
 {
     internal sealed record Due;
 
-    public override Task<Refusal?> Do(Problem thing, Due ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Due ask, Work work)
     {
-        (thing.ProposedIn, thing.ProposedFor, thing.ProposedAt) = (thing.State, thing.MendBy, work.Now);
-        work.Say($"建议{Problem.StepAfter(thing.State)}").Because(thing.Lateness(work));
+        (entity.ProposedIn, entity.ProposedFor, entity.ProposedAt) = (entity.State, entity.MendBy, work.Now);
+        work.Say($"建议{Problem.StepAfter(entity.State)}").Because(entity.Lateness(work));
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -131,7 +131,7 @@ internal sealed class ProposeStep : ActOn<Problem, ProposeStep.Due>
 /// <summary>The proposed step is not taken for now. It is not proposed again for this last day, and can still be taken.</summary>
 internal sealed class DeclineStep : ActOn<Problem, Reasoned>
 {
-    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(thing.Proposal() is not null);
+    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.Proposal() is not null);
 
     private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
     [
@@ -139,12 +139,12 @@ internal sealed class DeclineStep : ActOn<Problem, Reasoned>
         ProblemRules.ByAssigner,
     ];
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(Problem thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Reasoned ask, Work work)
     {
-        work.Say($"暂不{thing.Proposal()}");
-        thing.ProposedAt = null;
+        work.Say($"暂不{entity.Proposal()}");
+        entity.ProposedAt = null;
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -152,9 +152,9 @@ internal sealed class DeclineStep : ActOn<Problem, Reasoned>
 /// <summary>Its unit came into the register after it was handed out: it goes to that unit's inbox.</summary>
 internal sealed class RouteProblem : ActOn<Problem, NamedUnit>
 {
-    public override Task<Refusal?> Do(Problem thing, NamedUnit ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, NamedUnit ask, Work work)
     {
-        thing.HandTo(thing.Owner!, ask);
+        entity.HandTo(entity.Owner!, ask);
         work.Say($"责任单位对应到名录中的{ask.Name}");
         return Task.FromResult<Refusal?>(null);
     }

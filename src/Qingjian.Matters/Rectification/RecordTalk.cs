@@ -14,23 +14,23 @@ internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
 
     private static readonly Rule<Problem>[] Rules = [new("act-not-allowed", "已经通知约谈", "", it => !Summoned(it), "还没有通知约谈，不能记录约谈。")];
 
-    private static bool Summoned(Problem thing) => thing.State is ProblemState.Summoned or ProblemState.HandedOver;
+    private static bool Summoned(Problem entity) => entity.State is ProblemState.Summoned or ProblemState.HandedOver;
 
-    public override Task<bool> Useful(Problem thing, Work work) => Task.FromResult(Summoned(thing));
+    public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(Summoned(entity));
 
-    public override Task<Refusal?> Not(Problem thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
     {
-        thing.MendBy = ask.MendBy ?? thing.MendBy;
+        entity.MendBy = ask.MendBy ?? entity.MendBy;
         return await work.Issue(
             "PROBMINUTE",
             ProblemPapers.Facts(
-                thing,
+                entity,
                 ("约谈日期", PaperWords.Of(ask.On)),
                 ("参加人员", ask.People.Trim()),
                 ("约谈情况", ask.Agreed.Trim()),
-                ("整改期限", PaperWords.Of(thing.MendBy!.Value))
+                ("整改期限", PaperWords.Of(entity.MendBy!.Value))
             )
         );
     }

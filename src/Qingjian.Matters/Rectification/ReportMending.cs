@@ -9,13 +9,13 @@ internal class ReportMending(FileStore files) : ActOn<Problem, ReportMending.Req
         [Asks("整改后照片", Hint = "与整改前同一位置、同一角度")] IReadOnlyList<string> AfterIds
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
     {
         var photos = await files.Find([.. ask.AfterIds], work.Cancellation);
         if (photos.Count < ask.AfterIds.Distinct().Count() || photos.Any(file => file.Type.Split('/')[0] is not ("image" or "video")))
             return Refusal.OfField("problem-photos", "afterIds", "整改后照片只能是照片或者录像，请重新选择。");
-        (thing.Mending, thing.AfterIds, thing.MendedBy, thing.MendedAt) = (ask.Mending.Trim(), ask.AfterIds, work.Caller.PersonId, work.Now);
-        thing.DelayUntil = null;
+        (entity.Mending, entity.AfterIds, entity.MendedBy, entity.MendedAt) = (ask.Mending.Trim(), ask.AfterIds, work.Caller.PersonId, work.Now);
+        entity.DelayUntil = null;
         return null;
     }
 }

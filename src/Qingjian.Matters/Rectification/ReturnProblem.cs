@@ -24,14 +24,14 @@ internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
         },
     ];
 
-    public override Task<Refusal?> Do(Problem thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Request ask, Work work)
     {
-        var (demand, last) = (string.IsNullOrWhiteSpace(ask.Demand) ? thing.Demand : ask.Demand.Trim(), ask.MendBy ?? thing.MendBy);
-        if (work.CheckNow(Rules, (thing, work, demand, last)) is { } why)
+        var (demand, last) = (string.IsNullOrWhiteSpace(ask.Demand) ? entity.Demand : ask.Demand.Trim(), ask.MendBy ?? entity.MendBy);
+        if (work.CheckNow(Rules, (entity, work, demand, last)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        var until = last is { } day && day != thing.MendBy ? $"，整改期限改为{BeijingTime.InChinese(day)}" : "";
-        work.Say($"退回整改{until}{(demand == thing.Demand ? "" : $"，整改要求改为：{demand}")}");
-        (thing.Demand, thing.MendBy) = (demand, last);
+        var until = last is { } day && day != entity.MendBy ? $"，整改期限改为{BeijingTime.InChinese(day)}" : "";
+        work.Say($"退回整改{until}{(demand == entity.Demand ? "" : $"，整改要求改为：{demand}")}");
+        (entity.Demand, entity.MendBy) = (demand, last);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -15,7 +15,7 @@ internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
 
     public static void Map(RouteGroupBuilder samples) => samples.MapPost("/handovers", Handle).Requires(Duty.HandleTasks).WithSummary("手机登记样品交接");
 
-    public override Task<Refusal?> Do(FieldSample thing, SampleHandover ask, Work work) => Task.FromResult(HandOverSample.Enter(thing, ask, work));
+    public override Task<Refusal?> Do(FieldSample entity, SampleHandover ask, Work work) => Task.FromResult(HandOverSample.Enter(entity, ask, work));
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<FieldSample> desk, CancellationToken ct)
     {

@@ -12,7 +12,7 @@ internal sealed class ReceiveSample : ActOn<FieldSample, ReceiveSample.Request>
         [Asks("说明", Optional = true, Hint = "封条破损或不符的必须写明")] string? Note = null
     ) : IAsk;
 
-    public override Task<Refusal?> Do(FieldSample thing, Request ask, Work work) => Task.FromResult(Receive(thing, ask, work));
+    public override Task<Refusal?> Do(FieldSample entity, Request ask, Work work) => Task.FromResult(Receive(entity, ask, work));
 
     private static Refusal? Receive(FieldSample sample, Request ask, Work work)
     {

@@ -11,16 +11,16 @@ internal sealed class ReportSample(FileStore files) : ActOn<FieldSample, ReportS
         [Asks("监测报告")] IReadOnlyList<string> FileIds
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(FieldSample thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldSample entity, Request ask, Work work)
     {
-        var received = BeijingTime.DayOf(thing.Receipt?.At ?? thing.TakenAt);
+        var received = BeijingTime.DayOf(entity.Receipt?.At ?? entity.TakenAt);
         if (ask.Day < received)
             return Refusal.OfField("sample-time", "day", $"报告日期应在实验室接收之日（{BeijingTime.InChinese(received)}）和今天之间。");
         if (!(await SampleFile.Named(ask.FileIds, files, work.Cancellation)).Try(out var found, out var why))
             return why;
         var report = new SampleReport(Typed.Line(ask.Number), ask.Day, Typed.Text(ask.Result), found, work.Now);
-        work.Say($"{(thing.Reports.Count == 0 ? "登记" : "更正")}结果，报告 {report.Number}").Because(report.Result).Fixed(found[0].Sha256).Keep(report);
-        thing.Reports = [.. thing.Reports, report];
+        work.Say($"{(entity.Reports.Count == 0 ? "登记" : "更正")}结果，报告 {report.Number}").Because(report.Result).Fixed(found[0].Sha256).Keep(report);
+        entity.Reports = [.. entity.Reports, report];
         return null;
     }
 }

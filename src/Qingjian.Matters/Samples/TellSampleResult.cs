@@ -11,15 +11,15 @@ internal sealed class TellSampleResult(FileStore files) : ActOn<FieldSample, Tel
         [Asks("告知凭证", Hint = "送达回证、签收页或邮寄回执")] IReadOnlyList<string> FileIds
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(FieldSample thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldSample entity, Request ask, Work work)
     {
-        var report = thing.Reports[^1];
+        var report = entity.Reports[^1];
         if (ask.Day < report.Day)
             return Refusal.OfField("sample-time", "day", $"告知日期应在报告日期（{BeijingTime.InChinese(report.Day)}）和今天之间。");
         if (!(await SampleFile.Named(ask.FileIds, files, work.Cancellation)).Try(out var found, out var why))
             return why;
         var notice = new ResultTold(report.Number, Typed.Line(ask.To), ask.Day, Typed.Line(ask.How), found);
-        thing.Notices = [.. thing.Notices, notice];
+        entity.Notices = [.. entity.Notices, notice];
         work.Say($"{BeijingTime.InChinese(notice.Day)}将报告 {report.Number} 的结果告知{notice.To}").Because(notice.How).Keep(notice);
         return null;
     }

@@ -5,9 +5,9 @@ namespace Qingjian.Matters.Targeting;
 /// <summary>下达任务: each enterprise that may still be visited gets a task, which waits for its two officers.</summary>
 internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHolds holds, MakeTask maker) : ActOn<TargetList, Plain>
 {
-    public override async Task<Refusal?> Do(TargetList thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(TargetList entity, Plain ask, Work work)
     {
-        var picks = await db.Set<TargetPick>().Where(pick => pick.ListId == thing.Id).OrderBy(pick => pick.Place).ToListAsync(work.Cancellation);
+        var picks = await db.Set<TargetPick>().Where(pick => pick.ListId == entity.Id).OrderBy(pick => pick.Place).ToListAsync(work.Cancellation);
         var (firms, holdOf) = (await sources.Enterprises([.. picks.Select(pick => pick.EnterpriseId)], work.Cancellation), await holds.Today(work.Cancellation));
         foreach (var pick in picks)
         {
@@ -16,10 +16,10 @@ internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHold
             if (pick.LeftFor is not null)
                 continue;
             // The record takes these words over and the enterprise signs it, so they tell of no suspicion.
-            var matter = $"按{thing.Number}全面检查{(pick.Hits.Count > 0 ? "，包括自动监测设施" : "")}。";
+            var matter = $"按{entity.Number}全面检查{(pick.Hits.Count > 0 ? "，包括自动监测设施" : "")}。";
             var task = await maker.For(firm!, new("名单检查", matter), work.Cancellation);
             (task.Picked, pick.TaskId) = (pick.Way, task.Id);
-            work.Begins(task, "initiate", $"列入{thing.Number}");
+            work.Begins(task, "initiate", $"列入{entity.Number}");
         }
         var left = picks.Count(pick => pick.LeftFor is not null);
         work.Say($"发起{picks.Count - left}项任务{(left > 0 ? $"，{left}家现在不能检查" : "")}");

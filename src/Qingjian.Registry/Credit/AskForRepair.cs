@@ -3,15 +3,15 @@ namespace Qingjian.Registry.Credit;
 /// <summary>申请信用修复, once what was wrong has been put right.</summary>
 internal sealed class AskForRepair(CreditLaw law, FileStore files) : ActOn<CreditRating, Plea>
 {
-    public override Task<Refusal?> Not(CreditRating thing, Work work)
+    public override Task<Refusal?> Not(CreditRating entity, Work work)
     {
-        var from = (thing.PublishedOn ?? work.Today).AddMonths(law.On(Rate.LastDay(thing.Year)).RepairMonths);
+        var from = (entity.PublishedOn ?? work.Today).AddMonths(law.On(Rate.LastDay(entity.Year)).RepairMonths);
         return Task.FromResult(
-            thing.Deductions.All(each => each.StruckFor is not null) ? Refusal.Of("rating-clean", "没有扣分，不需要修复。")
+            entity.Deductions.All(each => each.StruckFor is not null) ? Refusal.Of("rating-clean", "没有扣分，不需要修复。")
             : work.Today < from ? Refusal.Of("rating-repair-early", $"公布后满一定期限才能申请修复，请于{from:yyyy年M月d日}以后申请。")
             : null
         );
     }
 
-    public override Task<Refusal?> Do(CreditRating thing, Plea ask, Work work) => ask.Enter(thing, files, work);
+    public override Task<Refusal?> Do(CreditRating entity, Plea ask, Work work) => ask.Enter(entity, files, work);
 }

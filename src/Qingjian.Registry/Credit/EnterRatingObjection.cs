@@ -10,9 +10,9 @@ internal sealed class EnterRatingObjection(FileStore files) : ActOn<CreditRating
         [Asks("异议书和证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk, IReasoned;
 
-    public override async Task<Refusal?> Do(CreditRating thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(CreditRating entity, Request ask, Work work)
     {
         work.Say($"登记企业{ask.On:yyyy年M月d日}提出的书面异议");
-        return thing.EarlyOn(ask.On) ?? thing.LateOn(ask.On) ?? await new Plea(ask.Version, ask.Reason, ask.FileIds).Enter(thing, files, work);
+        return entity.EarlyOn(ask.On) ?? entity.LateOn(ask.On) ?? await new Plea(ask.Version, ask.Reason, ask.FileIds).Enter(entity, files, work);
     }
 }

@@ -21,7 +21,7 @@ internal sealed record Plea(
 /// <summary>提出异议, while the time for it runs.</summary>
 internal sealed class ObjectToRating(FileStore files) : ActOn<CreditRating, Plea>
 {
-    public override Task<Refusal?> Not(CreditRating thing, Work work) => Task.FromResult(thing.LateOn(work.Today));
+    public override Task<Refusal?> Not(CreditRating entity, Work work) => Task.FromResult(entity.LateOn(work.Today));
 
-    public override Task<Refusal?> Do(CreditRating thing, Plea ask, Work work) => ask.Enter(thing, files, work);
+    public override Task<Refusal?> Do(CreditRating entity, Plea ask, Work work) => ask.Enter(entity, files, work);
 }

@@ -7,18 +7,18 @@ internal sealed class PublishRating : ActOn<CreditRating, Plain>
     [
         new("rating-untold", "初评结果已经告知企业", "", it => it.Thing.Untold, "企业初评时没有账号，异议期还没有起算。请监管科室或者监控中心先登记书面告知。"),
         new("rating-objection-runs", "异议期已经届满", "", it =>
-            it.Thing is { State: RatingState.Told } thing && it.Today <= thing.ObjectUntil
-                ? $"企业在{thing.ObjectUntil:yyyy年M月d日}以前可以提出异议，请于次日起公布。"
+            it.Thing is { State: RatingState.Told } entity && it.Today <= entity.ObjectUntil
+                ? $"企业在{entity.ObjectUntil:yyyy年M月d日}以前可以提出异议，请于次日起公布。"
                 : null
         ),
     ];
 
-    public override Task<Refusal?> Not(CreditRating thing, Work work) => work.Check(Rules, (thing, work.Today));
+    public override Task<Refusal?> Not(CreditRating entity, Work work) => work.Check(Rules, (entity, work.Today));
 
-    public override Task<Refusal?> Do(CreditRating thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(CreditRating entity, Plain ask, Work work)
     {
-        thing.PublishedOn = work.Today;
-        work.Say($"公布{thing.Year}年度信用等级：{thing.Level.InChinese()}" + (thing.Untold ? "。公布前没有登记书面告知" : ""));
+        entity.PublishedOn = work.Today;
+        work.Say($"公布{entity.Year}年度信用等级：{entity.Level.InChinese()}" + (entity.Untold ? "。公布前没有登记书面告知" : ""));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -4,22 +4,22 @@ namespace Qingjian.Registry.Credit;
 [Issues("CREDIT")]
 internal sealed class SendMeasures(CreditLaw law) : ActOn<CreditRating, Plain>
 {
-    public override Task<Refusal?> Not(CreditRating thing, Work work) =>
-        Task.FromResult(Measures(thing).Any() ? null : Refusal.Of("rating-no-measures", $"现行规定对{thing.Level.InChinese()}没有联合奖惩措施。"));
+    public override Task<Refusal?> Not(CreditRating entity, Work work) =>
+        Task.FromResult(Measures(entity).Any() ? null : Refusal.Of("rating-no-measures", $"现行规定对{entity.Level.InChinese()}没有联合奖惩措施。"));
 
-    public override async Task<Refusal?> Do(CreditRating thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(CreditRating entity, Plain ask, Work work)
     {
-        var measures = Measures(thing).ToList();
+        var measures = Measures(entity).ToList();
         work.Say($"推送联合奖惩建议：{string.Join('、', measures.Select(each => each.Recipient).Distinct())}");
         return await work.Issue(
             "CREDIT",
             [
-                new("企业名称", thing.EnterpriseName),
-                new("评价年度", $"{thing.Year}年"),
-                new("信用等级", $"{thing.Level.InChinese()}，{thing.Points}分"),
+                new("企业名称", entity.EnterpriseName),
+                new("评价年度", $"{entity.Year}年"),
+                new("信用等级", $"{entity.Level.InChinese()}，{entity.Points}分"),
                 new(
                     "扣分情形",
-                    string.Join('；', thing.Deductions.Where(each => each.StruckFor is null).Select(each => $"{each.Name}（{each.What}）"))
+                    string.Join('；', entity.Deductions.Where(each => each.StruckFor is null).Select(each => $"{each.Name}（{each.What}）"))
                         is { Length: > 0 } why
                         ? why
                         : "无"
@@ -29,5 +29,5 @@ internal sealed class SendMeasures(CreditLaw law) : ActOn<CreditRating, Plain>
         );
     }
 
-    private IEnumerable<CreditMeasure> Measures(CreditRating thing) => law.On(Rate.LastDay(thing.Year)).Measures.Where(each => each.Level == thing.Level);
+    private IEnumerable<CreditMeasure> Measures(CreditRating entity) => law.On(Rate.LastDay(entity.Year)).Measures.Where(each => each.Level == entity.Level);
 }

@@ -5,13 +5,13 @@ internal sealed class TellRating : ActOn<CreditRating, TellRating.Request>
 {
     internal sealed record Request(long Version, [Asks("告知日期", Past = true, Hint = "企业收到书面告知的那一天。填错的，再登记一次。")] DateOnly On) : IAsk;
 
-    public override Task<Refusal?> Do(CreditRating thing, Request ask, Work work)
+    public override Task<Refusal?> Do(CreditRating entity, Request ask, Work work)
     {
-        if (thing.EarlyOn(ask.On) is { } early)
+        if (entity.EarlyOn(ask.On) is { } early)
             return Task.FromResult<Refusal?>(early);
-        var before = thing.ToldOn is { } was ? $"（原登记为{was:yyyy年M月d日}）" : "";
-        thing.CountFrom(ask.On);
-        work.Say($"已于{ask.On:yyyy年M月d日}书面告知{before}，异议期至{thing.ObjectUntil:yyyy年M月d日}");
+        var before = entity.ToldOn is { } was ? $"（原登记为{was:yyyy年M月d日}）" : "";
+        entity.CountFrom(ask.On);
+        work.Say($"已于{ask.On:yyyy年M月d日}书面告知{before}，异议期至{entity.ObjectUntil:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -19,13 +19,13 @@ internal sealed class TellRating : ActOn<CreditRating, TellRating.Request>
 /// <summary>撤回告知登记, where it was entered for the wrong enterprise.</summary>
 internal sealed class UntellRating : ActOn<CreditRating, Reasoned>
 {
-    public override Task<bool> Useful(CreditRating thing, Work work) => Task.FromResult(thing.ToldOn is not null);
+    public override Task<bool> Useful(CreditRating entity, Work work) => Task.FromResult(entity.ToldOn is not null);
 
-    public override Task<Refusal?> Do(CreditRating thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CreditRating entity, Reasoned ask, Work work)
     {
-        if (thing.ToldOn is null)
+        if (entity.ToldOn is null)
             return Task.FromResult<Refusal?>(Refusal.Of("rating-untold", "没有登记过书面告知，不必撤回。"));
-        thing.CountFrom(null);
+        entity.CountFrom(null);
         return Task.FromResult<Refusal?>(null);
     }
 }

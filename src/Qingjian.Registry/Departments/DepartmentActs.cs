@@ -15,22 +15,22 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : ActOn
         [Asks("办公电话", Most = 30, Optional = true)] string? Phone = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(Department thing, Work work) => Task.FromResult(thing.Foreign(work.Caller));
+    public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override async Task<Refusal?> Do(Department thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Department entity, Request ask, Work work)
     {
-        var (name, was, before) = (Typed.Line(ask.Name), thing.Name, Shown(thing));
-        if (thing.OrganisationId is not null && name != was)
+        var (name, was, before) = (Typed.Line(ask.Name), entity.Name, Shown(entity));
+        if (entity.OrganisationId is not null && name != was)
             return Refusal.OfField("department-own", "name", "这是本局的机构，名称请在机构的页面修改；这里只改别名。");
-        thing.Area = Typed.Text(ask.Division) is { Length: > 0 } area ? area : thing.Area;
-        if (divisions.Find(thing.Area) is not { } place || thing.Foreign(work.Caller) is not null)
+        entity.Area = Typed.Text(ask.Division) is { Length: > 0 } area ? area : entity.Area;
+        if (divisions.Find(entity.Area) is not { } place || entity.Foreign(work.Caller) is not null)
             return Refusal.OfField("department-division", "division", "请选择本市的区县。");
-        if (RegisterDepartment.Taken(await units.Book(work.Cancellation), name, thing.Area, thing.OrganisationId ?? thing.Id) is { } taken)
+        if (RegisterDepartment.Taken(await units.Book(work.Cancellation), name, entity.Area, entity.OrganisationId ?? entity.Id) is { } taken)
             return taken;
-        (thing.Name, thing.Kind, thing.OtherNames, thing.Address, thing.Phone) = (name, ask.Kind, "", Typed.Line(ask.Address), Typed.Line(ask.Phone));
-        thing.AreaName = place.Name;
-        thing.AlsoCalled([.. Department.Split(ask.OtherNames), was]);
-        var changes = before.Zip(Shown(thing)).Where(pair => pair.First != pair.Second);
+        (entity.Name, entity.Kind, entity.OtherNames, entity.Address, entity.Phone) = (name, ask.Kind, "", Typed.Line(ask.Address), Typed.Line(ask.Phone));
+        entity.AreaName = place.Name;
+        entity.AlsoCalled([.. Department.Split(ask.OtherNames), was]);
+        var changes = before.Zip(Shown(entity)).Where(pair => pair.First != pair.Second);
         work.Because(string.Join("；", changes.Select(pair => $"{pair.First.Label}由“{pair.First.Value}”改为“{pair.Second.Value}”")));
         return null;
     }
@@ -51,32 +51,32 @@ internal sealed class MergeDepartment(IUnits units, OtherNames others) : ActOn<D
 {
     internal sealed record Request(long Version, [Asks("合并到", Picks = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IAsk;
 
-    public override Task<Refusal?> Not(Department thing, Work work) =>
-        Task.FromResult(thing.Foreign(work.Caller) ?? (thing.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。")));
+    public override Task<Refusal?> Not(Department entity, Work work) =>
+        Task.FromResult(entity.Foreign(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。")));
 
-    public override async Task<Refusal?> Do(Department thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Department entity, Request ask, Work work)
     {
-        if ((await units.Book(work.Cancellation)).Find(ask.Into, thing.Area) is not { } into || into.Id == thing.Id)
+        if ((await units.Book(work.Cancellation)).Find(ask.Into, entity.Area) is not { } into || into.Id == entity.Id)
             return Refusal.OfField("department-into", "into", "请从名录中选择另一个单位。");
-        thing.MergedInto = into.Name;
-        return await others.Add(into, [thing.Name, .. Department.Split(thing.OtherNames)], work.Say($"合并到{into.Name}"));
+        entity.MergedInto = into.Name;
+        return await others.Add(into, [entity.Name, .. Department.Split(entity.OtherNames)], work.Say($"合并到{into.Name}"));
     }
 }
 
 /// <summary>恢复使用, also after a wrong merger: its names are taken from the unit that got them.</summary>
 internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : ActOn<Department, Plain>
 {
-    public override Task<Refusal?> Not(Department thing, Work work) => Task.FromResult(thing.Foreign(work.Caller));
+    public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override async Task<Refusal?> Do(Department thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Department entity, Plain ask, Work work)
     {
-        var holder = (await units.Book(work.Cancellation)).Find(thing.Name, thing.Area);
-        if (holder is not null && holder.Id != thing.OrganisationId && Typed.NameKey(holder.Name) == Typed.NameKey(thing.Name))
+        var holder = (await units.Book(work.Cancellation)).Find(entity.Name, entity.Area);
+        if (holder is not null && holder.Id != entity.OrganisationId && Typed.NameKey(holder.Name) == Typed.NameKey(entity.Name))
             return Refusal.Of("department-known", $"名录里已有“{holder.Name}”，不必恢复。");
-        var merged = thing.MergedInto is not null;
-        thing.MergedInto = null;
+        var merged = entity.MergedInto is not null;
+        entity.MergedInto = null;
         return merged && holder is not null && await OtherNames.RowOf(db, holder, work.Cancellation) is { } row
-            ? await work.Along<Department, NameDepartment, NameDepartment.Names>(row, new([], [thing.Name, .. Department.Split(thing.OtherNames)]))
+            ? await work.Along<Department, NameDepartment, NameDepartment.Names>(row, new([], [entity.Name, .. Department.Split(entity.OtherNames)]))
             : null;
     }
 }
@@ -86,12 +86,12 @@ internal sealed class NameDepartment : ActOn<Department, NameDepartment.Names>
 {
     internal sealed record Names(IReadOnlyList<string> Added, IReadOnlyList<string> Dropped);
 
-    public override Task<Refusal?> Not(Department thing, Work work) => Task.FromResult(thing.Foreign(work.Caller));
+    public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override Task<Refusal?> Do(Department thing, Names ask, Work work)
+    public override Task<Refusal?> Do(Department entity, Names ask, Work work)
     {
-        thing.OtherNames = string.Join('、', Department.Split(thing.OtherNames).Except(ask.Dropped));
-        thing.AlsoCalled(ask.Added);
+        entity.OtherNames = string.Join('、', Department.Split(entity.OtherNames).Except(ask.Dropped));
+        entity.AlsoCalled(ask.Added);
         work.Say(ask.Added.Count > 0 ? $"增加别名：{string.Join('、', ask.Added)}" : $"去掉别名：{string.Join('、', ask.Dropped)}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -67,10 +67,10 @@ internal static class ReadEntries
         var stored = (await files.FindNamed([.. rows.SelectMany(row => row.Files).Distinct()], ct)).ToDictionary(file => file.Id, file => file.Name);
         var bodies = await register.ByName(ct);
         var views = new List<View>(rows.Count);
-        foreach (var things in rows.GroupBy(row => (row.Kind, row.Name)))
-            if (table.Find(things.Key.Kind) is { } kind)
+        foreach (var entities in rows.GroupBy(row => (row.Kind, row.Name)))
+            if (table.Find(entities.Key.Kind) is { } kind)
             {
-                var said = things.OrderBy(row => kind.RankOf(row.Origin)).ThenByDescending(row => row.Since).ToList();
+                var said = entities.OrderBy(row => kind.RankOf(row.Origin)).ThenByDescending(row => row.Since).ToList();
                 views.AddRange(said.Select(row => Show(row, kind, said[0])));
             }
         var order = table.Entries.Select((kind, at) => (kind.Code, at)).ToDictionary(each => each.Code, each => each.at);

@@ -9,26 +9,26 @@ internal sealed class AdmitListing(ListLaw law, Grounds grounds) : ActOn<Listing
         : IAsk,
             IReasoned;
 
-    public override async Task<Refusal?> Not(Listing thing, Work work)
+    public override async Task<Refusal?> Not(Listing entity, Work work)
     {
-        if (OwnProposal(thing, work.Caller) is { } own)
+        if (OwnProposal(entity, work.Caller) is { } own)
             return own;
-        if (law.Find(thing.List) is not { } list)
-            return Refusal.Of("listing-list", $"现行规定中已没有{thing.ListName}，请不予列入。");
-        return await grounds.Barring(list, thing.EnterpriseId!, work.Cancellation) is { } why
+        if (law.Find(entity.List) is not { } list)
+            return Refusal.Of("listing-list", $"现行规定中已没有{entity.ListName}，请不予列入。");
+        return await grounds.Barring(list, entity.EnterpriseId!, work.Cancellation) is { } why
             ? Refusal.Of("listing-ground", $"不符合{list.Name}的条件：{why}。")
             : null;
     }
 
-    public override Task<Refusal?> Do(Listing thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Listing entity, Request ask, Work work)
     {
-        var list = law.Find(thing.List)!;
-        thing.Year = list.Yearly ? work.Today.Year : null;
-        (thing.From, thing.Until) = (work.Today, list.LastDayFrom(list.Yearly ? new(work.Today.Year, 1, 1) : work.Today));
-        work.Say($"列入{thing.ListName}，至{thing.Until:yyyy年M月d日}");
+        var list = law.Find(entity.List)!;
+        entity.Year = list.Yearly ? work.Today.Year : null;
+        (entity.From, entity.Until) = (work.Today, list.LastDayFrom(list.Yearly ? new(work.Today.Year, 1, 1) : work.Today));
+        work.Say($"列入{entity.ListName}，至{entity.Until:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);
     }
 
-    internal static Refusal? OwnProposal(Listing thing, Caller caller) =>
-        caller.Is(thing.ProposedBy) ? Refusal.OfCaller("listing-own", "提出列入的人不能审核，请由其他人审核。") : null;
+    internal static Refusal? OwnProposal(Listing entity, Caller caller) =>
+        caller.Is(entity.ProposedBy) ? Refusal.OfCaller("listing-own", "提出列入的人不能审核，请由其他人审核。") : null;
 }

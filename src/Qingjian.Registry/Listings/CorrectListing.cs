@@ -5,7 +5,7 @@ internal static class CorrectListing
 {
     public static Refusal? Days(Correcting<Listing> slip)
     {
-        var (it, today) = (slip.Thing, slip.Work.Today);
+        var (it, today) = (slip.Entity, slip.Work.Today);
         if (!slip.Changed(nameof(it.From), nameof(it.Until)))
             return null;
         if (it.From > it.Until || (slip.Changed(nameof(it.From)) && it.From > today))

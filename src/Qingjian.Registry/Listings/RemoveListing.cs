@@ -3,10 +3,10 @@ namespace Qingjian.Registry.Listings;
 /// <summary>移出 by a person, with the reason.</summary>
 internal sealed class RemoveListing : ActOn<Listing, Reasoned>
 {
-    public override Task<Refusal?> Do(Listing thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Listing entity, Reasoned ask, Work work)
     {
-        (thing.Until, thing.RemovedFor) = (work.Today, ask.Reason.Trim());
-        work.Say($"移出{thing.ListName}");
+        (entity.Until, entity.RemovedFor) = (work.Today, ask.Reason.Trim());
+        work.Say($"移出{entity.ListName}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -17,10 +17,10 @@ internal sealed class ExpelListing : ActOn<Listing, ExpelListing.Why>
     /// <param name="Reason">In words.</param>
     internal sealed record Why(string Reason);
 
-    public override Task<Refusal?> Do(Listing thing, Why ask, Work work)
+    public override Task<Refusal?> Do(Listing entity, Why ask, Work work)
     {
-        (thing.Until, thing.RemovedFor) = (thing.Until < work.Today ? thing.Until : work.Today, ask.Reason);
-        work.Because(ask.Reason).Say($"自动移出{thing.ListName}");
+        (entity.Until, entity.RemovedFor) = (entity.Until < work.Today ? entity.Until : work.Today, ask.Reason);
+        work.Because(ask.Reason).Say($"自动移出{entity.ListName}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -71,9 +71,9 @@ internal sealed class EditThirdParty(RegistryDb db) : ActOn<ThirdParty, EditThir
         [Asks("授权签字人和技术人员", Optional = true, Most = 1000)] string? Staff
     ) : IAsk;
 
-    public override Task<Refusal?> Do(ThirdParty thing, Request ask, Work work) =>
+    public override Task<Refusal?> Do(ThirdParty entity, Request ask, Work work) =>
         RegisterThirdParty.Put(
-            thing,
+            entity,
             new(ask.Name, ask.Services, ask.CreditCode, ask.Person, ask.Phone, ask.Qualification, ask.QualifiedUntil, ask.Staff),
             db,
             work.Cancellation
@@ -85,11 +85,11 @@ internal sealed class BarThirdParty : ActOn<ThirdParty, BarThirdParty.Request>
 {
     internal sealed record Request(long Version, [Asks("事由", Most = 500)] string Reason, [Asks("禁入至")] DateOnly Until) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Do(ThirdParty thing, Request ask, Work work)
+    public override Task<Refusal?> Do(ThirdParty entity, Request ask, Work work)
     {
         if (ask.Until < work.Today)
             return Task.FromResult<Refusal?>(Refusal.OfField("third-party-until", "until", "禁入的最后一天已经过去，请改正。"));
-        (thing.BarredOn, thing.BarredUntil, thing.BarredFor) = (work.Today, ask.Until, ask.Reason.Trim());
+        (entity.BarredOn, entity.BarredUntil, entity.BarredFor) = (work.Today, ask.Until, ask.Reason.Trim());
         work.Say($"禁入至{ask.Until:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -15,16 +15,16 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable
         [Asks("事件")] IReadOnlyList<string> Kinds
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(Webhook thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Webhook entity, Request ask, Work work)
     {
-        if (await db.KeysInForce().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == thing.KeyId, work.Cancellation) is not { } key)
+        if (await db.KeysInForce().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == entity.KeyId, work.Cancellation) is not { } key)
             return Subscribers.KeyEnded;
-        var before = thing.Url;
-        if (Set(thing, key, ask.Url, ask.Kinds) is { } why)
+        var before = entity.Url;
+        if (Set(entity, key, ask.Url, ask.Kinds) is { } why)
             return why;
-        if (thing.Url != before)
-            (await db.WaitingFor(thing.Id).FirstOrDefaultAsync(work.Cancellation))?.Again();
-        work.Because(Words(thing));
+        if (entity.Url != before)
+            (await db.WaitingFor(entity.Id).FirstOrDefaultAsync(work.Cancellation))?.Again();
+        work.Because(Words(entity));
         return null;
     }
 

@@ -48,7 +48,7 @@ internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFac
 
     public WebhookDelivery For(Webhook hook, WebhookEvent happened) => WebhookDelivery.Of(hook, happened, settings["Site:PublicAddress"], db.Now);
 
-    private static WebhookEvent EventOf(ThingMoved step) =>
+    private static WebhookEvent EventOf(EntityMoved step) =>
         new(step.StepId, step.Kind, step.Act[(step.Act.IndexOf('.', StringComparison.Ordinal) + 1)..], step.Id, step.Division, step.At, step.Path)
         {
             State = Camel(step.ToState),

@@ -8,9 +8,9 @@ internal sealed class RestartWebhook(RegistryDb db) : ActOn<Webhook, RestartWebh
         [Asks("跳过送不到的那一条", Optional = true, Hint = "对方只是不收那一条的才跳过；其余积压的都按次序补发")] bool Skip = false
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(Webhook thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Webhook entity, Request ask, Work work)
     {
-        var failed = db.Deliveries.Where(d => d.WebhookId == thing.Id && d.State == WebhookDeliveryState.Failed && d.Kind != WebhookDelivery.Test);
+        var failed = db.Deliveries.Where(d => d.WebhookId == entity.Id && d.State == WebhookDeliveryState.Failed && d.Kind != WebhookDelivery.Test);
         if (ask.Skip)
             work.Say("重新启用，跳过送不到的一条");
         else

@@ -14,18 +14,18 @@ internal sealed class CalibrateDevice(GuideFiles guideFiles) : ActOn<Device, Cal
         [Asks("证书扫描件", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(Device thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Device entity, Request ask, Work work)
     {
         var certificate = Typed.Narrow(ask.Certificate);
         if (DeviceCalibration.Fault(ask.On, ask.Until, work.Today) is { } fault)
             return fault;
-        if (thing.Calibrations.Exists(each => each.WithdrawnFor is null && each.Certificate == certificate))
+        if (entity.Calibrations.Exists(each => each.WithdrawnFor is null && each.Certificate == certificate))
             return Refusal.OfField("calibration-known", "certificate", "这份证书已经登记。登记有误的，请先撤销那条记录。");
         if (!(await guideFiles.Take(ask.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
         var calibration = new DeviceCalibration(ask.On, ask.Until, certificate, Typed.Line(ask.Body), files, null);
-        thing.NeedsCalibration = true;
-        thing.Keep([.. thing.Calibrations, calibration]);
+        entity.NeedsCalibration = true;
+        entity.Keep([.. entity.Calibrations, calibration]);
         work.Say($"登记检定证书{certificate}，有效期至{BeijingTime.InChinese(ask.Until)}").Keep(calibration);
         return null;
     }

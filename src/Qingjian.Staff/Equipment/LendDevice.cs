@@ -10,17 +10,17 @@ internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevi
         [Asks("用途", Optional = true, Example = "例如：砖瓦行业专项检查")] string? Purpose = null
     ) : IAsk;
 
-    public override Refusal? Closed(Device thing) => thing.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;
+    public override Refusal? Closed(Device entity) => entity.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;
 
-    public override Task<Refusal?> Not(Device thing, Work work) =>
-        Task.FromResult(thing.UnfitOn(work.Today) is { } why ? Refusal.Of("equipment-uncalibrated", $"{why}，请登记检定后再借出。") : null);
+    public override Task<Refusal?> Not(Device entity, Work work) =>
+        Task.FromResult(entity.UnfitOn(work.Today) is { } why ? Refusal.Of("equipment-uncalibrated", $"{why}，请登记检定后再借出。") : null);
 
-    public override async Task<Refusal?> Do(Device thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Device entity, Request ask, Work work)
     {
         if (!(await colleagues.Chosen(ask.BorrowerId, "borrowerId", work.Cancellation)).Try(out var person, out var why))
             return why;
-        (thing.BorrowerId, thing.BorrowerName, thing.BorrowerDivision) = (person.PersonId, person.Name, person.Organisation.Division);
-        (thing.DueAt, thing.Guests) = (BeijingTime.EndOf(ask.Until), NameList.Of([person.PersonId]));
+        (entity.BorrowerId, entity.BorrowerName, entity.BorrowerDivision) = (person.PersonId, person.Name, person.Organisation.Division);
+        (entity.DueAt, entity.Guests) = (BeijingTime.EndOf(ask.Until), NameList.Of([person.PersonId]));
         work.Say($"借给{person.Name}，{BeijingTime.InChinese(ask.Until)}应还").Because(ask.Purpose);
         return null;
     }

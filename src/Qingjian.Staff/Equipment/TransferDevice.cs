@@ -10,18 +10,18 @@ internal sealed class TransferDevice(Holders holders) : ActOn<Device, TransferDe
         [Asks("新的存放位置", Optional = true, Most = 100)] string? Location = null
     ) : IAsk, IReasoned;
 
-    public override async Task<Refusal?> Do(Device thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Device entity, Request ask, Work work)
     {
         if (
-            (await holders.All(work.Cancellation)).FirstOrDefault(each => each.Card.Id == ask.OrganisationId && each.Card.Id != thing.OrganisationId)
+            (await holders.All(work.Cancellation)).FirstOrDefault(each => each.Card.Id == ask.OrganisationId && each.Card.Id != entity.OrganisationId)
             is not { Card: var to }
         )
             return Refusal.OfField("transfer-holder", "organisationId", "请选择管辖范围内的另一个单位。");
         // Records name a device by its number within its city; elsewhere those of its old city would lose their warning.
-        if (to.Division[..4] != thing.Division[..4])
+        if (to.Division[..4] != entity.Division[..4])
             return Refusal.OfField("transfer-city", "organisationId", "只能在本市范围内调拨；调往外市的，请对方用新的编号登记。");
-        work.Say($"由{thing.OrganisationName}调拨给{to.ShortName}");
-        (thing.Division, thing.OrganisationId, thing.OrganisationName, thing.Location) = (to.Division, to.Id, to.ShortName, Typed.Line(ask.Location));
+        work.Say($"由{entity.OrganisationName}调拨给{to.ShortName}");
+        (entity.Division, entity.OrganisationId, entity.OrganisationName, entity.Location) = (to.Division, to.Id, to.ShortName, Typed.Line(ask.Location));
         return null;
     }
 }

@@ -5,13 +5,13 @@ internal sealed class WithdrawCalibration : ActOn<Device, WithdrawCalibration.Re
 {
     internal sealed record Request(long Version, [Asks("证书编号", Most = 60)] string Certificate, [Asks("理由", Most = 500)] string Reason) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Device thing, Work work) => Task.FromResult(thing.CalibratedUntil is not null);
+    public override Task<bool> Useful(Device entity, Work work) => Task.FromResult(entity.CalibratedUntil is not null);
 
-    public override Task<Refusal?> Do(Device thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Device entity, Request ask, Work work)
     {
-        if (thing.Calibrations.Find(each => each.WithdrawnFor is null && each.Certificate == Typed.Narrow(ask.Certificate)) is not { } wrong)
+        if (entity.Calibrations.Find(each => each.WithdrawnFor is null && each.Certificate == Typed.Narrow(ask.Certificate)) is not { } wrong)
             return Task.FromResult<Refusal?>(Refusal.OfField("calibration-unknown", "certificate", "这件装备没有这个编号的检定记录，请核对。"));
-        thing.Keep(thing.Calibrations.ConvertAll(each => each == wrong ? each with { WithdrawnFor = Typed.Text(ask.Reason) } : each));
+        entity.Keep(entity.Calibrations.ConvertAll(each => each == wrong ? each with { WithdrawnFor = Typed.Text(ask.Reason) } : each));
         work.Say($"撤销检定记录{wrong.Certificate}");
         return Task.FromResult<Refusal?>(null);
     }

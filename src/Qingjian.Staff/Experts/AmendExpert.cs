@@ -4,13 +4,13 @@ internal sealed class AmendExpert(ExpertForm form, TalentLaw law) : ActOn<Expert
 {
     internal sealed record Request(long Version, ExpertForm.Facts? Facts = null) : IAsk;
 
-    public override async Task<Refusal?> Do(Expert thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Expert entity, Request ask, Work work)
     {
-        var before = thing.Grade;
-        if (await form.Fill(thing, ask.Facts, work.Cancellation) is { } fault)
+        var before = entity.Grade;
+        if (await form.Fill(entity, ask.Facts, work.Cancellation) is { } fault)
             return fault;
-        if (thing.Grade != before)
-            work.Say(law.NameOf(thing.Grade) is { } grade ? $"列为{grade}" : "不再列入梯队");
+        if (entity.Grade != before)
+            work.Say(law.NameOf(entity.Grade) is { } grade ? $"列为{grade}" : "不再列入梯队");
         return null;
     }
 }

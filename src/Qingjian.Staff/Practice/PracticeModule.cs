@@ -20,7 +20,7 @@ internal static class PracticeModule
                     .Field(x => x.People)
                     .Then(slip =>
                         Task.FromResult(
-                            slip.Thing.People > 0 && slip.Thing.People <= slip.Was(x => x.People)
+                            slip.Entity.People > 0 && slip.Entity.People <= slip.Was(x => x.People)
                                 ? null
                                 : Refusal.OfField("correction-value", "people", "人数只能减少，至少为1。要增加的请另行预约。")
                         )

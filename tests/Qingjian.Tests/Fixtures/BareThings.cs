@@ -26,15 +26,15 @@ internal static class BareThings
         where T : class, ILiving<TState>
         where TState : struct, Enum
     {
-        var thing = (T)Filled(typeof(T));
-        thing.State = state;
-        fill?.Invoke(thing);
-        if (thing is SideTrack track)
+        var entity = (T)Filled(typeof(T));
+        entity.State = state;
+        fill?.Invoke(entity);
+        if (entity is SideTrack track)
             track.Join(await host.Bear(CasesModule.Life, CaseState.Investigating), host.Clock.GetUtcNow());
         else
-            typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId))?.SetValue(thing, Firm);
-        typeof(T).GetProperty("BodyId")?.SetValue(thing, Firm);
-        typeof(T).GetProperty("Year")?.SetValue(thing, 2100 + Interlocked.Increment(ref days));
+            typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId))?.SetValue(entity, Firm);
+        typeof(T).GetProperty("BodyId")?.SetValue(entity, Firm);
+        typeof(T).GetProperty("Year")?.SetValue(entity, 2100 + Interlocked.Increment(ref days));
         await host.InScope(async scope =>
         {
             ModuleDb[] rooms =
@@ -48,20 +48,20 @@ internal static class BareThings
                 scope.GetRequiredService<AmbientDb>(),
                 scope.GetRequiredService<ExchangeDb>(),
             ];
-            rooms.First(room => room.Model.FindEntityType(typeof(T)) is not null).Add(thing);
+            rooms.First(room => room.Model.FindEntityType(typeof(T)) is not null).Add(entity);
             var desk = scope.GetRequiredService<Desk<T>>();
-            await desk.Commit(thing, desk.Begin(thing, "test", "测试", default));
+            await desk.Commit(entity, desk.Begin(entity, "test", "测试", default));
             return 0;
         });
-        return thing;
+        return entity;
     }
 
     /// <summary>Sets a field that only the beginning of a thing may set.</summary>
-    public static T With<T>(this T thing, string field, object value)
+    public static T With<T>(this T entity, string field, object value)
         where T : IScoped
     {
-        typeof(T).GetProperty(field)!.SetValue(thing, value);
-        return thing;
+        typeof(T).GetProperty(field)!.SetValue(entity, value);
+        return entity;
     }
 
     // Some things may begin only once a day or a year.
@@ -71,12 +71,12 @@ internal static class BareThings
     public static object Filled(Type type)
     {
         var constructor = type.GetConstructors().MinBy(one => one.GetParameters().Length)!;
-        var thing = constructor.Invoke([.. constructor.GetParameters().Select(one => Some(one.ParameterType, one.Name!))]);
+        var entity = constructor.Invoke([.. constructor.GetParameters().Select(one => Some(one.ParameterType, one.Name!))]);
         var nullable = new NullabilityInfoContext();
         foreach (var property in type.GetProperties().Where(one => one.CanWrite && nullable.Create(one).WriteState == NullabilityState.NotNull))
             if (property.PropertyType is { IsValueType: false } or { IsEnum: true } or { Name: nameof(DateTimeOffset) or nameof(DateOnly) })
-                property.SetValue(thing, Some(property.PropertyType, property.Name));
-        return thing;
+                property.SetValue(entity, Some(property.PropertyType, property.Name));
+        return entity;
     }
 
     private static object? Some(Type type, string name) =>

@@ -6,21 +6,21 @@ namespace Qingjian.Tests.Matters;
 internal static class Lives
 {
     /// <summary>Names of the acts open in the thing's state, those of the house too.</summary>
-    public static IReadOnlyList<string> Open<T>(this Life<T> life, T thing)
-        where T : class, ILiving => [.. life.Acts.Where(row => row.Opens(thing)).Select(row => row.Name)];
+    public static IReadOnlyList<string> Open<T>(this Life<T> life, T entity)
+        where T : class, ILiving => [.. life.Acts.Where(row => row.Opens(entity)).Select(row => row.Name)];
 
     /// <summary>Where each open act leads, unless it chooses another of its ends.</summary>
-    public static IReadOnlyDictionary<string, TState> Ways<T, TState>(this Life<T, TState> life, T thing)
+    public static IReadOnlyDictionary<string, TState> Ways<T, TState>(this Life<T, TState> life, T entity)
         where T : class, ILiving<TState>
         where TState : struct, Enum
     {
-        var from = thing.State;
+        var from = entity.State;
         var ways = new Dictionary<string, TState>();
-        foreach (var row in life.Acts.Where(row => row.Opens(thing)).ToList())
+        foreach (var row in life.Acts.Where(row => row.Opens(entity)).ToList())
         {
-            row.Lead(thing, from);
-            ways[row.Name] = thing.State;
-            thing.State = from;
+            row.Lead(entity, from);
+            ways[row.Name] = entity.State;
+            entity.State = from;
         }
         return ways;
     }

@@ -37,11 +37,11 @@ public abstract class ReleasedDataTests(ReleasedHost host)
         await using var scope = host.Services.AsHouse();
         var open = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(row => row.Box != InboxBox.Done);
         var stored = (await open.AsNoTracking().ToListAsync()).ToLookup(row => (row.ObjectId, row.Step));
-        var things = new List<ILiving>();
+        var entities = new List<ILiving>();
         foreach (var store in host.Services.GetServices<LifeStore>())
-            things.AddRange(await ((IQueryable<ILiving>)All.MakeGenericMethod(store.Thing).Invoke(store.Db(scope.ServiceProvider), null)!).ToListAsync());
+            entities.AddRange(await ((IQueryable<ILiving>)All.MakeGenericMethod(store.EntityType).Invoke(store.Db(scope.ServiceProvider), null)!).ToListAsync());
         var pairs = (
-            from declared in things.SelectMany(thing => TurnRow.Of(thing, host.Clock.GetUtcNow()))
+            from declared in entities.SelectMany(entity => TurnRow.Of(entity, host.Clock.GetUtcNow()))
             from row in stored[(declared.ObjectId, declared.Step)]
             select (row.Kind, row.Step, Stored: row.WorkGroup, Declared: declared.WorkGroup)
         ).ToHashSet();
@@ -166,8 +166,8 @@ public abstract class NewestFormatTests(ReleasedHost host) : LaterFormatTests(ho
     public async Task A_matter_of_each_kind_that_webhooks_tell_is_read_with_the_title_and_link_of_its_inbox_entry()
     {
         using var reader = await Fixture.As(Role.SuperiorReader);
-        var matters = await Fixture.InScope(all => all.GetRequiredService<PlatformDb>().AllThings().ToListAsync());
-        foreach (var kind in ListThingChanges.Told.Keys)
+        var matters = await Fixture.InScope(all => all.GetRequiredService<PlatformDb>().EachEntity().ToListAsync());
+        foreach (var kind in ListEntityChanges.Told.Keys)
         {
             Fixture.Services.GetServices<EntityLookup>().ShouldContain(lookup => lookup.Type == kind);
             // The oldest is no visit that is still planned, which this reader may not know of.

@@ -9,15 +9,15 @@ internal sealed class MendStation(FileStore files) : ActOn<StationAudit, MendSta
         [Asks("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(StationAudit thing, Work work) =>
-        Task.FromResult(work.Caller.Is(thing.AuditorId) ? Refusal.Of("station-audit-station", "整改情况由被核查的监测站报告，请等待。") : null);
+    public override Task<Refusal?> Not(StationAudit entity, Work work) =>
+        Task.FromResult(work.Caller.Is(entity.AuditorId) ? Refusal.Of("station-audit-station", "整改情况由被核查的监测站报告，请等待。") : null);
 
-    public override async Task<Refusal?> Do(StationAudit thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(StationAudit entity, Request ask, Work work)
     {
         if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        thing.Mendings = [.. thing.Mendings, new(work.Caller.PersonId, work.Caller.Name, work.Now, Typed.Text(ask.Text), ask.FileIds ?? [])];
-        work.Keep(thing.Mendings[^1]);
+        entity.Mendings = [.. entity.Mendings, new(work.Caller.PersonId, work.Caller.Name, work.Now, Typed.Text(ask.Text), ask.FileIds ?? [])];
+        work.Keep(entity.Mendings[^1]);
         return null;
     }
 }

@@ -9,11 +9,11 @@ internal sealed class NoteStationFinding : ActOn<StationAudit, NoteStationFindin
         [Asks("问题", Most = 500)] string Text
     ) : IAsk;
 
-    public override Task<Refusal?> Not(StationAudit thing, Work work) => Task.FromResult(thing.NotAuditing(work.Caller));
+    public override Task<Refusal?> Not(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
 
-    public override Task<Refusal?> Do(StationAudit thing, Request ask, Work work)
+    public override Task<Refusal?> Do(StationAudit entity, Request ask, Work work)
     {
-        thing.Findings = [.. thing.Findings, new(ask.Severity, Typed.Text(ask.Text))];
+        entity.Findings = [.. entity.Findings, new(ask.Severity, Typed.Text(ask.Text))];
         work.Say($"记录{ask.Severity.InChinese()}问题").Because(ask.Text);
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,17 +5,17 @@ internal sealed class TellStationFindings : ActOn<StationAudit, TellStationFindi
 {
     internal sealed record Request(long Version, [Asks("整改期限", Optional = true, Hint = "没有发现问题的不填，核查就此结束。")] DateOnly? Due = null) : IAsk;
 
-    public override Task<Refusal?> Not(StationAudit thing, Work work) => Task.FromResult(thing.NotAuditing(work.Caller));
+    public override Task<Refusal?> Not(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
 
-    public override Task<Refusal?> Do(StationAudit thing, Request ask, Work work)
+    public override Task<Refusal?> Do(StationAudit entity, Request ask, Work work)
     {
-        if (thing.Findings.Count == 0)
-            thing.State = StationAuditState.Closed;
+        if (entity.Findings.Count == 0)
+            entity.State = StationAuditState.Closed;
         else if (ask.Due is { } due && due >= work.Today && due <= work.Today.AddYears(1))
-            thing.DueAt = BeijingTime.EndOf(due);
+            entity.DueAt = BeijingTime.EndOf(due);
         else
             return Task.FromResult<Refusal?>(Refusal.OfField("station-audit-due", "due", "发现了问题，请填写今天起一年之内的整改期限。"));
-        work.Say(thing.Findings.Count == 0 ? "反馈：没有发现问题" : $"反馈{thing.Findings.Count}个问题");
+        work.Say(entity.Findings.Count == 0 ? "反馈：没有发现问题" : $"反馈{entity.Findings.Count}个问题");
         return Task.FromResult<Refusal?>(null);
     }
 }

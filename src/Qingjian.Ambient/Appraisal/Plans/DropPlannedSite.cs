@@ -5,11 +5,11 @@ internal sealed class DropPlannedSite : ActOn<MonitoringPlan, DropPlannedSite.Re
 {
     internal sealed record Request(long Version, string SiteId, MonitoringPace Pace) : IAsk;
 
-    public override Task<Refusal?> Do(MonitoringPlan thing, Request ask, Work work)
+    public override Task<Refusal?> Do(MonitoringPlan entity, Request ask, Work work)
     {
-        if (thing.Lines.FirstOrDefault(each => each.SiteId == ask.SiteId && each.Pace == ask.Pace) is not { } line)
+        if (entity.Lines.FirstOrDefault(each => each.SiteId == ask.SiteId && each.Pace == ask.Pace) is not { } line)
             return Task.FromResult<Refusal?>(Refusal.Of("monitoring-plan-site", "方案里没有这一行，请刷新页面。"));
-        thing.Lines = [.. thing.Lines.Where(each => each != line)];
+        entity.Lines = [.. entity.Lines.Where(each => each != line)];
         work.Say($"移除{line.Site}（{line.Pace.InChinese()}）").Keep(line);
         return Task.FromResult<Refusal?>(null);
     }

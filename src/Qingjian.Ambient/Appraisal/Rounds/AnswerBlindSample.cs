@@ -11,15 +11,15 @@ internal sealed class AnswerBlindSample : ActOn<BlindRound, AnswerBlindSample.Re
         [Asks("测定值", Hint = "揭晓之前不再显示；截止之前可以重新报送，以最后一次为准。")] decimal Value
     ) : IAsk;
 
-    public override Task<Refusal?> Not(BlindRound thing, Work work) =>
+    public override Task<Refusal?> Not(BlindRound entity, Work work) =>
         Task.FromResult(
-            work.Caller.Is(thing.OrganiserId) ? Refusal.Of("blind-organiser", "您知道标准值，不能报送结果，请由监测站的人员报送。")
-            : work.Now > thing.DueAt ? Refusal.Of("blind-late", "已经过了截止日期，不能再报送；请等待揭晓。")
+            work.Caller.Is(entity.OrganiserId) ? Refusal.Of("blind-organiser", "您知道标准值，不能报送结果，请由监测站的人员报送。")
+            : work.Now > entity.DueAt ? Refusal.Of("blind-late", "已经过了截止日期，不能再报送；请等待揭晓。")
             : null
         );
 
-    public override Task<Refusal?> Do(BlindRound thing, Request ask, Work work) =>
-        Task.FromResult(Concentration.Fault("value", ask.Value) ?? Answer(thing, ask, work));
+    public override Task<Refusal?> Do(BlindRound entity, Request ask, Work work) =>
+        Task.FromResult(Concentration.Fault("value", ask.Value) ?? Answer(entity, ask, work));
 
     private static Refusal? Answer(BlindRound round, Request ask, Work work)
     {

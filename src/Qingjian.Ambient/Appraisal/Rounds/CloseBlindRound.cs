@@ -5,19 +5,19 @@ namespace Qingjian.Ambient.Appraisal.Rounds;
 /// <summary>揭晓: every answer is judged, unrounded, and all values are shown.</summary>
 internal sealed class CloseBlindRound(LaboratoryLaw law) : ActOn<BlindRound, Plain>
 {
-    public override Task<Refusal?> Not(BlindRound thing, Work work) =>
+    public override Task<Refusal?> Not(BlindRound entity, Work work) =>
         Task.FromResult(
-            work.Now <= thing.DueAt && thing.Answers.Count(each => each.Value is null) is > 0 and var waiting
+            work.Now <= entity.DueAt && entity.Answers.Count(each => each.Value is null) is > 0 and var waiting
                 ? Refusal.Of("blind-waiting", $"还有{waiting}个监测站没有报送，请等到报齐或者截止之后。")
                 : null
         );
 
-    public override Task<Refusal?> Do(BlindRound thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(BlindRound entity, Plain ask, Work work)
     {
-        var limits = law.Controls(BeijingTime.DayOf(thing.SentAt)).Body;
-        thing.Answers = [.. thing.Answers.Select(each => Judged(each, thing, limits))];
-        var good = thing.Answers.Count(each => each.Verdict is BlindVerdict.Satisfactory);
-        work.Say($"揭晓：标准值{thing.TrueValue} {thing.Unit}，{thing.Answers.Count}个站中{good}个满意").Keep(new { thing.TrueValue, thing.Answers });
+        var limits = law.Controls(BeijingTime.DayOf(entity.SentAt)).Body;
+        entity.Answers = [.. entity.Answers.Select(each => Judged(each, entity, limits))];
+        var good = entity.Answers.Count(each => each.Verdict is BlindVerdict.Satisfactory);
+        work.Say($"揭晓：标准值{entity.TrueValue} {entity.Unit}，{entity.Answers.Count}个站中{good}个满意").Keep(new { entity.TrueValue, entity.Answers });
         return Task.FromResult<Refusal?>(null);
     }
 

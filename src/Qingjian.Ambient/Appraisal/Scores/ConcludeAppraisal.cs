@@ -5,13 +5,13 @@ internal sealed class ConcludeAppraisal : ActOn<YearAppraisal, ConcludeAppraisal
 {
     internal sealed record Request(long Version, [Asks("审定意见", Most = 1000, Hint = "审定后各区县都能看到评分表和这条意见。")] string Conclusion) : IAsk;
 
-    public override Task<Refusal?> Not(YearAppraisal thing, Work work) =>
-        Task.FromResult(work.Caller.Is(thing.SubmitterId) ? Refusal.Of("appraisal-own", "评估是您提交的，请由其他负责人审定。") : null);
+    public override Task<Refusal?> Not(YearAppraisal entity, Work work) =>
+        Task.FromResult(work.Caller.Is(entity.SubmitterId) ? Refusal.Of("appraisal-own", "评估是您提交的，请由其他负责人审定。") : null);
 
-    public override Task<Refusal?> Do(YearAppraisal thing, Request ask, Work work)
+    public override Task<Refusal?> Do(YearAppraisal entity, Request ask, Work work)
     {
-        (thing.Concluder, thing.Conclusion) = (work.Caller.Name, Typed.Text(ask.Conclusion));
-        thing.Guests = NameList.Of(thing.Sheet.Counties.Select(county => county.Division));
+        (entity.Concluder, entity.Conclusion) = (work.Caller.Name, Typed.Text(ask.Conclusion));
+        entity.Guests = NameList.Of(entity.Sheet.Counties.Select(county => county.Division));
         work.Because(ask.Conclusion);
         return Task.FromResult<Refusal?>(null);
     }

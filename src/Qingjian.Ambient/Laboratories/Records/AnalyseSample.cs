@@ -25,20 +25,20 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         [Asks("重新录入的原因", Optional = true, Hint = "这个项目已有结果时必须写明，原来的记录仍然保留。")] string? Why = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(LabSample thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(LabSample entity, Request ask, Work work)
     {
-        if ((Fault(thing, ask, work.Now) ?? await files.Lacking(ask.FileIds, work.Cancellation)) is { } fault)
+        if ((Fault(entity, ask, work.Now) ?? await files.Lacking(ask.FileIds, work.Cancellation)) is { } fault)
             return fault;
         var day = BeijingTime.DayOf(ask.At);
-        if (!(await Accredited(thing, ask, day, work.Cancellation)).Try(out var item, out var why))
+        if (!(await Accredited(entity, ask, day, work.Cancellation)).Try(out var item, out var why))
             return why;
         if (item.Unit.Length == 0 && !ItemName.Same(item.Name, "pH"))
             return Refusal.OfField("lab-unit", "item", $"认定项目{item.Name}未登记单位。请先在监测站页面补登单位；没有单位的项目填写“无量纲”。");
         foreach (var (field, reading) in new[] { ("value", ask.Value), ("duplicate", ask.Duplicate) })
-            if (await results.Impossible(thing, item, field, reading, work.Cancellation) is { } impossible)
+            if (await results.Impossible(entity, item, field, reading, work.Cancellation) is { } impossible)
                 return impossible;
-        if ((await register.Of(thing.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == ask.InstrumentId) is not { } used)
-            return Refusal.OfField("lab-instrument", "instrumentId", $"请选择{thing.LaboratoryName}装备台账里的仪器。");
+        if ((await register.Of(entity.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == ask.InstrumentId) is not { } used)
+            return Refusal.OfField("lab-instrument", "instrumentId", $"请选择{entity.LaboratoryName}装备台账里的仪器。");
         if (used.Unfit is { } unfit)
             return Refusal.OfField("lab-calibration", "instrumentId", $"仪器{used.Number}在分析当天不能使用：{unfit}。请换用合格的仪器重新分析。");
         var controls = new LabControls(law.Controls(day).Body, item);
@@ -60,12 +60,12 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
             new(used.Id, used.Number, $"{used.KindName} {used.Model}", used.Certificate, used.CalibratedUntil),
             new(work.Caller.PersonId, work.Caller.Name, ask.At),
             controls.HoldingHours,
-            (ask.At - thing.TakenAt).TotalHours > controls.HoldingHours,
+            (ask.At - entity.TakenAt).TotalHours > controls.HoldingHours,
             [.. made.OfType<LabControl>()],
             [.. ask.FileIds.Distinct()]
         );
-        thing.Strike(item.Name, ask.Why ?? "", work);
-        thing.Analyses = [.. thing.Analyses, analysis];
+        entity.Strike(item.Name, ask.Why ?? "", work);
+        entity.Analyses = [.. entity.Analyses, analysis];
         work.Say($"录入{item.Name} {analysis.Reported()} {item.Unit}".Trim()).Because(ask.Why).Keep(analysis);
         return null;
     }

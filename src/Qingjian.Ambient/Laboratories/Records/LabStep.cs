@@ -5,12 +5,12 @@ namespace Qingjian.Ambient.Laboratories.Records;
 /// <summary>A step after the analysis. Nobody takes two, and a calibration that was withdrawn meanwhile stops it.</summary>
 internal abstract class LabStep(IInstrumentRegister register) : ActOn<LabSample, Plain>
 {
-    public override async Task<Refusal?> Not(LabSample thing, Work work)
+    public override async Task<Refusal?> Not(LabSample entity, Work work)
     {
-        if (work.Caller.IsAmong(thing.Hands()))
+        if (work.Caller.IsAmong(entity.Hands()))
             return Refusal.Of("lab-same-person", "分析、审核和签发应由不同的人担任。您已经承担了这个样品的前一步，请交给其他人。");
-        foreach (var day in thing.Counting().GroupBy(each => BeijingTime.DayOf(each.Analyst.At), each => each.Instrument.Id))
-            if ((await register.Of(thing.LaboratoryId, day.Key, work.Cancellation)).FirstOrDefault(each => each.Unfit is not null && day.Contains(each.Id)) is { } used)
+        foreach (var day in entity.Counting().GroupBy(each => BeijingTime.DayOf(each.Analyst.At), each => each.Instrument.Id))
+            if ((await register.Of(entity.LaboratoryId, day.Key, work.Cancellation)).FirstOrDefault(each => each.Unfit is not null && day.Contains(each.Id)) is { } used)
                 return Refusal.Of("lab-calibration", $"仪器{used.Number}在分析当天不能使用：{used.Unfit}。请退回重新分析。");
         return null;
     }

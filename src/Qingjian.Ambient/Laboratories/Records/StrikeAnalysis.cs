@@ -7,17 +7,17 @@ internal sealed class StrikeAnalysis : ActOn<LabSample, StrikeAnalysis.Request>
 {
     internal sealed record Request(long Version, [Asks("项目", Most = 40)] string Item, [Asks("理由", Most = 300)] string Reason) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(LabSample thing, Work work) => Task.FromResult(thing.Counting().Count > 0);
+    public override Task<bool> Useful(LabSample entity, Work work) => Task.FromResult(entity.Counting().Count > 0);
 
-    public override Task<Refusal?> Do(LabSample thing, Request ask, Work work)
+    public override Task<Refusal?> Do(LabSample entity, Request ask, Work work)
     {
-        if (thing.Counting().Find(each => ItemName.Same(each.Item, ask.Item)) is not { } analysis)
+        if (entity.Counting().Find(each => ItemName.Same(each.Item, ask.Item)) is not { } analysis)
             return Task.FromResult<Refusal?>(Refusal.OfField("lab-no-analysis", "item", "这个项目没有结果，请从已录入的项目中选择。"));
-        var missing = thing.Missing();
-        thing.Strike(analysis.Item, ask.Reason, work);
+        var missing = entity.Missing();
+        entity.Strike(analysis.Item, ask.Reason, work);
         // What was said of the missing items did not mean this one.
-        if (thing.Missing() != missing)
-            thing.Omission = null;
+        if (entity.Missing() != missing)
+            entity.Omission = null;
         work.Say($"撤销{analysis.Item}的结果{analysis.Reported()}");
         return Task.FromResult<Refusal?>(null);
     }

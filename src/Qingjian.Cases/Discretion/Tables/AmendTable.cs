@@ -19,29 +19,29 @@ internal sealed class AmendTable(Rulebook book) : ActOn<OwnTable, AmendTable.Req
         : last < first ? Refusal.OfField("table-days", "lastDay", "有效期的最后一天不能早于施行日期。")
         : null;
 
-    public override Task<bool> Useful(OwnTable thing, Work work) => Task.FromResult(NotKeeper(work.Caller) is null);
+    public override Task<bool> Useful(OwnTable entity, Work work) => Task.FromResult(NotKeeper(work.Caller) is null);
 
-    public override Task<Refusal?> Not(OwnTable thing, Work work) => Task.FromResult(NotKeeper(work.Caller));
+    public override Task<Refusal?> Not(OwnTable entity, Work work) => Task.FromResult(NotKeeper(work.Caller));
 
-    public override Task<Refusal?> Do(OwnTable thing, Request ask, Work work) => Task.FromResult(Amend(thing, ask, work));
+    public override Task<Refusal?> Do(OwnTable entity, Request ask, Work work) => Task.FromResult(Amend(entity, ask, work));
 
-    private Refusal? Amend(OwnTable thing, Request ask, Work work)
+    private Refusal? Amend(OwnTable entity, Request ask, Work work)
     {
         if (WrongDays(ask.FirstDay, ask.LastDay) is { } wrong)
             return wrong;
         if (ask.Tiers is { } keys)
         {
-            var (all, table) = (TierChoice.All(book, work.Today, thing.Division), thing.IsItem ? null : thing.Read());
+            var (all, table) = (TierChoice.All(book, work.Today, entity.Division), entity.IsItem ? null : entity.Read());
             var tiers = all.FindAll(tier => keys.Contains(tier.Key));
             if (keys.Count == 0 || tiers.Count != keys.Distinct().Count())
                 return Refusal.OfField("table-tiers", "tiers", "请从案由库中选择至少一个档次。");
             if (tiers.Find(tier => table is not null && !tier.Takes(table)) is { } unfit)
                 return Refusal.OfField("table-tiers", "tiers", $"表中的罚款数额不是按“{unfit.Said}”的法定幅度定的，不能用于该档。");
-            thing.Bind(tiers);
+            entity.Bind(tiers);
         }
-        (thing.FirstDay, thing.LastDay, thing.AmendedBy) = (ask.FirstDay, ask.LastDay, work.Caller.PersonId);
+        (entity.FirstDay, entity.LastDay, entity.AmendedBy) = (ask.FirstDay, ask.LastDay, work.Caller.PersonId);
         var until = ask.LastDay is { } last ? $"至{BeijingTime.InChinese(last)}" : "";
-        work.Say($"更正适用范围：{BeijingTime.InChinese(ask.FirstDay)}起{until}{(ask.Tiers is null ? "" : $"，适用于{thing.Applies}")}");
+        work.Say($"更正适用范围：{BeijingTime.InChinese(ask.FirstDay)}起{until}{(ask.Tiers is null ? "" : $"，适用于{entity.Applies}")}");
         return null;
     }
 }

@@ -5,26 +5,26 @@ internal sealed class ConfirmTable(IDivisions divisions) : ActOn<OwnTable, Confi
 {
     internal sealed record Request(long Version, [Asks("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", Most = 200)] string Source) : IAsk;
 
-    public override Task<bool> Useful(OwnTable thing, Work work) => Task.FromResult(Confirms(work.Caller));
+    public override Task<bool> Useful(OwnTable entity, Work work) => Task.FromResult(Confirms(work.Caller));
 
-    public override Task<Refusal?> Not(OwnTable thing, Work work) =>
+    public override Task<Refusal?> Not(OwnTable entity, Work work) =>
         Task.FromResult(
             !Confirms(work.Caller) ? Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者局领导确认。")
-            : work.Caller.Is(thing.AmendedBy ?? thing.ImportedBy)
+            : work.Caller.Is(entity.AmendedBy ?? entity.ImportedBy)
                 ? Refusal.Of("table-own", "导入或者最后更正裁量表的人不能自己确认，请由另一名法制人员或者局领导核对。")
-            : thing.Unmatched() ? Refusal.Of("table-unmatched", "还没有对应到案由，请先点“更正适用范围”。案由库里没有它引用的条款的，请先在案由库补充。")
+            : entity.Unmatched() ? Refusal.Of("table-unmatched", "还没有对应到案由，请先点“更正适用范围”。案由库里没有它引用的条款的，请先在案由库补充。")
             : null
         );
 
     private static bool Confirms(Caller caller) => caller.May(Duty.ConfirmRules) || caller.May(Duty.DecideCases);
 
-    public override Task<Refusal?> Do(OwnTable thing, Request ask, Work work)
+    public override Task<Refusal?> Do(OwnTable entity, Request ask, Work work)
     {
-        thing.Guests = NameList.Of(Below(thing.Division));
-        var until = thing.LastDay is { } last ? $"，至{BeijingTime.InChinese(last)}" : "";
-        work.Say($"确认，自{BeijingTime.InChinese(thing.FirstDay)}起适用{until}")
+        entity.Guests = NameList.Of(Below(entity.Division));
+        var until = entity.LastDay is { } last ? $"，至{BeijingTime.InChinese(last)}" : "";
+        work.Say($"确认，自{BeijingTime.InChinese(entity.FirstDay)}起适用{until}")
             .Because(ask.Source)
-            .Fixed((thing.IsItem ? thing.ReadItem().Rule : thing.Read().Rule).Digest);
+            .Fixed((entity.IsItem ? entity.ReadItem().Rule : entity.Read().Rule).Digest);
         return Task.FromResult<Refusal?>(null);
     }
 

@@ -14,8 +14,8 @@ internal sealed class FollowUpCurb(CaseOffice office, FileStore files) : ActOnTr
         [Asks("笔录、监测报告", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk, IReasoned;
 
-    public override Refusal? Closed(Curb thing) =>
-        thing.State == CurbState.InForce
+    public override Refusal? Closed(Curb entity) =>
+        entity.State == CurbState.InForce
             ? Refusal.Of("not-lifted", "跟踪检查在解除之后进行（限制生产停产整治办法第二十条），当事人尚未备案整改完成情况。")
             : null;
 

@@ -15,8 +15,8 @@ internal sealed class DisposeOfEvidence(CaseOffice office, FileStore files) : Ac
         [Asks("保全的材料或者鉴定委托书", Optional = true, Hint = "上传后列入本案证据")] IReadOnlyList<string>? FileIds = null
     ) : IAsk, IReasoned;
 
-    public override Refusal? Closed(Preservation thing) =>
-        thing.State switch
+    public override Refusal? Closed(Preservation entity) =>
+        entity.State switch
         {
             PreservationState.Unapproved => Refusal.Of("not-approved", "当场登记保存尚未补办批准手续（生态环境行政处罚办法第三十二条），请先由负责人审批。"),
             PreservationState.Lapsed => Preservation.HasLapsed,

@@ -15,7 +15,7 @@ internal sealed class ReleasePart(CaseOffice office) : ActOnTrack<Seizure, Relea
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    public override Refusal? Closed(Seizure thing) => thing.State == SeizureState.Overdue ? thing.MustRelease() : null;
+    public override Refusal? Closed(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
     protected override Task<Refusal?> Not(Seizure track, CaseWork work) => Task.FromResult(track.Over(work.Today));
 

@@ -17,7 +17,7 @@ internal sealed class TellTestDays(CaseOffice office) : ActOnTrack<Seizure, Tell
         long Version
     ) : IAsk;
 
-    public override Refusal? Closed(Seizure thing) => thing.State == SeizureState.Overdue ? thing.MustRelease() : null;
+    public override Refusal? Closed(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
     protected override async Task<Refusal?> Not(Seizure track, CaseWork work) => await work.Uncertified() ?? track.Over(work.Today);
 

@@ -10,7 +10,7 @@ internal sealed class UpholdSeizure(CaseOffice office) : ActOnTrack<Seizure, Tic
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    public override Refusal? Closed(Seizure thing) => thing.State == SeizureState.Overdue ? thing.MustRelease() : null;
+    public override Refusal? Closed(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 
     protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult((track.Application ?? track.Report) is not null);
 

@@ -16,34 +16,34 @@ internal abstract class ActOnTrack<T, TAsk>(CaseOffice office) : ActOn<T, TAsk>
     /// <summary>Does it, or says why not.</summary>
     protected abstract Task<Refusal?> Do(T track, TAsk request, CaseWork work);
 
-    public sealed override async Task<bool> Useful(T thing, Work work) => await Useful(thing, await OnCase(thing, work));
+    public sealed override async Task<bool> Useful(T entity, Work work) => await Useful(entity, await OnCase(entity, work));
 
-    public sealed override async Task<Refusal?> Not(T thing, Work work)
+    public sealed override async Task<Refusal?> Not(T entity, Work work)
     {
-        var onCase = await OnCase(thing, work);
+        var onCase = await OnCase(entity, work);
         return Role is { } role && CaseSeparation.Check(onCase.Case.Roles, work.Caller, role) is { } same
             ? same
-            : await Not(thing, onCase) ?? await onCase.Check(PaperHeading.RulesFor(GetType()));
+            : await Not(entity, onCase) ?? await onCase.Check(PaperHeading.RulesFor(GetType()));
     }
 
-    public sealed override async Task<Refusal?> Do(T thing, TAsk ask, Work work)
+    public sealed override async Task<Refusal?> Do(T entity, TAsk ask, Work work)
     {
-        var onCase = await OnCase(thing, work);
+        var onCase = await OnCase(entity, work);
         if (Role is { } role && onCase.Enter(role) is { } same)
             return same;
-        if ((await onCase.Tick(ask) ?? await Do(thing, ask, onCase)) is { } why)
+        if ((await onCase.Tick(ask) ?? await Do(entity, ask, onCase)) is { } why)
             return why;
-        if (office.Clocks.LateNow(thing.Id) is { } late)
+        if (office.Clocks.LateNow(entity.Id) is { } late)
             work.Say($"{work.Act.Title}（{late}）");
         work.Keep(
             new
             {
                 paper = onCase.Paper?.ContentSha256,
-                thing.CaseId,
+                entity.CaseId,
                 ticks = onCase.Approval?.Items,
             }
         );
-        thing.Acted(work.Now, await office.Clocks.Running(thing.Id, work.Cancellation));
+        entity.Acted(work.Now, await office.Clocks.Running(entity.Id, work.Cancellation));
         if (onCase.Case.OnTheSpot)
             await office.StandIns.Keep(onCase.Case, work.Cancellation);
         return null;

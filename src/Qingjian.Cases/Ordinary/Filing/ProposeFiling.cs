@@ -109,10 +109,10 @@ internal sealed class ProposeFiling(
     }
 
     // The case of a clue, which begins with the clue's own act.
-    private async Task<Outcome<string>> Begin(Clue thing, Request ask, Work work)
+    private async Task<Outcome<string>> Begin(Clue entity, Request ask, Work work)
     {
-        var along = await origin.Along(thing, ask.ActFrom, ask.ActTo, work.Cancellation);
-        var draft = await origin.Draft(thing, along, work.Cancellation);
+        var along = await origin.Along(entity, ask.ActFrom, ask.ActTo, work.Cancellation);
+        var draft = await origin.Draft(entity, along, work.Cancellation);
         if ((AskedFields.Fault(ask) ?? await work.Check(Rules, new(ask, draft, work.Today))) is { } why)
             return why;
         var party = draft.Party;
@@ -120,7 +120,7 @@ internal sealed class ProposeFiling(
             return why;
         if ((ask.OwnName ? draft.Branch : draft.Agency) is not { } agency)
             return NoAgency;
-        var file = making.Of(thing, draft, ask, party, agency, []);
+        var file = making.Of(entity, draft, ask, party, agency, []);
         if (!making.Rest(file, ask).Try(out var left, out why))
             return why;
         var one = file.Violations()[0];
@@ -128,11 +128,11 @@ internal sealed class ProposeFiling(
             draft.Officers.Count >= 2 && ask.SecondOfficerId is null
                 ? [.. draft.Officers.Take(2).Select(o => o.PersonId)]
                 : [work.Caller.PersonId, ask.SecondOfficerId];
-        var pair = new NamedOfficers(db, officers, ids, thing.Division, thing.EnterpriseId, work.Cancellation);
+        var pair = new NamedOfficers(db, officers, ids, entity.Division, entity.EnterpriseId, work.Cancellation);
         if (
             (
                 await work.Check([FilingRules.InTime], (law, one))
-                ?? await work.Check([FilingRules.FinedOnce], (db, thing.ThreadId, one, null, work.Cancellation))
+                ?? await work.Check([FilingRules.FinedOnce], (db, entity.ThreadId, one, null, work.Cancellation))
                 ?? await work.Check(NamedOfficers.Rules, pair)
                 ?? await work.Check(OneFine.Rules, await once.Explain(file, ask.AnotherAct, work.Cancellation))
             ) is
@@ -145,13 +145,13 @@ internal sealed class ProposeFiling(
         foreach (var other in along)
             if (await work.Along<Clue, OpenCase, OpenCase.Into>(other, new((_, _) => Task.FromResult<Outcome<string>>(id))) is { } apart)
                 return apart;
-        foreach (var evidence in await origin.Evidence(thing, along, file, work.Cancellation))
+        foreach (var evidence in await origin.Evidence(entity, along, file, work.Cancellation))
             db.Add(evidence);
-        if (await CaseProblems.Take(db, file, [.. along.Prepend(thing).Select(each => each.TaskId)], work) is { } untaken)
+        if (await CaseProblems.Take(db, file, [.. along.Prepend(entity).Select(each => each.TaskId)], work) is { } untaken)
             return untaken;
-        await clocks.Start(new("case", id, file.Division), "case_filing", thing.FilingFrom, null, null, work.Cancellation);
-        if (thing.FilingExtendedOn is { } extended)
-            await clocks.Extend(id, "case_filing", "机关负责人", thing.FilingExtensionReason ?? "", extended, work.Cancellation);
+        await clocks.Start(new("case", id, file.Division), "case_filing", entity.FilingFrom, null, null, work.Cancellation);
+        if (entity.FilingExtendedOn is { } extended)
+            await clocks.Extend(id, "case_filing", "机关负责人", entity.FilingExtensionReason ?? "", extended, work.Cancellation);
         file.Acted(work.Now, await clocks.Running(id, work.Cancellation));
         if (await linked.AtFiling(file, ask.Responsible, work.Because(ask.Reason)) is { } unlinked)
             return unlinked;
@@ -159,7 +159,7 @@ internal sealed class ProposeFiling(
             file.HasTypedBasis() ? $"提请立案{TypedBasis.Mark}"
             : left.Length > 0 ? $"提请立案（{left.TrimEnd('。')}）"
             : "提请立案";
-        work.Begins(file, "propose-filing", line, new { clue = thing.Id, file.CauseCode });
+        work.Begins(file, "propose-filing", line, new { clue = entity.Id, file.CauseCode });
         await heads.AskForNew(work);
         return id;
     }

@@ -21,43 +21,43 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAct<Case>
         "case.decide-no-penalty",
     ];
 
-    public async Task Run(Case thing, Work work)
+    public async Task Run(Case entity, Work work)
     {
-        if (thing is { FirmCaseId: null, Linked.Count: 0 } || work.Act.Kind == "case.follow-linked" || work.Caller.EnterpriseId is not null)
+        if (entity is { FirmCaseId: null, Linked.Count: 0 } || work.Act.Kind == "case.follow-linked" || work.Caller.EnterpriseId is not null)
             return;
-        var (first, ct) = (thing.FirmCaseId ?? thing.Id, work.Cancellation);
+        var (first, ct) = (entity.FirmCaseId ?? entity.Id, work.Cancellation);
         var family = await db.Set<Case>().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(ct);
         var ids = family.ConvertAll(each => each.Id);
         await db.Set<CaseEvidence>().Where(each => ids.Contains(each.CaseId)).LoadAsync(ct);
         var pieces = db.Set<CaseEvidence>().Local.Where(each => ids.Contains(each.CaseId)).OrderBy(each => each.Ordinal).ToLookup(each => each.CaseId);
         var secret = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToListAsync(ct);
-        var (firms, entry) = (thing.Id == first, db.Entry(thing));
-        var judged = pieces[thing.Id].Where(piece => db.Entry(piece).Property(each => each.Excluded).IsModified).ToList();
+        var (firms, entry) = (entity.Id == first, db.Entry(entity));
+        var judged = pieces[entity.Id].Where(piece => db.Entry(piece).Property(each => each.Excluded).IsModified).ToList();
         // That a piece says nothing of one person does not take it from the firm.
         judged.RemoveAll(piece => !firms && piece.Excluded?.StartsWith(Exclusion.Unlawful.InChinese(), StringComparison.Ordinal) != true);
         var news = firms && (Told.Contains(work.Act.Kind) || entry.Property(each => each.Undone).IsModified) ? work.Act.Title : null;
-        var renamed = firms && thing.Party.Post is null && entry.Property(each => each.Party).OriginalValue.Name != thing.Party.Name;
+        var renamed = firms && entity.Party.Post is null && entry.Property(each => each.Party).OriginalValue.Name != entity.Party.Name;
 
         foreach (var file in family)
         {
             // What a sealed case holds stays in sealed cases.
             var givers = family.FindAll(each => each != file && (!secret.Contains(each.Id) || secret.Contains(file.Id)));
             List<string> lines = [];
-            if (Gathering.Contains(file.State) || (file == thing && file is { SentBack: true, Report: null }))
+            if (Gathering.Contains(file.State) || (file == entity && file is { SentBack: true, Report: null }))
                 lines.AddRange(Share(file, [.. pieces[file.Id]], givers.SelectMany(Offered)));
-            if (file == thing || !givers.Contains(thing))
+            if (file == entity || !givers.Contains(entity))
                 continue;
             lines.AddRange(Exclude(file, pieces[file.Id], judged));
             if (firms && file.Decision is null && entry.Property(each => each.MonitorReview).IsModified)
-                file.MonitorReview = thing.MonitorReview;
+                file.MonitorReview = entity.MonitorReview;
             if (renamed && file is { Decision: null, Party.Post: { } post })
             {
-                file.Party = file.Party with { Post = post with { Firm = thing.Party.Name } };
-                file.Title = file.Title.Replace(post.Firm, thing.Party.Name, StringComparison.Ordinal);
-                lines.Add($"所在单位的名称已更正为{thing.Party.Name}");
+                file.Party = file.Party with { Post = post with { Firm = entity.Party.Name } };
+                file.Title = file.Title.Replace(post.Firm, entity.Party.Name, StringComparison.Ordinal);
+                lines.Add($"所在单位的名称已更正为{entity.Party.Name}");
             }
             if (news is not null)
-                lines.Add($"关联案件“{thing.Title}”：{news}。请核对本案是否受影响");
+                lines.Add($"关联案件“{entity.Title}”：{news}。请核对本案是否受影响");
             if (lines.Count > 0 && await work.Along<Case, FollowLinked, string>(file, string.Join('；', lines)) is { } why)
                 throw new InvalidOperationException(why.Message);
         }
@@ -100,9 +100,9 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAct<Case>
 /// <summary>The line that a linked case gets when another of them moves.</summary>
 internal sealed class FollowLinked : ActOn<Case, string>
 {
-    public override Task<Refusal?> Do(Case thing, string ask, Work work)
+    public override Task<Refusal?> Do(Case entity, string ask, Work work)
     {
-        thing.ActedAt = work.Now;
+        entity.ActedAt = work.Now;
         work.Say(ask);
         return Task.FromResult<Refusal?>(null);
     }

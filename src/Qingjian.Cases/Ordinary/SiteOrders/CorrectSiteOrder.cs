@@ -8,7 +8,7 @@ internal sealed class CorrectSiteOrder(MattersDb db, Rulebook book)
 {
     public async Task<Refusal?> Correct(Correcting<SiteOrder> slip)
     {
-        var (order, work) = (slip.Thing, slip.Work);
+        var (order, work) = (slip.Entity, slip.Work);
         var paper = await db.Set<Paper>().SingleAsync(each => each.Id == order.PaperId, work.Cancellation);
         if (slip.Changed(nameof(SiteOrder.ServedOn)) && (order.ServedOn < paper.PrintedOn || order.ServedOn > (order.ReinspectedOn ?? work.Today)))
             return Refusal.Of("received-day", "送达日期不能早于决定书的日期，也不能晚于复查日期和今天。决定书的日期有错的，请撤销后重新作出。");

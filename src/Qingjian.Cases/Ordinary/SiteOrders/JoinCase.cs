@@ -9,22 +9,22 @@ internal sealed class JoinCase(MattersDb db) : ActOn<SiteOrder, JoinCase.Request
         [Asks("立案文号", Optional = true, Hint = "这个当事人有几个在办案件时才填")] string? CaseNumber = null
     ) : IAsk, IReasoned;
 
-    public override async Task<bool> Useful(SiteOrder thing, Work work) => await Cases(thing, work.Cancellation) is [_, ..];
+    public override async Task<bool> Useful(SiteOrder entity, Work work) => await Cases(entity, work.Cancellation) is [_, ..];
 
-    public override async Task<Refusal?> Do(SiteOrder thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(SiteOrder entity, Request ask, Work work)
     {
-        var (all, number) = (await Cases(thing, work.Cancellation), Typed.Text(ask.CaseNumber));
+        var (all, number) = (await Cases(entity, work.Cancellation), Typed.Text(ask.CaseNumber));
         if (all.Count == 0)
             return Refusal.Of("no-case", "这个当事人没有在办的案件。这次检查批准立案时会自动并入。");
         if (all.FindAll(each => number.Length == 0 || each.Number == number) is not [var file])
             return Refusal.OfField("which-case", "caseNumber", $"请填写其中一个：{string.Join('、', all.Select(each => each.Number))}。");
         if (!work.Caller.May(Duty.DispatchTasks) && !file.IsHandledBy(work.Caller.PersonId))
             return Refusal.OfCaller("not-handler", "由案件的承办人或者执法机构负责人并入。");
-        if (!file.HasRoomFor(thing))
+        if (!file.HasRoomFor(entity))
             return Refusal.Of("order-open", "案件里另有一份同期的责令改正决定。已经复查的，请先在案件里登记；两份同时有效的，这一份在这里单独复查。");
-        thing.CaseId = file.Id;
+        entity.CaseId = file.Id;
         work.Say($"并入案件 {file.Number}").At($"/cases/{file.Id}");
-        return await work.Along<Case, TakeSiteOrder, SiteOrder>(file, thing);
+        return await work.Along<Case, TakeSiteOrder, SiteOrder>(file, entity);
     }
 
     // That of its own visit, or else those against its party. The party is stored encrypted, but a title begins with its name.

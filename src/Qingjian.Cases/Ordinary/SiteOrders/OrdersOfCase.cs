@@ -91,9 +91,9 @@ internal sealed class TakeSiteOrder(CaseOffice office) : ActOnCase<SiteOrder>(of
 /// <summary>The order goes along with an act on its case.</summary>
 internal sealed class FollowCase : ActOn<SiteOrder, Case>
 {
-    public override Task<Refusal?> Do(SiteOrder thing, Case ask, Work work)
+    public override Task<Refusal?> Do(SiteOrder entity, Case ask, Work work)
     {
-        thing.CaseId = ask.Id;
+        entity.CaseId = ask.Id;
         work.Say($"并入案件 {ask.Number}").At($"/cases/{ask.Id}");
         return Task.FromResult<Refusal?>(null);
     }

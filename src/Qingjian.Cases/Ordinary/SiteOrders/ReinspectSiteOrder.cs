@@ -11,24 +11,24 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
         [Asks("复查笔录和照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(SiteOrder thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(SiteOrder entity, Request ask, Work work)
     {
-        if (ask.On < thing.ServedOn)
-            return Refusal.OfField("reinspection-day", "on", $"复查日期不能早于送达的{BeijingTime.InChinese(thing.ServedOn)}。");
+        if (ask.On < entity.ServedOn)
+            return Refusal.OfField("reinspection-day", "on", $"复查日期不能早于送达的{BeijingTime.InChinese(entity.ServedOn)}。");
         if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lost)
             return lost;
-        thing.FileIds = [.. ask.FileIds ?? []];
-        foreach (var sheet in await files.Find(thing.FileIds, work.Cancellation))
+        entity.FileIds = [.. ask.FileIds ?? []];
+        foreach (var sheet in await files.Find(entity.FileIds, work.Cancellation))
             work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
-        if (ask.Finding == ReinspectionFinding.Continuing && ask.On <= thing.MendBy && !await AtOnce(thing, work.Cancellation))
+        if (ask.Finding == ReinspectionFinding.Continuing && ask.On <= entity.MendBy && !await AtOnce(entity, work.Cancellation))
         {
-            thing.FindingNote = ask.Note.Trim();
-            thing.SetDue(book);
+            entity.FindingNote = ask.Note.Trim();
+            entity.SetDue(book);
             work.Say($"{BeijingTime.InChinese(ask.On)}复查：尚未改正，期限届满后须再次复查").Because(ask.Note);
             return null;
         }
-        (thing.ReinspectedOn, thing.Finding, thing.FindingNote, thing.ReinspectedBy) = (ask.On, ask.Finding, ask.Note.Trim(), work.Caller.Name);
-        thing.State = ask.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped ? SiteOrderState.Closed : SiteOrderState.Defied;
+        (entity.ReinspectedOn, entity.Finding, entity.FindingNote, entity.ReinspectedBy) = (ask.On, ask.Finding, ask.Note.Trim(), work.Caller.Name);
+        entity.State = ask.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped ? SiteOrderState.Closed : SiteOrderState.Defied;
         work.Say($"{BeijingTime.InChinese(ask.On)}复查：{ask.Finding.InChinese()}").Because(ask.Note);
         return null;
     }
@@ -45,10 +45,10 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
 /// <summary>A re-inspection that was entered wrongly is taken back. The time line keeps it.</summary>
 internal sealed class ReopenSiteOrder(Rulebook book) : ActOn<SiteOrder, Reasoned>
 {
-    public override Task<Refusal?> Do(SiteOrder thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(SiteOrder entity, Reasoned ask, Work work)
     {
-        (thing.ReinspectedOn, thing.Finding, thing.FindingNote, thing.ReinspectedBy, thing.FileIds) = (null, null, null, null, []);
-        thing.SetDue(book);
+        (entity.ReinspectedOn, entity.Finding, entity.FindingNote, entity.ReinspectedBy, entity.FileIds) = (null, null, null, null, []);
+        entity.SetDue(book);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -4,25 +4,25 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 [Issues("ORDER-REVOKE")]
 internal sealed class RevokeSiteOrder(MattersDb db) : ActOn<SiteOrder, Reasoned>
 {
-    public override async Task<Refusal?> Do(SiteOrder thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(SiteOrder entity, Reasoned ask, Work work)
     {
         if (
-            await db.Set<Case>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == thing.CaseId, work.Cancellation) is { } file
-            && await work.Along<Case, DropSiteOrder, SiteOrder>(file, thing) is { } why
+            await db.Set<Case>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == entity.CaseId, work.Cancellation) is { } file
+            && await work.Along<Case, DropSiteOrder, SiteOrder>(file, entity) is { } why
         )
             return why;
         await work.Issue(
             "ORDER-REVOKE",
             head =>
                 [
-                    Passages.Flush($"{thing.PartyName}："),
+                    Passages.Flush($"{entity.PartyName}："),
                     Passages.Body(
-                        $"我局于{PaperWords.Of(BeijingTime.DayOf(thing.MadeAt))}作出《责令改正违法行为决定书》（{thing.Number}）。经审查，{Passages.Ended(ask.Reason)}"
+                        $"我局于{PaperWords.Of(BeijingTime.DayOf(entity.MadeAt))}作出《责令改正违法行为决定书》（{entity.Number}）。经审查，{Passages.Ended(ask.Reason)}"
                     ),
                     Passages.Body("现决定撤销该决定，该决定不再执行。需要重新作出决定的，我局另行送达。"),
                     head.Sign,
                 ],
-            correctsId: thing.PaperId
+            correctsId: entity.PaperId
         );
         return null;
     }

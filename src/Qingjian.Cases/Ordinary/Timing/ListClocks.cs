@@ -35,7 +35,7 @@ internal static class ListClocks
 
         public required DeadlineInstance Clock { get; init; }
 
-        public required ThingLine Thing { get; init; }
+        public required EntityLine Thing { get; init; }
     }
 
     private static readonly Register<Running, Row> Register = new("办案期限", Duty.ReadCases, ("deadline.export", "deadline", "list"), WithTabs)
@@ -112,15 +112,15 @@ internal static class ListClocks
             running = running.Where(clock => keys.Contains(clock.Key));
         }
         return running.Join(
-            filter.Mine ? db.OwnThings() : db.AllThings(),
+            filter.Mine ? db.OwnEntities() : db.EachEntity(),
             clock => new { Type = clock.OwnerType, Id = clock.OwnerId },
-            thing => new { thing.Type, thing.Id },
-            (clock, thing) =>
+            entity => new { entity.Type, entity.Id },
+            (clock, entity) =>
                 new Running
                 {
                     Id = clock.Id,
                     Clock = clock,
-                    Thing = thing,
+                    Thing = entity,
                 }
         );
     }

@@ -12,21 +12,21 @@ internal sealed class AnswerObjection : ActOn<FileReview, AnswerObjection.Reques
         [Asks("答复", Most = 2000)] string Answer
     ) : IAsk;
 
-    public override Task<Refusal?> Not(FileReview thing, Work work) =>
+    public override Task<Refusal?> Not(FileReview entity, Work work) =>
         Task.FromResult(
-            thing.Partial(work.Caller)
-                ?? (work.Caller.Is(thing.Scoring?.ById) ? Refusal.OfCaller("review-own-score", "这份案卷由您评分，异议请由其他人员答复。") : null)
+            entity.Partial(work.Caller)
+                ?? (work.Caller.Is(entity.Scoring?.ById) ? Refusal.OfCaller("review-own-score", "这份案卷由您评分，异议请由其他人员答复。") : null)
         );
 
-    public override Task<Refusal?> Do(FileReview thing, Request ask, Work work)
+    public override Task<Refusal?> Do(FileReview entity, Request ask, Work work)
     {
-        var answered = thing.Objections[^1] with { Upheld = ask.Upheld, Answer = ask.Answer.Trim(), AnsweredByName = work.Caller.Name };
-        thing.Objections = [.. thing.Objections.SkipLast(1), answered];
-        thing.ActedAt = work.Now;
+        var answered = entity.Objections[^1] with { Upheld = ask.Upheld, Answer = ask.Answer.Trim(), AnsweredByName = work.Caller.Name };
+        entity.Objections = [.. entity.Objections.SkipLast(1), answered];
+        entity.ActedAt = work.Now;
         if (ask.Upheld)
         {
-            thing.Score(null);
-            thing.State = FileReviewState.Waiting;
+            entity.Score(null);
+            entity.State = FileReviewState.Waiting;
         }
         work.Say(ask.Upheld ? "异议成立，重新评查" : "异议不成立，维持评分").Because(ask.Answer);
         return Task.FromResult<Refusal?>(null);

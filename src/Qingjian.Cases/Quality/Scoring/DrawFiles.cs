@@ -12,18 +12,18 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
     /// <param name="Value">The public value as it was published.</param>
     internal sealed record Request(long Version, [Asks("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IAsk;
 
-    public override Task<Refusal?> Not(ReviewRound thing, Work work) =>
+    public override Task<Refusal?> Not(ReviewRound entity, Work work) =>
         Task.FromResult(
-            work.Today < thing.ValueOn
-                ? Refusal.Of("round-value-unknown", $"{thing.ValueName}在{BeijingTime.InChinese(thing.ValueOn)}公布，到时再抽取。")
+            work.Today < entity.ValueOn
+                ? Refusal.Of("round-value-unknown", $"{entity.ValueName}在{BeijingTime.InChinese(entity.ValueOn)}公布，到时再抽取。")
                 : null
         );
 
-    public override async Task<Refusal?> Do(ReviewRound thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(ReviewRound entity, Request ask, Work work)
     {
-        thing.Value = EnterValue.Plain(ask.Value);
-        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == thing.Id, work.Cancellation);
-        foreach (var (place, pick) in pool.Draw(thing.Value, secrets).Index())
+        entity.Value = EnterValue.Plain(ask.Value);
+        var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
+        foreach (var (place, pick) in pool.Draw(entity.Value, secrets).Index())
         {
             // The list is sealed: what stands on it is drawn, whoever types the value.
             var file = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == pick.Id, work.Cancellation);
@@ -33,21 +33,21 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
             {
                 Id = NewId.Make(),
                 Division = file.Division,
-                RoundId = thing.Id,
-                RoundNumber = thing.Number,
+                RoundId = entity.Id,
+                RoundNumber = entity.Number,
                 Place = place,
                 CaseId = file.Id,
                 CaseNumber = file.Number,
                 Title = file.Title,
-                Kind = thing.Kind,
+                Kind = entity.Kind,
                 Handlers = [.. file.Investigators.Select(role => role.PersonId)],
                 Involved = [.. file.Roles.Select(role => role.PersonId).Union(acted)],
                 DrawnAt = work.Now,
                 ActedAt = work.Now,
             };
-            work.Begins(review, "draw", $"{thing.Number}抽中");
+            work.Begins(review, "draw", $"{entity.Number}抽中");
         }
-        work.Say($"以{thing.ValueName}（{thing.Value}）抽取{thing.Picked}卷");
+        work.Say($"以{entity.ValueName}（{entity.Value}）抽取{entity.Picked}卷");
         return null;
     }
 }

@@ -3,6 +3,6 @@ namespace Qingjian.Cases.Quality.Scoring;
 /// <summary>异议期满: the house settles a scoring that nobody objected to.</summary>
 internal sealed class LetScoreStand : ActOn<FileReview, Plain>
 {
-    public override Task<Refusal?> Do(FileReview thing, Plain ask, Work work) =>
-        Task.FromResult(work.Now > thing.ObjectBy ? null : Refusal.Of("objection-open", "异议期尚未届满。"));
+    public override Task<Refusal?> Do(FileReview entity, Plain ask, Work work) =>
+        Task.FromResult(work.Now > entity.ObjectBy ? null : Refusal.Of("objection-open", "异议期尚未届满。"));
 }

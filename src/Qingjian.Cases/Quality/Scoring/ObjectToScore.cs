@@ -3,16 +3,16 @@ namespace Qingjian.Cases.Quality.Scoring;
 /// <summary>提出异议: an officer of the case says why the scoring is wrong.</summary>
 internal sealed class ObjectToScore : ActOn<FileReview, Reasoned>
 {
-    public override Task<Refusal?> Not(FileReview thing, Work work) =>
+    public override Task<Refusal?> Not(FileReview entity, Work work) =>
         Task.FromResult(
-            thing.NotHandler(work.Caller)
-                ?? (work.Now > thing.ObjectBy ? Refusal.Of("objection-late", $"评分后{FileReview.ObjectionDays}日的异议期已满，不能再提出异议。") : null)
+            entity.NotHandler(work.Caller)
+                ?? (work.Now > entity.ObjectBy ? Refusal.Of("objection-late", $"评分后{FileReview.ObjectionDays}日的异议期已满，不能再提出异议。") : null)
         );
 
-    public override Task<Refusal?> Do(FileReview thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(FileReview entity, Reasoned ask, Work work)
     {
-        thing.Objections = [.. thing.Objections, new(thing.Scoring!, ask.Reason.Trim(), work.Caller.Name, work.Now)];
-        thing.ActedAt = work.Now;
+        entity.Objections = [.. entity.Objections, new(entity.Scoring!, ask.Reason.Trim(), work.Caller.Name, work.Now)];
+        entity.ActedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -20,14 +20,14 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : ActOn<FileR
         IReadOnlyList<DefectReason> Dismissed
     ) : IAsk;
 
-    public override Task<Refusal?> Not(FileReview thing, Work work) => Task.FromResult(thing.Partial(work.Caller));
+    public override Task<Refusal?> Not(FileReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override async Task<Refusal?> Do(FileReview thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FileReview entity, Request ask, Work work)
     {
-        if (await reader.Read(thing.CaseId, work.Cancellation) is not { } file)
+        if (await reader.Read(entity.CaseId, work.Cancellation) is not { } file)
             return Refusal.Of("review-no-file", "您不能查看这个案件，请由其他人员评查。");
-        var rules = law.On(BeijingTime.DayOf(thing.DrawnAt)).Body;
-        var items = ItemOnFile.Of(rules.SheetOf(thing.Kind), file).Where(each => each.Present || each.Item.Absent != WhenAbsent.Skip).ToList();
+        var rules = law.On(BeijingTime.DayOf(entity.DrawnAt)).Body;
+        var items = ItemOnFile.Of(rules.SheetOf(entity.Kind), file).Where(each => each.Present || each.Item.Absent != WhenAbsent.Skip).ToList();
         var fatal = ask.Defects.Count > 0;
         if ((Unknown(ask, rules, items) ?? Unreasoned(ask, FatalDefects.Of(file))) is { } why)
             return why;
@@ -44,11 +44,11 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : ActOn<FileR
             : FormattableString.Invariant(
                 $"{rules.LegalityPoints:0.##} + {rules.FormPoints:0.##} × {got:0.##} ÷ {standard:0.##} − {deducted:0.##} = {score:0.##}"
             );
-        thing.Score(
+        entity.Score(
             new(ask.Marks, [.. ask.Deductions.Distinct().Order()], ask.Defects, ask.Dismissed, score, working, work.Caller.PersonId, work.Caller.Name, work.Now)
         );
-        thing.ActedAt = work.Now;
-        work.Say($"评分：{working}").Keep(thing.Scoring!);
+        entity.ActedAt = work.Now;
+        work.Say($"评分：{working}").Keep(entity.Scoring!);
         return null;
     }
 

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 [Issues("CRIME-AGAIN")]
 internal sealed class AskToReconsider(CaseOffice office) : ActOnTrack<CrimeTransfer, Reasoned>(office)
 {
-    public override Refusal? Closed(CrimeTransfer thing) =>
+    public override Refusal? Closed(CrimeTransfer entity) =>
         Refusal.Of(
             "not-declined",
             $"只有对公安机关不予立案的决定才能申请复议，且以一次为限；对复议决定有异议的，建议立案监督（{TransferLaw.Link}第十一条、第十二条）。"

@@ -5,8 +5,8 @@ namespace Qingjian.Cases.Transfers.Crime;
 /// <summary>决定立案 (衔接办法 art 9): the goods follow.</summary>
 internal sealed class FileCrime(CaseOffice office, FileStore files) : ActOnReply<CrimeTransfer, Replying>(office, files)
 {
-    public override Refusal? Closed(CrimeTransfer thing) =>
-        thing.State == CrimeState.Delivered ? Refusal.Of("not-received", $"须先签收、出具回执（{TransferLaw.Link}第七条）。") : null;
+    public override Refusal? Closed(CrimeTransfer entity) =>
+        entity.State == CrimeState.Delivered ? Refusal.Of("not-received", $"须先签收、出具回执（{TransferLaw.Link}第七条）。") : null;
 
     protected override async Task<Refusal?> Follow(CrimeTransfer track, Replying request, TransferReply reply, CaseWork work)
     {

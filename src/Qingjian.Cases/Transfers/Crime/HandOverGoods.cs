@@ -14,8 +14,8 @@ internal sealed class HandOverGoods(CaseOffice office, FileStore files) : ByHand
         [Asks("移交日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
     ) : IAsk;
 
-    public override Refusal? Closed(CrimeTransfer thing) =>
-        thing.TakenOver() ? null : Refusal.Of("not-filed", $"接到公安机关的立案通知以后才移交涉案物品（{TransferLaw.Link}第十条）。");
+    public override Refusal? Closed(CrimeTransfer entity) =>
+        entity.TakenOver() ? null : Refusal.Of("not-filed", $"接到公安机关的立案通知以后才移交涉案物品（{TransferLaw.Link}第十条）。");
 
     protected override async Task<Refusal?> Do(CrimeTransfer track, Request request, CaseWork work)
     {

@@ -15,8 +15,8 @@ internal sealed class TellCriminalResult(CaseOffice office, FileStore files) : A
         [Asks("文书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds
     ) : IReplying;
 
-    public override Refusal? Closed(CrimeTransfer thing) =>
-        thing.State == CrimeState.Filed ? Refusal.Of("goods-first", $"涉案物品和材料尚未移交公安机关（{TransferLaw.Link}第十条）。") : null;
+    public override Refusal? Closed(CrimeTransfer entity) =>
+        entity.State == CrimeState.Filed ? Refusal.Of("goods-first", $"涉案物品和材料尚未移交公安机关（{TransferLaw.Link}第十条）。") : null;
 
     protected override Task<Refusal?> Follow(CrimeTransfer track, Request request, TransferReply reply, CaseWork work)
     {

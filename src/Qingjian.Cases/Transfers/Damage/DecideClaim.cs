@@ -9,8 +9,8 @@ namespace Qingjian.Cases.Transfers.Damage;
 internal abstract class DecideClaim<TAsk>(CaseOffice office) : ByApprover<DamageClaim, TAsk>(office)
     where TAsk : IReasoned
 {
-    public override Refusal? Closed(DamageClaim thing) =>
-        thing.State == DamageState.Raised ? Refusal.Of("not-screened", $"须先初步核查，再决定是否启动索赔（{DamageLife.Rules}）。") : null;
+    public override Refusal? Closed(DamageClaim entity) =>
+        entity.State == DamageState.Raised ? Refusal.Of("not-screened", $"须先初步核查，再决定是否启动索赔（{DamageLife.Rules}）。") : null;
 
     protected override async Task<Refusal?> Do(DamageClaim track, TAsk request, CaseWork work)
     {

@@ -12,8 +12,8 @@ internal sealed class DeliverDetention(CaseOffice office, Materials materials) :
         [Asks("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
     ) : IAsk;
 
-    public override Refusal? Closed(DetentionTransfer thing) =>
-        thing.State is DetentionState.Proposed or DetentionState.SentBack or DetentionState.Checked or DetentionState.Refused
+    public override Refusal? Closed(DetentionTransfer entity) =>
+        entity.State is DetentionState.Proposed or DetentionState.SentBack or DetentionState.Checked or DetentionState.Refused
             ? Refusal.Of("not-approved", $"须经本部门负责人批准才能移送（{TransferLaw.Detention}第十条）。")
             : null;
 

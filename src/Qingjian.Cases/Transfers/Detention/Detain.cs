@@ -20,8 +20,8 @@ internal sealed class Detain(CaseOffice office, FileStore files) : ActOnReply<De
         [Asks("拘留决定书", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IReplying;
 
-    public override Refusal? Closed(DetentionTransfer thing) =>
-        thing.State == DetentionState.Delivered ? Refusal.Of("not-received", $"须先受理（{TransferLaw.Detention}第十二条）。") : null;
+    public override Refusal? Closed(DetentionTransfer entity) =>
+        entity.State == DetentionState.Delivered ? Refusal.Of("not-received", $"须先受理（{TransferLaw.Detention}第十二条）。") : null;
 
     protected override async Task<Refusal?> Follow(DetentionTransfer track, Request request, TransferReply reply, CaseWork work)
     {

@@ -7,8 +7,8 @@ namespace Qingjian.Cases.Transfers.Detention;
 [Issues("DOC42")]
 internal abstract class HeadDecidesDetention(CaseOffice office) : ByApprover<DetentionTransfer, Ticked>(office)
 {
-    public override Refusal? Closed(DetentionTransfer thing) =>
-        thing.State == DetentionState.Proposed ? Refusal.Of("not-checked", $"移送审批表尚无法制机构的意见（{TransferLaw.Detention}第十条及所附式样）。") : null;
+    public override Refusal? Closed(DetentionTransfer entity) =>
+        entity.State == DetentionState.Proposed ? Refusal.Of("not-checked", $"移送审批表尚无法制机构的意见（{TransferLaw.Detention}第十条及所附式样）。") : null;
 
     protected override async Task<Refusal?> Do(DetentionTransfer track, Ticked request, CaseWork work)
     {

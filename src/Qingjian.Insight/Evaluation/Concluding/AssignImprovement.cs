@@ -16,28 +16,28 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
         [Asks("目标值", Optional = true)] decimal? Target = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(ConcludedEvaluation thing, Work work) => Task.FromResult(thing.FromAbove(work.Caller));
+    public override Task<Refusal?> Not(ConcludedEvaluation entity, Work work) => Task.FromResult(entity.FromAbove(work.Caller));
 
-    public override async Task<Refusal?> Do(ConcludedEvaluation thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(ConcludedEvaluation entity, Request ask, Work work)
     {
-        var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == thing.Id, work.Cancellation)).Sheet;
+        var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == entity.Id, work.Cancellation)).Sheet;
         if (sheet.Gauges.FirstOrDefault(each => each.Head.Key == ask.Gauge) is not { } gauge)
             return Refusal.OfField("improvement-gauge", "gauge", "请从这次评估的指标中选择一项。");
         var owner = await personnel.Find(ask.OwnerId, work.Cancellation);
-        var division = owner?.Division.StartsWith(DivisionScope.Prefix(thing.Division), StringComparison.Ordinal) == true ? owner.Division : thing.Division;
+        var division = owner?.Division.StartsWith(DivisionScope.Prefix(entity.Division), StringComparison.Ordinal) == true ? owner.Division : entity.Division;
         if (await Improvement.Unfit(owner, division, ask.DueOn, holders, work) is { } unfit)
             return unfit;
         var extent = sheet.Extent with { Division = division };
         var evaluated = new TakenFigure(extent, gauge.Now);
-        if (division != thing.Division && !(await figures.Take(ask.Gauge, extent, work.Cancellation)).Try(out evaluated, out var why))
+        if (division != entity.Division && !(await figures.Take(ask.Gauge, extent, work.Cancellation)).Try(out evaluated, out var why))
             return why;
         var item = new Improvement
         {
             Id = NewId.Make(),
             Division = division,
             Area = extent.AreaName(divisions),
-            EvaluationId = thing.Id,
-            EvaluationTitle = thing.Title,
+            EvaluationId = entity.Id,
+            EvaluationTitle = entity.Title,
             Title = Typed.Line(ask.Title),
             Demand = Typed.Text(ask.Demand),
             Gauge = ask.Gauge,

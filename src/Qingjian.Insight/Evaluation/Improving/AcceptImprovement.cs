@@ -3,14 +3,14 @@ namespace Qingjian.Insight.Evaluation.Improving;
 /// <summary>Ends an item and keeps the figure that it has come to. A missed target does not stand in the way: whoever accepts gives his reason.</summary>
 internal sealed class AcceptImprovement(ImprovementFigures figures) : ActOn<Improvement, Reasoned>
 {
-    public override Task<Refusal?> Not(Improvement thing, Work work) => Task.FromResult(thing.OwnWork(work.Caller));
+    public override Task<Refusal?> Not(Improvement entity, Work work) => Task.FromResult(entity.OwnWork(work.Caller));
 
-    public override async Task<Refusal?> Do(Improvement thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Improvement entity, Reasoned ask, Work work)
     {
-        if (!(await figures.Since(thing, work.Today, work.Cancellation)).Try(out var reached, out var why))
+        if (!(await figures.Since(entity, work.Today, work.Cancellation)).Try(out var reached, out var why))
             return why;
-        thing.Reached = reached;
-        work.Keep(new { before = thing.Evaluated.Cell.Value, reached = reached.Cell.Value });
+        entity.Reached = reached;
+        work.Keep(new { before = entity.Evaluated.Cell.Value, reached = reached.Cell.Value });
         return null;
     }
 }

@@ -6,14 +6,14 @@ internal sealed class ReassignImprovement(IPersonnel personnel, IPostHolders hol
         : IAsk,
             IReasoned;
 
-    public override Task<Refusal?> Not(Improvement thing, Work work) => Task.FromResult(thing.OwnWork(work.Caller));
+    public override Task<Refusal?> Not(Improvement entity, Work work) => Task.FromResult(entity.OwnWork(work.Caller));
 
-    public override async Task<Refusal?> Do(Improvement thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Improvement entity, Request ask, Work work)
     {
         var owner = await personnel.Find(ask.OwnerId, work.Cancellation);
-        if (await Improvement.Unfit(owner, thing.Division, ask.DueOn, holders, work) is { } unfit)
+        if (await Improvement.Unfit(owner, entity.Division, ask.DueOn, holders, work) is { } unfit)
             return unfit;
-        (thing.OwnerId, thing.OwnerName, thing.DueAt) = (owner!.Id, owner.Name, BeijingTime.EndOf(ask.DueOn));
+        (entity.OwnerId, entity.OwnerName, entity.DueAt) = (owner!.Id, owner.Name, BeijingTime.EndOf(ask.DueOn));
         work.Say($"改为由{owner.Name}于{BeijingTime.InChinese(ask.DueOn)}前完成");
         return null;
     }

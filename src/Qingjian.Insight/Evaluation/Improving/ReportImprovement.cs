@@ -4,13 +4,13 @@ internal sealed class ReportImprovement : ActOn<Improvement, ReportImprovement.R
 {
     internal sealed record Request(long Version, [Asks("采取的措施和效果", Most = 2000)] string Report) : IAsk;
 
-    public override Task<Refusal?> Not(Improvement thing, Work work) =>
-        Task.FromResult(work.Caller.Is(thing.OwnerId) ? null : Refusal.OfCaller("improvement-not-owner", $"改进情况由责任人{thing.OwnerName}报告。"));
+    public override Task<Refusal?> Not(Improvement entity, Work work) =>
+        Task.FromResult(work.Caller.Is(entity.OwnerId) ? null : Refusal.OfCaller("improvement-not-owner", $"改进情况由责任人{entity.OwnerName}报告。"));
 
-    public override Task<Refusal?> Do(Improvement thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Improvement entity, Request ask, Work work)
     {
-        (thing.Report, thing.ReportedAt) = (Typed.Text(ask.Report), work.Now);
-        work.Say(work.Now > thing.DueAt ? "逾期报告改进情况" : "报告改进情况").Because(thing.Report);
+        (entity.Report, entity.ReportedAt) = (Typed.Text(ask.Report), work.Now);
+        work.Say(work.Now > entity.DueAt ? "逾期报告改进情况" : "报告改进情况").Because(entity.Report);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,13 +6,13 @@ internal sealed class ChangeResolution(Attendees attendees) : ActOn<Resolution, 
         : IAsk,
             IReasoned;
 
-    public override async Task<Refusal?> Do(Resolution thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Resolution entity, Request ask, Work work)
     {
         if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;
-        work.Say($"改由{owner.Name}在{BeijingTime.InChinese(ask.DueOn)}前完成（原为{thing.Owner}，{BeijingTime.InChinese(thing.DueOn)}）");
-        (thing.OwnerId, thing.Owner, thing.OwnerPost, thing.DueOn) = (owner.PersonId, $"{owner.Name}（{owner.Unit}）", owner.Post!, ask.DueOn);
-        thing.Guests = NameList.Of([.. NameList.In(thing.Guests), owner.PersonId]);
+        work.Say($"改由{owner.Name}在{BeijingTime.InChinese(ask.DueOn)}前完成（原为{entity.Owner}，{BeijingTime.InChinese(entity.DueOn)}）");
+        (entity.OwnerId, entity.Owner, entity.OwnerPost, entity.DueOn) = (owner.PersonId, $"{owner.Name}（{owner.Unit}）", owner.Post!, ask.DueOn);
+        entity.Guests = NameList.Of([.. NameList.In(entity.Guests), owner.PersonId]);
         return null;
     }
 }

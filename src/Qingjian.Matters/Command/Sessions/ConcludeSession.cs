@@ -6,33 +6,33 @@ namespace Qingjian.Matters.Command.Sessions;
 [Issues("JOINT-SESSION")]
 internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISources sources, MakeTask maker) : ActOn<JointSession, Plain>
 {
-    public override async Task<Refusal?> Not(JointSession thing, Work work) =>
-        thing.Remarks.Count == 0 ? Refusal.Of("session-empty", "还没有记录发言，请先记录。") : await ConveneSession.Sealed(db, thing.AboutId, work.Cancellation);
+    public override async Task<Refusal?> Not(JointSession entity, Work work) =>
+        entity.Remarks.Count == 0 ? Refusal.Of("session-empty", "还没有记录发言，请先记录。") : await ConveneSession.Sealed(db, entity.AboutId, work.Cancellation);
 
-    public override async Task<Refusal?> Do(JointSession thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(JointSession entity, Plain ask, Work work)
     {
-        thing.Number = (await work.Issue("JOINT-SESSION", head => Blocks(thing, head))).Number;
-        foreach (var (at, motion) in thing.Motions.Index())
+        entity.Number = (await work.Issue("JOINT-SESSION", head => Blocks(entity, head))).Number;
+        foreach (var (at, motion) in entity.Motions.Index())
         {
             if (!(await attendees.Owner(motion.OwnerId, motion.DueOn, work.Cancellation)).Try(out var owner, out var why))
                 return Refusal.Of("resolution-unfit", $"第{at + 1}项议定事项：{why.Message}可以删去后重新记录。");
             FieldTask? task = null;
             if (motion.Visit)
             {
-                if (await sources.Enterprise(thing.EnterpriseId!, work.Cancellation) is not { } firm)
+                if (await sources.Enterprise(entity.EnterpriseId!, work.Cancellation) is not { } firm)
                     return Refusal.Of("resolution-unfit", $"第{at + 1}项议定事项：企业已经迁出您的辖区，请删去后重新记录。");
                 task = await maker.For(firm, new("会商议定的检查", motion.Text), work.Cancellation);
                 task.DueAt = BeijingTime.EndOf(motion.DueOn);
-                work.Begins(task, "plan", $"发起任务，来自{thing.Number}");
+                work.Begins(task, "plan", $"发起任务，来自{entity.Number}");
             }
             work.Begins(
                 new Resolution
                 {
                     Id = motion.Id,
-                    Division = thing.Division,
-                    SessionId = thing.Id,
-                    Topic = thing.Topic,
-                    AboutId = thing.AboutId,
+                    Division = entity.Division,
+                    SessionId = entity.Id,
+                    Topic = entity.Topic,
+                    AboutId = entity.AboutId,
                     Text = motion.Text,
                     OwnerId = motion.OwnerId,
                     Owner = motion.Owner,
@@ -41,13 +41,13 @@ internal sealed class ConcludeSession(MattersDb db, Attendees attendees, ISource
                     DueOn = motion.DueOn,
                     TaskId = task?.Id,
                     TaskNumber = task?.Number,
-                    Guests = thing.Guests,
+                    Guests = entity.Guests,
                 },
                 "give",
-                $"交{motion.Owner}办理，来自{thing.Number}"
+                $"交{motion.Owner}办理，来自{entity.Number}"
             );
         }
-        work.Say($"形成{thing.Number}，议定{thing.Motions.Count}项");
+        work.Say($"形成{entity.Number}，议定{entity.Motions.Count}项");
         return null;
     }
 

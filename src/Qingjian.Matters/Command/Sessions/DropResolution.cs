@@ -3,9 +3,9 @@ namespace Qingjian.Matters.Command.Sessions;
 /// <summary>不再办理. A visit that was begun for it has its own life, and is dismissed there.</summary>
 internal sealed class DropResolution : ActOn<Resolution, Reasoned>
 {
-    public override Task<Refusal?> Do(Resolution thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Resolution entity, Reasoned ask, Work work)
     {
-        (thing.Result, thing.EndedAt) = (ask.Reason.Trim(), work.Now);
+        (entity.Result, entity.EndedAt) = (ask.Reason.Trim(), work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,20 +6,20 @@ internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishR
 {
     internal sealed record Request(long Version, [Asks<Resolution>] string Result) : IAsk;
 
-    public override async Task<Refusal?> Not(Resolution thing, Work work)
+    public override async Task<Refusal?> Not(Resolution entity, Work work)
     {
-        if (!work.Caller.Is(thing.OwnerId))
-            return Refusal.OfCaller("resolution-of-other", $"这一项由{thing.Owner}负责，由他报告完成。");
+        if (!work.Caller.Is(entity.OwnerId))
+            return Refusal.OfCaller("resolution-of-other", $"这一项由{entity.Owner}负责，由他报告完成。");
         // The visit may lie in another county than the owner's.
-        return await db.Tasks.IgnoreQueryFilters().AnyAsync(t => t.Id == thing.TaskId && t.FeedbackAt == null && t.State != TaskState.Dismissed, work.Cancellation)
-            ? Refusal.Of("resolution-unvisited", $"{thing.TaskNumber}还没有反馈，检查结束后再报告完成。")
+        return await db.Tasks.IgnoreQueryFilters().AnyAsync(t => t.Id == entity.TaskId && t.FeedbackAt == null && t.State != TaskState.Dismissed, work.Cancellation)
+            ? Refusal.Of("resolution-unvisited", $"{entity.TaskNumber}还没有反馈，检查结束后再报告完成。")
             : null;
     }
 
-    public override Task<Refusal?> Do(Resolution thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Resolution entity, Request ask, Work work)
     {
-        (thing.Result, thing.EndedAt) = (ask.Result.Trim(), work.Now);
-        work.Because(thing.Result);
+        (entity.Result, entity.EndedAt) = (ask.Result.Trim(), work.Now);
+        work.Because(entity.Result);
         return Task.FromResult<Refusal?>(null);
     }
 }

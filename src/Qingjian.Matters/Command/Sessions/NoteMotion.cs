@@ -11,14 +11,14 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
         [Asks("需要现场检查", Optional = true, Hint = "同时发起对涉及企业的检查任务，计入它的年度检查频次")] bool Visit = false
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(JointSession thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(JointSession entity, Request ask, Work work)
     {
         if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;
-        if (ask.Visit && await NoVisit(thing, work.Cancellation) is { } none)
+        if (ask.Visit && await NoVisit(entity, work.Cancellation) is { } none)
             return Refusal.OfField("resolution-visit", "visit", none);
-        thing.Motions = [.. thing.Motions, new(NewId.Make(), ask.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", ask.DueOn, ask.Visit)];
-        thing.Share();
+        entity.Motions = [.. entity.Motions, new(NewId.Make(), ask.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", ask.DueOn, ask.Visit)];
+        entity.Share();
         work.Say($"记录议定事项，由{owner.Name}负责");
         return null;
     }

@@ -4,5 +4,5 @@ internal sealed class SeatAttendees(Attendees attendees) : ActOn<JointSession, S
 {
     internal sealed record Request(long Version, IReadOnlyList<string> People, [Asks<JointSession>(Optional = true)] string? Others = null) : IAsk;
 
-    public override Task<Refusal?> Do(JointSession thing, Request ask, Work work) => attendees.Seat(thing, ask.People, ask.Others, work.Cancellation);
+    public override Task<Refusal?> Do(JointSession entity, Request ask, Work work) => attendees.Seat(entity, ask.People, ask.Others, work.Cancellation);
 }

@@ -5,14 +5,14 @@ internal sealed class StrikeLine : ActOn<JointSession, StrikeLine.Request>
 {
     internal sealed record Request(long Version, string LineId) : IAsk;
 
-    public override Task<Refusal?> Do(JointSession thing, Request ask, Work work)
+    public override Task<Refusal?> Do(JointSession entity, Request ask, Work work)
     {
-        var text = thing.Remarks.FirstOrDefault(each => each.Id == ask.LineId)?.Text ?? thing.Motions.FirstOrDefault(each => each.Id == ask.LineId)?.Text;
+        var text = entity.Remarks.FirstOrDefault(each => each.Id == ask.LineId)?.Text ?? entity.Motions.FirstOrDefault(each => each.Id == ask.LineId)?.Text;
         if (text is null)
             return Task.FromResult<Refusal?>(Refusal.Of("session-line", "记录里没有这一条，请刷新后再看。"));
-        thing.Remarks = [.. thing.Remarks.Where(each => each.Id != ask.LineId)];
-        thing.Motions = [.. thing.Motions.Where(each => each.Id != ask.LineId)];
-        thing.Share();
+        entity.Remarks = [.. entity.Remarks.Where(each => each.Id != ask.LineId)];
+        entity.Motions = [.. entity.Motions.Where(each => each.Id != ask.LineId)];
+        entity.Share();
         work.Say("删去一条").Because(text);
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,11 +5,11 @@ internal sealed class PayReward : ActOn<Reward, PayReward.Request>
 {
     internal sealed record Request(long Version, [Asks("领取码", Hint = "由领取人出示，不问姓名")] string Code) : IAsk;
 
-    public override Task<Refusal?> Do(Reward thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Reward entity, Request ask, Work work)
     {
-        if (CodeText.Normalise(ask.Code, out _) != thing.PayCode)
+        if (CodeText.Normalise(ask.Code, out _) != entity.PayCode)
             return Task.FromResult<Refusal?>(Refusal.OfField("reward-code", "code", "领取码不对，请核对后再输入。"));
-        thing.PaidBy = work.Caller.Name;
+        entity.PaidBy = work.Caller.Name;
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -13,18 +13,18 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
 
     internal sealed record Request(long Version, [Asks("补充情况", Optional = true, Most = 500)] string? Remark = null) : IAsk;
 
-    public override async Task<Refusal?> Do(CrossHit thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(CrossHit entity, Request ask, Work work)
     {
         var (check, proof) = (
-            (await law.InForce(db, work.Cancellation)).Find(each => each.Check.Id == thing.CheckCode)?.Check,
-            await rows.Of(thing, int.MaxValue, work.Cancellation)
+            (await law.InForce(db, work.Cancellation)).Find(each => each.Check.Id == entity.CheckCode)?.Check,
+            await rows.Of(entity, int.MaxValue, work.Cancellation)
         );
         if (proof.Gone > 0)
             return Refusal.Of("cross-changed", "这条结果依据的表格刚被撤销，请等重新比对以后再办。");
-        using var content = new MemoryStream(HitRows.AsSheet(thing, proof));
-        if (!(await files.Keep(content, $"比对表-{thing.Title}.xlsx", thing.Division, null, work.Cancellation)).Try(out var sheet, out var why))
+        using var content = new MemoryStream(HitRows.AsSheet(entity, proof));
+        if (!(await files.Keep(content, $"比对表-{entity.Title}.xlsx", entity.Division, null, work.Cancellation)).Try(out var sheet, out var why))
             return why;
-        var firm = thing.EnterpriseId is { } id ? await sources.Enterprise(id, work.Cancellation) : null;
+        var firm = entity.EnterpriseId is { } id ? await sources.Enterprise(id, work.Cancellation) : null;
         var degrees = proof.Place is { } at ? $"东经{at.Longitude}°，北纬{at.Latitude}°" : null;
         var address = proof.Address is { } written ? string.Concat(written.EnumerateRunes().Take(LongestAddress)) : null;
         var place =
@@ -34,31 +34,31 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
         // The rows of a breach, or of the figures of a period, give the days of the act. A state that lasts, and what happens at a place, the visit dates.
         var dated =
             degrees is null
-            && thing is { FirstDay: not null, LastDay: not null }
-            && (check?.Reopens == true || (check?.Per is not null && thing.LastDay > thing.FirstDay));
+            && entity is { FirstDay: not null, LastDay: not null }
+            && (check?.Reopens == true || (check?.Per is not null && entity.LastDay > entity.FirstDay));
         var clue = await entry.Make(
             new()
             {
                 SourceCode = "other",
                 SourceSubcode = Clue.CrossChecked,
-                Origin = CrossHit.Pages + thing.Id,
+                Origin = CrossHit.Pages + entity.Id,
                 FoundAt = work.Now,
                 EnterpriseId = firm?.Id,
                 // Who works at a patch or behind the meter of a household is not known yet.
-                Target = firm?.Name ?? ((degrees is not null || CrossCells.IsMasked(thing.Party)) && (address ?? degrees) is not null ? place : thing.Party),
-                Division = thing.Division,
+                Target = firm?.Name ?? ((degrees is not null || CrossCells.IsMasked(entity.Party)) && (address ?? degrees) is not null ? place : entity.Party),
+                Division = entity.Division,
                 Place = place,
-                FactFrom = dated ? BeijingTime.StartOf(thing.FirstDay!.Value) : null,
-                FactTo = dated ? BeijingTime.StartOf((thing.LastDay < db.Today ? thing.LastDay.Value : db.Today).AddDays(1)) : null,
+                FactFrom = dated ? BeijingTime.StartOf(entity.FirstDay!.Value) : null,
+                FactTo = dated ? BeijingTime.StartOf((entity.LastDay < db.Today ? entity.LastDay.Value : db.Today).AddDays(1)) : null,
                 Longitude = proof.Place?.Longitude,
                 Latitude = proof.Place?.Latitude,
                 Element = check?.Element ?? "other",
-                Content = $"{thing.Title}：{thing.Sentence}。{check?.NextStep}{Typed.Text(ask.Remark)}",
+                Content = $"{entity.Title}：{entity.Sentence}。{check?.NextStep}{Typed.Text(ask.Remark)}",
                 FileIds = [sheet.Id],
             },
             work.Cancellation
         );
-        (thing.ClueId, thing.DecidedAt, thing.Remark) = (clue.Id, work.Now, null);
+        (entity.ClueId, entity.DecidedAt, entity.Remark) = (clue.Id, work.Now, null);
         work.Say($"转为线索{clue.Number}").Begins(clue, "register", "登记线索，来源：数据碰撞");
         work.Act.Enter("evidence.add", sheet.Sha256, sheet.Size);
         return null;
@@ -68,9 +68,9 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
 /// <summary>属正常. A later export does not list it again, unless each row is a breach by itself and a later one has come.</summary>
 internal sealed class SettleCrossHit : ActOn<CrossHit, Reasoned>
 {
-    public override Task<Refusal?> Do(CrossHit thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CrossHit entity, Reasoned ask, Work work)
     {
-        (thing.Remark, thing.DecidedAt) = (Typed.Text(ask.Reason), work.Now);
+        (entity.Remark, entity.DecidedAt) = (Typed.Text(ask.Reason), work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -78,17 +78,17 @@ internal sealed class SettleCrossHit : ActOn<CrossHit, Reasoned>
 /// <summary>重新核实: it was settled by mistake, or its clue was withdrawn.</summary>
 internal sealed class ReopenCrossHit(MattersDb db) : ActOn<CrossHit, Reasoned>
 {
-    public override async Task<bool> Useful(CrossHit thing, Work work) => await Not(thing, work) is null;
+    public override async Task<bool> Useful(CrossHit entity, Work work) => await Not(entity, work) is null;
 
-    public override async Task<Refusal?> Not(CrossHit thing, Work work) =>
-        thing.State == CrossHitState.Raised
-        && await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.Id == thing.ClueId && !db.Withdrawals.Any(mark => mark.Id == clue.Id), work.Cancellation)
+    public override async Task<Refusal?> Not(CrossHit entity, Work work) =>
+        entity.State == CrossHitState.Raised
+        && await db.Clues.IgnoreQueryFilters().AnyAsync(clue => clue.Id == entity.ClueId && !db.Withdrawals.Any(mark => mark.Id == clue.Id), work.Cancellation)
             ? Refusal.Of("cross-clue", "已经转为线索。转错了的，请先在线索上撤回。")
             : null;
 
-    public override Task<Refusal?> Do(CrossHit thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CrossHit entity, Reasoned ask, Work work)
     {
-        (thing.Remark, thing.DecidedAt, thing.ClueId) = (null, null, null);
+        (entity.Remark, entity.DecidedAt, entity.ClueId) = (null, null, null);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -101,11 +101,11 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : ActOn
         [Asks("企业", Optional = true, Hint = "以后导入的表也照此对应。先前对应错了的，留空即取消")] string? EnterpriseId = null
     ) : IAsk;
 
-    public override Task<bool> Useful(CrossHit thing, Work work) => Task.FromResult(thing.Proof.Names.Count > 0);
+    public override Task<bool> Useful(CrossHit entity, Work work) => Task.FromResult(entity.Proof.Names.Count > 0);
 
-    public override async Task<Refusal?> Do(CrossHit thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(CrossHit entity, Request ask, Work work)
     {
-        var (names, id) = (thing.Proof.Names, Typed.Optional(ask.EnterpriseId));
+        var (names, id) = (entity.Proof.Names, Typed.Optional(ask.EnterpriseId));
         var (firm, said) = (
             id is null ? null : await sources.Enterprise(id, work.Cancellation),
             await db.Set<CrossAlias>().Where(each => names.Contains(each.Id)).ToListAsync(work.Cancellation)
@@ -130,18 +130,18 @@ internal sealed class RenewCrossHit : ActOn<CrossHit, RenewCrossHit.As>
 {
     internal sealed record As(FoundHit Found, CrossCheck Check);
 
-    public override Task<Refusal?> Do(CrossHit thing, As ask, Work work)
+    public override Task<Refusal?> Do(CrossHit entity, As ask, Work work)
     {
-        if (thing.DecidedAt is not null)
-            (thing.FoundAt, thing.DecidedAt, thing.ClueId) = (work.Now, null, null);
-        work.Say($"重新比对：{thing.As(ask.Found, ask.Check).Figure}");
+        if (entity.DecidedAt is not null)
+            (entity.FoundAt, entity.DecidedAt, entity.ClueId) = (work.Now, null, null);
+        work.Say($"重新比对：{entity.As(ask.Found, ask.Check).Figure}");
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 internal sealed class LapseCrossHit : ActOn<CrossHit, Plain>
 {
-    public override Task<Refusal?> Do(CrossHit thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(CrossHit entity, Plain ask, Work work)
     {
         work.Say("按现在的表格和规则不再成立，自动撤回");
         return Task.FromResult<Refusal?>(null);

@@ -4,31 +4,31 @@ namespace Qingjian.Matters.Handbook.Loading;
 /// all others of its law and first day.</summary>
 internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : StatuteAct<Plain>(area)
 {
-    public override async Task<Refusal?> Not(StatuteText thing, Work work)
+    public override async Task<Refusal?> Not(StatuteText entity, Work work)
     {
         if (!StatuteText.Confirming.Any(duty => work.Caller.May(duty)))
             return Refusal.OfCaller("no-duty", "法规文本由法制审核人员或者局领导核对后启用。");
-        if (await base.Not(thing, work) is { } beyond)
+        if (await base.Not(entity, work) is { } beyond)
             return beyond;
-        if (thing.Faults() is [var fault, ..])
+        if (entity.Faults() is [var fault, ..])
             return Refusal.Of("statute-incomplete", fault);
-        return work.Caller.Is(thing.EnteredBy)
+        return work.Caller.Is(entity.EnteredBy)
             ? Refusal.Of("statute-own", "导入或者最后修改文本的人不能自己启用，请另一名法制审核人员或者局领导核对后启用。")
             : null;
     }
 
-    public override async Task<Refusal?> Do(StatuteText thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(StatuteText entity, Plain ask, Work work)
     {
-        var (corrects, name, day, whole) = (thing.CorrectsId, thing.Name, thing.FirstDay, thing.Whole);
+        var (corrects, name, day, whole) = (entity.CorrectsId, entity.Name, entity.FirstDay, entity.Whole);
         var before = await db.Set<StatuteText>()
             .Where(each => each.State == StatuteTextState.InUse && (each.Id == corrects || (whole && each.Name == name && each.FirstDay == day)))
             .ToListAsync(work.Cancellation);
         foreach (var old in before)
             if (await work.Along<StatuteText, Moves<StatuteText, Plain>, Plain>(old, new(old.Version)) is { } why)
                 return why;
-        (thing.ConfirmedByName, thing.ConfirmedAt) = (work.Caller.Name, work.Now);
-        var words = JsonSerializer.SerializeToUtf8Bytes(thing.Articles, HouseJson.Options);
-        work.Say($"核对无误，启用，共{thing.ArticleCount}条").Fixed(Convert.ToHexStringLower(SHA256.HashData(words)));
+        (entity.ConfirmedByName, entity.ConfirmedAt) = (work.Caller.Name, work.Now);
+        var words = JsonSerializer.SerializeToUtf8Bytes(entity.Articles, HouseJson.Options);
+        work.Say($"核对无误，启用，共{entity.ArticleCount}条").Fixed(Convert.ToHexStringLower(SHA256.HashData(words)));
         return null;
     }
 }

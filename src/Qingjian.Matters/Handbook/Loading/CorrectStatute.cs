@@ -4,30 +4,30 @@ namespace Qingjian.Matters.Handbook.Loading;
 /// that was withdrawn by mistake comes back.</summary>
 internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : StatuteAct<Reasoned>(area)
 {
-    public override async Task<Refusal?> Not(StatuteText thing, Work work) =>
-        await base.Not(thing, work)
+    public override async Task<Refusal?> Not(StatuteText entity, Work work) =>
+        await base.Not(entity, work)
         ?? (
-            await db.Set<StatuteText>().AnyAsync(each => each.CorrectsId == thing.Id && each.State == StatuteTextState.Drafted, work.Cancellation)
+            await db.Set<StatuteText>().AnyAsync(each => each.CorrectsId == entity.Id && each.State == StatuteTextState.Drafted, work.Cancellation)
                 ? Refusal.Of("statute-being-corrected", "已经有一份更正稿在等待核对。请在“导入记录”里接着修改那一份，或者先撤回它。")
                 : null
         );
 
-    public override Task<Refusal?> Do(StatuteText thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(StatuteText entity, Reasoned ask, Work work)
     {
         var copy = new StatuteText
         {
             Id = NewId.Make(),
-            Name = thing.Name,
-            Title = thing.Title,
-            Issuer = thing.Issuer,
-            Document = thing.Document,
-            FirstDay = thing.FirstDay,
-            LastDay = thing.LastDay,
-            Whole = thing.Whole,
-            FileId = thing.FileId,
-            FileName = thing.FileName,
-            CorrectsId = thing.Id,
-        }.Enter(thing.Articles, work.Caller, work.Now);
+            Name = entity.Name,
+            Title = entity.Title,
+            Issuer = entity.Issuer,
+            Document = entity.Document,
+            FirstDay = entity.FirstDay,
+            LastDay = entity.LastDay,
+            Whole = entity.Whole,
+            FileId = entity.FileId,
+            FileName = entity.FileName,
+            CorrectsId = entity.Id,
+        }.Enter(entity.Articles, work.Caller, work.Now);
         work.Say("起草更正稿").At($"/statute-texts/{copy.Id}").Begins(copy, "copy", "起草更正稿");
         return Task.FromResult<Refusal?>(null);
     }

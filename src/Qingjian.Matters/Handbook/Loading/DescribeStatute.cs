@@ -20,18 +20,18 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
         : last < first || last?.Year > 2200 ? Refusal.OfField("statute-days", "lastDay", "最后有效日不能早于施行日期，年份也要正确，请改正。")
         : null;
 
-    public override Task<Refusal?> Do(StatuteText thing, Request ask, Work work)
+    public override Task<Refusal?> Do(StatuteText entity, Request ask, Work work)
     {
         if (Unfit(ask.FirstDay, ask.LastDay) is { } why)
             return Task.FromResult<Refusal?>(why);
         var title = StatuteNames.Unbracketed(ask.Title);
         // A name that followed from the old title follows from the new one.
-        var named = Typed.Text(ask.Name) is { Length: > 0 } typed && (typed != thing.Name || typed != statutes.NameOf(thing.Title)) ? typed : title;
+        var named = Typed.Text(ask.Name) is { Length: > 0 } typed && (typed != entity.Name || typed != statutes.NameOf(entity.Title)) ? typed : title;
         if (statutes.NameOf(named) is not { Length: > 0 } name || title.Length == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("statute-name", "title", "请填写法规的全称。"));
-        (thing.Title, thing.Name, thing.FirstDay, thing.LastDay, thing.Whole) = (title, name, ask.FirstDay, ask.LastDay, ask.Whole);
-        (thing.Issuer, thing.Document) = (Typed.Text(ask.Issuer), Typed.Text(ask.Document));
-        thing.Enter(thing.Articles, work.Caller, work.Now);
+        (entity.Title, entity.Name, entity.FirstDay, entity.LastDay, entity.Whole) = (title, name, ask.FirstDay, ask.LastDay, ask.Whole);
+        (entity.Issuer, entity.Document) = (Typed.Text(ask.Issuer), Typed.Text(ask.Document));
+        entity.Enter(entity.Articles, work.Caller, work.Now);
         var until = ask.LastDay is { } last ? $"，有效至{BeijingTime.InChinese(last)}" : "";
         work.Say($"修改登记内容：{name}{(ask.Whole ? "全文" : "节选")}，自{BeijingTime.InChinese(ask.FirstDay)}起施行{until}");
         return Task.FromResult<Refusal?>(null);

@@ -10,14 +10,14 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
         [Asks("要删去的条", Optional = true, Example = "例如：第5条、第九条之一")] string? Remove = null
     ) : IAsk;
 
-    public override Task<Refusal?> Do(StatuteText thing, Request ask, Work work) => Task.FromResult(Mend(thing, ask, work));
+    public override Task<Refusal?> Do(StatuteText entity, Request ask, Work work) => Task.FromResult(Mend(entity, ask, work));
 
-    private static Refusal? Mend(StatuteText thing, Request ask, Work work)
+    private static Refusal? Mend(StatuteText entity, Request ask, Work work)
     {
         var read = ArticleSplitter.Split((ask.Text ?? "").ReplaceLineEndings("\n").Split('\n'));
         var removed = new List<string>();
         foreach (var typed in (ask.Remove ?? "").Split(['、', '，', ',', '；', ';', ' '], StringSplitOptions.RemoveEmptyEntries))
-            if (ArticleSplitter.LabelOf(typed) is { } label && thing.Articles.Any(each => each.Label == label))
+            if (ArticleSplitter.LabelOf(typed) is { } label && entity.Articles.Any(each => each.Label == label))
                 removed.Add(label);
             else
                 return Refusal.OfField("statute-article", "remove", $"文本里没有“{typed}”。请写成“第5条”的样子，几条之间用顿号隔开。");
@@ -26,7 +26,7 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
         List<string> pasted = [.. read.Articles.Select(each => each.Label)];
         List<StatuteArticle> articles =
         [
-            .. thing
+            .. entity
                 .Articles.Where(each => !removed.Contains(each.Label) && !pasted.Contains(each.Label))
                 .Concat(read.Articles.Select(each => each.Heading.Length > 0 ? each : each with { Heading = HeadingAt(each.Number) }))
                 .OrderBy(each => each.Number)
@@ -34,11 +34,11 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
         ];
         if (articles.Count == 0)
             return Refusal.OfField("statute-article", "remove", "不能删去全部条文。这个文本不要了，请撤回。");
-        thing.Enter(articles, work.Caller, work.Now).Remarks = [.. thing.Remarks, .. read.Remarks];
+        entity.Enter(articles, work.Caller, work.Now).Remarks = [.. entity.Remarks, .. read.Remarks];
         string[] done = [pasted.Count > 0 ? $"改正{StatuteText.Some(pasted)}" : "", removed.Count > 0 ? $"删去{StatuteText.Some(removed)}" : ""];
         work.Say(string.Join('，', done.Where(each => each.Length > 0)));
         return null;
 
-        string HeadingAt(int? number) => thing.Articles.LastOrDefault(each => each.Number == number || (thing.Whole && each.Number < number))?.Heading ?? "";
+        string HeadingAt(int? number) => entity.Articles.LastOrDefault(each => each.Number == number || (entity.Whole && each.Number < number))?.Heading ?? "";
     }
 }

@@ -23,11 +23,11 @@ internal static class StatuteTextLife
 /// <summary>An act on a text, by somebody whose jurisdiction is wide enough.</summary>
 internal abstract class StatuteAct<TAsk>(IInstallationArea area) : ActOn<StatuteText, TAsk>
 {
-    public override Task<Refusal?> Not(StatuteText thing, Work work) => area.NotForStatutes(work.Cancellation);
+    public override Task<Refusal?> Not(StatuteText entity, Work work) => area.NotForStatutes(work.Cancellation);
 }
 
 /// <summary>撤回: from now on nothing is quoted from it. Papers that were issued stay as they are.</summary>
 internal sealed class WithdrawStatute(IInstallationArea area) : StatuteAct<Reasoned>(area)
 {
-    public override Task<Refusal?> Do(StatuteText thing, Reasoned ask, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Do(StatuteText entity, Reasoned ask, Work work) => Task.FromResult<Refusal?>(null);
 }

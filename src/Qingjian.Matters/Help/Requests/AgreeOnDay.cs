@@ -9,10 +9,10 @@ internal sealed class AgreeOnDay : ActOn<HelpRequest, AgreeOnDay.Request>
         [Asks<HelpRequest>("前往人员", Hint = "姓名和单位，企业凭此接待")] string Visitors
     ) : IAsk;
 
-    public override Task<Refusal?> Do(HelpRequest thing, Request ask, Work work)
+    public override Task<Refusal?> Do(HelpRequest entity, Request ask, Work work)
     {
-        (thing.Day, thing.Visitors) = (ask.Day, ask.Visitors.Trim());
-        work.Say($"约定{ask.Day:yyyy-MM-dd}上门，{thing.Visitors}");
+        (entity.Day, entity.Visitors) = (ask.Day, ask.Visitors.Trim());
+        work.Say($"约定{ask.Day:yyyy-MM-dd}上门，{entity.Visitors}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,13 +7,13 @@ internal sealed class AnswerHelp : ActOn<HelpRequest, AnswerHelp.Request>
 {
     internal sealed record Request(long Version, [Asks<HelpRequest>("答复", Hint = "企业能看到全文；涉及法规的请写明条款")] string Advice) : IAsk;
 
-    public override Task<Refusal?> Do(HelpRequest thing, Request ask, Work work)
+    public override Task<Refusal?> Do(HelpRequest entity, Request ask, Work work)
     {
-        thing.Advice = ask.Advice.Trim();
+        entity.Advice = ask.Advice.Trim();
         work.Tell(
-            new OutsideNotice("help.answered", "", "", thing.Division, thing.EnterpriseId, ["enterprise"])
+            new OutsideNotice("help.answered", "", "", entity.Division, entity.EnterpriseId, ["enterprise"])
             {
-                Path = $"/help-requests/{thing.Id}",
+                Path = $"/help-requests/{entity.Id}",
                 InPerson = true,
             }
         );

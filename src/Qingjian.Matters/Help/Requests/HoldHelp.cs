@@ -5,11 +5,11 @@ internal sealed class HoldHelp : ActOn<HelpRequest, HoldHelp.Request>
 {
     internal sealed record Request(long Version, [Asks<HelpRequest>("所提建议", Hint = "看了什么、建议怎么改，企业能看到全文")] string Advice) : IAsk;
 
-    public override Task<Refusal?> Do(HelpRequest thing, Request ask, Work work)
+    public override Task<Refusal?> Do(HelpRequest entity, Request ask, Work work)
     {
-        if (thing.Day > work.Today)
-            return Task.FromResult<Refusal?>(Refusal.Of("help-early", $"约定的日期是{thing.Day:yyyy-MM-dd}，到那天再登记；提前上门的请先改约日期。"));
-        thing.Advice = ask.Advice.Trim();
+        if (entity.Day > work.Today)
+            return Task.FromResult<Refusal?>(Refusal.Of("help-early", $"约定的日期是{entity.Day:yyyy-MM-dd}，到那天再登记；提前上门的请先改约日期。"));
+        entity.Advice = ask.Advice.Trim();
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -9,9 +9,9 @@ internal sealed record AlertChanged(string Title, string Division, string? Eleme
 /// <summary>解除.</summary>
 internal sealed class LiftAlert : ActOn<AlertMode, Reasoned>
 {
-    public override Task<Refusal?> Do(AlertMode thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(AlertMode entity, Reasoned ask, Work work)
     {
-        work.Tell(new AlertChanged(thing.Title, thing.Division, thing.Element, thing.Label));
+        work.Tell(new AlertChanged(entity.Title, entity.Division, entity.Element, entity.Label));
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -83,7 +83,7 @@ internal static class AlertedTasks
             .Field(alert => alert.Label)
             .Then(async slip =>
             {
-                var (alert, label) = (slip.Thing, slip.Thing.Label);
+                var (alert, label) = (slip.Entity, slip.Entity.Label);
                 if (alert.State != AlertState.On || !slip.Changed(nameof(AlertMode.Element), nameof(AlertMode.Label)))
                     return null;
                 if (label is not null && !await slip.Get<MattersDb>().Segments.AnyAsync(each => each.Name == label, slip.Work.Cancellation))

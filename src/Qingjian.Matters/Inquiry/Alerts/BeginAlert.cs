@@ -100,10 +100,10 @@ internal sealed class HurryTask(AlertClock clock) : ActOn<FieldTask, HurryTask.F
     /// <param name="Alert">The alert.</param>
     internal sealed record For(string Alert);
 
-    public override Task<Refusal?> Do(FieldTask thing, For ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, For ask, Work work)
     {
-        clock.Turn(thing, alert: true, work.Now);
-        work.Say($"转入战时：{ask.Alert}；优先级为{thing.Priority.Raised(alert: true).InChinese()}，时限缩短");
+        clock.Turn(entity, alert: true, work.Now);
+        work.Say($"转入战时：{ask.Alert}；优先级为{entity.Priority.Raised(alert: true).InChinese()}，时限缩短");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -12,17 +12,17 @@ internal sealed class AddToClue(MattersDb db) : ActOn<Clue, AddToClue.Further>
     /// <summary>What the clue said before others' complaints were added to it.</summary>
     public static string Reported(string content) => content.Split(Added)[0];
 
-    public override async Task<Refusal?> Do(Clue thing, Further ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Further ask, Work work)
     {
         work.Because(ask.Matter).Say($"并入群众举报{ask.Number}");
         if (
-            thing.State is not (ClueState.Registered or ClueState.Verified or ClueState.Inspecting)
-            || thing.Content.Contains(ask.Matter, StringComparison.Ordinal)
+            entity.State is not (ClueState.Registered or ClueState.Verified or ClueState.Inspecting)
+            || entity.Content.Contains(ask.Matter, StringComparison.Ordinal)
         )
             return null;
         var line = Added + ask.Matter;
-        thing.Content += line;
-        if (await db.Tasks.IgnoreQueryFilters().FirstOrDefaultAsync(task => task.Id == thing.TaskId, work.Cancellation) is { } sent)
+        entity.Content += line;
+        if (await db.Tasks.IgnoreQueryFilters().FirstOrDefaultAsync(task => task.Id == entity.TaskId, work.Cancellation) is { } sent)
             sent.Facts += line;
         return null;
     }

@@ -103,12 +103,12 @@ internal sealed class HearFromPartner : ActOn<Clue, HearFromPartner.Told>
         public bool IsNewTo(Clue clue) => clue.TransferReceivedOn is null || (Outcome.Length > 0 && Outcome != clue.TransferOutcome);
     }
 
-    public override Task<Refusal?> Do(Clue thing, Told ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Told ask, Work work)
     {
-        thing.TransferReceivedOn ??= ask.ReceivedOn;
+        entity.TransferReceivedOn ??= ask.ReceivedOn;
         if (ask.Outcome.Length > 0)
-            work.Because(thing.TransferOutcome = ask.Outcome);
-        work.Say($"{thing.TransferredTo}用交换包{(ask.Outcome.Length > 0 ? "反馈办理结果" : "签收")}");
+            work.Because(entity.TransferOutcome = ask.Outcome);
+        work.Say($"{entity.TransferredTo}用交换包{(ask.Outcome.Length > 0 ? "反馈办理结果" : "签收")}");
         return Task.FromResult<Refusal?>(null);
     }
 }

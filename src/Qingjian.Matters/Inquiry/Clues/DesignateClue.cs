@@ -16,7 +16,7 @@ internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, Designa
         : IAsk,
             IReasoned;
 
-    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.Dispute is { Outcome: null });
+    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.Dispute is { Outcome: null });
 
     private static readonly Rule<(Clue Clue, Work Work)>[] Rules =
     [
@@ -29,29 +29,29 @@ internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, Designa
         ClueRules.NotInCase.For<(Clue Clue, Work Work)>(it => it.Clue),
     ];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
-        var dispute = thing.Dispute!;
-        thing.Dispute = dispute with { Outcome = ask.To == Designation.Theirs ? dispute.With : "登记线索的单位" };
-        if (ask.To == Designation.Theirs && thing.State != ClueState.Transferred)
+        var dispute = entity.Dispute!;
+        entity.Dispute = dispute with { Outcome = ask.To == Designation.Theirs ? dispute.With : "登记线索的单位" };
+        if (ask.To == Designation.Theirs && entity.State != ClueState.Transferred)
         {
-            await transfer.HandOver(thing, dispute.With, ask.Reason, work);
-            thing.State = ClueState.Transferred;
+            await transfer.HandOver(entity, dispute.With, ask.Reason, work);
+            entity.State = ClueState.Transferred;
         }
-        else if (ask.To == Designation.Ours && thing.State == ClueState.Transferred)
+        else if (ask.To == Designation.Ours && entity.State == ClueState.Transferred)
         {
-            (thing.TransferredTo, thing.TransferReceiptBy, thing.TransferOutcomeBy, thing.TransferReceivedOn, thing.TransferOutcome) = (
+            (entity.TransferredTo, entity.TransferReceiptBy, entity.TransferOutcomeBy, entity.TransferReceivedOn, entity.TransferOutcome) = (
                 null,
                 null,
                 null,
                 null,
                 null
             );
-            (thing.FilingDone, thing.State) = (null, ClueState.Registered);
+            (entity.FilingDone, entity.State) = (null, ClueState.Registered);
         }
-        work.Say($"{dispute.Arbiter}指定由{thing.Dispute.Outcome}管辖");
+        work.Say($"{dispute.Arbiter}指定由{entity.Dispute.Outcome}管辖");
         return null;
     }
 }

@@ -12,16 +12,16 @@ internal sealed class DismissClue(ClueRegister register) : ActOn<Clue, DismissCl
         [Asks<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
     ) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check([ClueRules.NotInCase], thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
-        thing.Review(ask.Reason, work);
-        thing.Tell(ask.Reply, work);
-        thing.CallOff(work);
-        thing.FilingDone = work.Today;
-        work.Say("排除线索").Ends(thing, $"经初核排除：{thing.Opinion}");
-        await register.Make(thing, $"排除：{thing.Opinion}", work);
+        entity.Review(ask.Reason, work);
+        entity.Tell(ask.Reply, work);
+        entity.CallOff(work);
+        entity.FilingDone = work.Today;
+        work.Say("排除线索").Ends(entity, $"经初核排除：{entity.Opinion}");
+        await register.Make(entity, $"排除：{entity.Opinion}", work);
         return null;
     }
 }

@@ -18,7 +18,7 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
         [Asks("报请的机关", Picks = Picker.Unit, Most = 60, Optional = true, Hint = "不填为本系统中的上一级生态环境局")] string? Arbiter = null
     ) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing is { Dispute: null, TransferReceivedOn: null });
+    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity is { Dispute: null, TransferReceivedOn: null });
 
     private static readonly Rule<Clue>[] Rules =
     [
@@ -29,9 +29,9 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
         new("dispute-known", "只报请一次", "", it => it.Dispute is { } known ? $"已经报请{known.Arbiter}指定管辖，不能再次报请。" : null),
     ];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
         var (named, area) = (Typed.Text(ask.Arbiter), work.Caller.Division);
         var above =
@@ -40,8 +40,8 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
                 : await officers.OrganisationFor(area[..Math.Min(4, area.Length - 2)].PadRight(6, '0'), OrganisationKind.Bureau, work.Cancellation);
         if (above is null && named.Length == 0)
             return Refusal.OfField("dispute-arbiter", "arbiter", "本系统中没有上一级机关，请写明报请哪个机关指定。");
-        thing.Dispute = new(ask.With.Trim(), above?.Name ?? named, above?.Division, work.Now);
-        work.Say($"与{thing.Dispute.With}对管辖有争议，报请{thing.Dispute.Arbiter}指定");
+        entity.Dispute = new(ask.With.Trim(), above?.Name ?? named, above?.Division, work.Now);
+        work.Say($"与{entity.Dispute.With}对管辖有争议，报请{entity.Dispute.Arbiter}指定");
         return null;
     }
 }

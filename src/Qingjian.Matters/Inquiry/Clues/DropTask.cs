@@ -7,10 +7,10 @@ internal sealed class DropTask : ActOn<Clue, DropTask.Dropped>
     /// <param name="Reason">Why it was dismissed.</param>
     internal sealed record Dropped(string Task, string Reason) : IReasoned;
 
-    public override Task<Refusal?> Do(Clue thing, Dropped ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Dropped ask, Work work)
     {
-        thing.TaskId = null;
-        thing.CallOff(work);
+        entity.TaskId = null;
+        entity.CallOff(work);
         work.Say($"任务 {ask.Task} 已排除，线索重新初核");
         return Task.FromResult<Refusal?>(null);
     }

@@ -16,13 +16,13 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
             ),
         ];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Clue thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Reasoned ask, Work work)
     {
-        (thing.FilingExtended, thing.FilingExtendedOn, thing.FilingExtensionReason) = (true, work.Today, ask.Reason.Trim());
-        (thing.FilingWarn, thing.FilingDue) = clock.Extended(thing.FilingFrom, work.Today);
-        work.Say($"批准延长立案期限{(thing.IsHandledBy(work.Caller) ? OwnApproval.Noted : "")}");
-        return thing.CaseId is { } file ? await clocks.Extend(file, "case_filing", "机关负责人", ask.Reason.Trim(), work.Today, work.Cancellation) : null;
+        (entity.FilingExtended, entity.FilingExtendedOn, entity.FilingExtensionReason) = (true, work.Today, ask.Reason.Trim());
+        (entity.FilingWarn, entity.FilingDue) = clock.Extended(entity.FilingFrom, work.Today);
+        work.Say($"批准延长立案期限{(entity.IsHandledBy(work.Caller) ? OwnApproval.Noted : "")}");
+        return entity.CaseId is { } file ? await clocks.Extend(file, "case_filing", "机关负责人", ask.Reason.Trim(), work.Today, work.Cancellation) : null;
     }
 }

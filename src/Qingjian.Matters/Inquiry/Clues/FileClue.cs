@@ -7,11 +7,11 @@ internal sealed record FilingDecision(string Reason) : IReasoned;
 /// <summary>立案: the clue is a case from now on.</summary>
 internal sealed class FileClue : ActOn<Clue, FilingDecision>
 {
-    public override Task<Refusal?> Do(Clue thing, FilingDecision ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, FilingDecision ask, Work work)
     {
-        thing.FilingDone = work.Today;
-        thing.Forestall(found: true, work);
-        work.Say("线索立案").Answers(thing, "已立案");
+        entity.FilingDone = work.Today;
+        entity.Forestall(found: true, work);
+        work.Say("线索立案").Answers(entity, "已立案");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -21,14 +21,14 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
         Field = "on",
     };
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
-        if (work.CheckNow([AfterTransfer], (thing, ask.On)) is { } why)
+        if (work.CheckNow([AfterTransfer], (entity, ask.On)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        thing.TransferReceivedOn = ask.On;
-        work.Say($"{thing.TransferredTo}签收：{ask.By.Trim()}");
+        entity.TransferReceivedOn = ask.On;
+        work.Say($"{entity.TransferredTo}签收：{ask.By.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -40,13 +40,13 @@ internal sealed class OutcomeOfClue : ActOn<Clue, OutcomeOfClue.Request>
 
     private static readonly Rule<Clue>[] Rules = [new("transfer-ended", "还没有登记办理结果", "", it => it.TransferOutcome is not null, "办理结果已经登记。")];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
-        thing.TransferOutcome = ask.Outcome.Trim();
-        thing.TransferReceivedOn ??= work.Today;
-        work.Because(thing.TransferOutcome).Say($"{thing.TransferredTo}反馈办理结果");
+        entity.TransferOutcome = ask.Outcome.Trim();
+        entity.TransferReceivedOn ??= work.Today;
+        work.Because(entity.TransferOutcome).Say($"{entity.TransferredTo}反馈办理结果");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -10,14 +10,14 @@ internal sealed class JoinClue(ClueRegister register) : ActOn<Clue, JoinClue.Int
     /// <param name="Reason">The opinion on both.</param>
     internal sealed record Into(FieldTask Task, string Clue, string Reason) : IReasoned;
 
-    public override async Task<Refusal?> Do(Clue thing, Into ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Into ask, Work work)
     {
-        (thing.TaskId, thing.ThreadId) = (ask.Task.Id, ask.Task.ThreadId);
-        ask.Task.Heed(thing);
-        thing.Review(ask.Reason, work);
-        ask.Task.Facts += $"\n{thing.Content}";
+        (entity.TaskId, entity.ThreadId) = (ask.Task.Id, ask.Task.ThreadId);
+        ask.Task.Heed(entity);
+        entity.Review(ask.Reason, work);
+        ask.Task.Facts += $"\n{entity.Content}";
         work.Say($"与{ask.Clue}一并核实，并入任务 {ask.Task.Number}");
-        await register.Make(thing, $"{thing.Opinion}\n与{ask.Clue}一并检查（任务{ask.Task.Number}）。", work);
+        await register.Make(entity, $"{entity.Opinion}\n与{ask.Clue}一并检查（任务{ask.Task.Number}）。", work);
         return null;
     }
 }

@@ -42,11 +42,11 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
             NotInvestigator(db),
         ];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing.Id, work.Cancellation));
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity.Id, work.Cancellation));
 
-    public override async Task<Refusal?> Do(Clue thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Reasoned ask, Work work)
     {
-        var words = await db.Originals(thing.Id, work.Cancellation);
+        var words = await db.Originals(entity.Id, work.Cancellation);
         work.Because(InformantMask.Of("", "", words.Select(each => each.Text)).Hide(ask.Reason)).Makes(new Opened(words));
         return null;
     }

@@ -6,22 +6,22 @@ internal sealed class OpenCase : ActOn<Clue, OpenCase.Into>
     /// <param name="Begin">Lets the case begin with this act and says its id, or why there is none.</param>
     internal sealed record Into(Func<Clue, Work, Task<Outcome<string>>> Begin);
 
-    public override Refusal? Closed(Clue thing) =>
-        ClueRules.NotInCase.WhyNow(thing)
+    public override Refusal? Closed(Clue entity) =>
+        ClueRules.NotInCase.WhyNow(entity)
         ?? Refusal.Of(
             "clue-state",
-            thing.State == ClueState.Registered
+            entity.State == ClueState.Registered
                 ? "线索尚未核实，不能提请立案。请先完成初核或者现场检查。"
-                : $"线索现在是“{thing.State.InChinese()}”，不能提请立案。"
+                : $"线索现在是“{entity.State.InChinese()}”，不能提请立案。"
         );
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check([ClueRules.NotInCase], thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Do(Clue thing, Into ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Into ask, Work work)
     {
-        if (!(await ask.Begin(thing, work)).Try(out var id, out var why))
+        if (!(await ask.Begin(entity, work)).Try(out var id, out var why))
             return why;
-        thing.CaseId = id;
+        entity.CaseId = id;
         work.Say("转入案件办理").At($"/cases/{id}");
         return null;
     }

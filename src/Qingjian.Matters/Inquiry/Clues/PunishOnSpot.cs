@@ -8,13 +8,13 @@ internal sealed class PunishOnSpot : ActOn<Clue, PunishOnSpot.Decided>
     /// <param name="Path">Its page.</param>
     internal sealed record Decided(string Id, string Number, string Path);
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check([ClueRules.NotInCase], thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override Task<Refusal?> Do(Clue thing, Decided ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Decided ask, Work work)
     {
-        (thing.FilingDone, thing.SpotPenaltyId) = (work.Today, ask.Id);
-        thing.Forestall(found: true, work);
-        work.Say($"当场处罚 {ask.Number}").At(ask.Path).Answers(thing, "已当场处罚");
+        (entity.FilingDone, entity.SpotPenaltyId) = (work.Today, ask.Id);
+        entity.Forestall(found: true, work);
+        work.Say($"当场处罚 {ask.Number}").At(ask.Path).Answers(entity, "已当场处罚");
         return Task.FromResult<Refusal?>(null);
     }
 }

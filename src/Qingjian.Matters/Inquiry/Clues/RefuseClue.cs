@@ -3,10 +3,10 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>不予立案.</summary>
 internal sealed class RefuseClue : ActOn<Clue, FilingDecision>
 {
-    public override Task<Refusal?> Do(Clue thing, FilingDecision ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, FilingDecision ask, Work work)
     {
-        thing.FilingDone = work.Today;
-        thing.Forestall(found: false, work);
+        entity.FilingDone = work.Today;
+        entity.Forestall(found: false, work);
         work.Say("线索不予立案");
         return Task.FromResult<Refusal?>(null);
     }

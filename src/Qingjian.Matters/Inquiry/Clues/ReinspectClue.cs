@@ -7,7 +7,7 @@ internal sealed class ReinspectClue : ActOn<Clue, ReinspectClue.SentBack>
     /// <param name="Reason">What was lacking.</param>
     internal sealed record SentBack(string Task, string Reason) : IReasoned;
 
-    public override Task<Refusal?> Do(Clue thing, SentBack ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, SentBack ask, Work work)
     {
         work.Say($"任务 {ask.Task} 的反馈被退回，线索重新检查");
         return Task.FromResult<Refusal?>(null);

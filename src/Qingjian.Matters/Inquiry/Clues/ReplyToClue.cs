@@ -7,12 +7,12 @@ internal sealed class ReplyToClue : ActOn<Clue, ReplyToClue.Request>
     /// <param name="Reply">What he was told.</param>
     internal sealed record Request(long Version, [Asks<Clue>("答复内容", Code = "reply-missing")] string Reply) : IAsk;
 
-    public override Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
-        thing.Tell(ask.Reply, work);
+        entity.Tell(ask.Reply, work);
         // What came as a row of a table is answered in one, without a letter.
-        if (thing is { SourceCode: Clue.FromAbove, SentBy: not null } or { ParcelKey: not null })
-            thing.AnsweredOn ??= work.Today;
+        if (entity is { SourceCode: Clue.FromAbove, SentBy: not null } or { ParcelKey: not null })
+            entity.AnsweredOn ??= work.Today;
         work.Because(ask.Reply).Say("答复线索的来源方");
         return Task.FromResult<Refusal?>(null);
     }

@@ -25,65 +25,65 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         ),
     ];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
-        if ((await units.Book(work.Cancellation)).Unknown("to", ask.To, thing.Division, work) is { } unknown)
+        if ((await units.Book(work.Cancellation)).Unknown("to", ask.To, entity.Division, work) is { } unknown)
             return unknown;
-        thing.Tell(ask.Reply, work);
-        await HandOver(thing, ask.To, ask.Reason, work);
+        entity.Tell(ask.Reply, work);
+        await HandOver(entity, ask.To, ask.Reason, work);
         return null;
     }
 
     /// <summary>Ends the clue here and starts the clocks of whoever gets it.</summary>
-    internal async Task HandOver(Clue thing, string to, string reason, Work work)
+    internal async Task HandOver(Clue entity, string to, string reason, Work work)
     {
-        thing.Review(reason, work);
-        (thing.TransferredTo, thing.FilingDone) = (to.Trim(), work.Today);
-        var handling = $"移送{thing.TransferredTo}：{thing.Opinion}";
-        work.Say($"线索移送{thing.TransferredTo}").Ends(thing, handling, established: true);
-        await register.Make(thing, handling, work);
-        await Send(thing, null, work);
+        entity.Review(reason, work);
+        (entity.TransferredTo, entity.FilingDone) = (to.Trim(), work.Today);
+        var handling = $"移送{entity.TransferredTo}：{entity.Opinion}";
+        work.Say($"线索移送{entity.TransferredTo}").Ends(entity, handling, established: true);
+        await register.Make(entity, handling, work);
+        await Send(entity, null, work);
     }
 
     /// <summary>Issues the letter to the unit that the clue names, and starts the clocks for its receipt and its reply.</summary>
     /// <param name="replaces">The letter that went to the wrong unit.</param>
-    internal async Task Send(Clue thing, PaperLink? replaces, Work work)
+    internal async Task Send(Clue entity, PaperLink? replaces, Work work)
     {
         var limits = law.Steps(work.Today).Body;
-        thing.TransferReceiptBy = limits.TransferReceiptDays is { } first ? work.Today.AddDays(first) : null;
-        thing.TransferOutcomeBy = limits.TransferOutcomeDays is { } whole ? work.Today.AddDays(whole) : null;
-        var unit = (await units.Book(work.Cancellation)).Find(thing.TransferredTo, thing.Division);
-        var to = unit?.Name ?? thing.TransferredTo!;
-        var letter = await work.Issue("CLUEMOVE", head => ClueLetters.Transfer(thing, to, replaces, work.Caller.Name, head), correctsId: replaces?.Id);
-        if ((await officers.Agencies(work.Cancellation)).FirstOrDefault(each => each.Id == unit?.Id) is { } agency && agency.Division != thing.Division)
-            await Deliver(thing, agency, letter.Number, work);
+        entity.TransferReceiptBy = limits.TransferReceiptDays is { } first ? work.Today.AddDays(first) : null;
+        entity.TransferOutcomeBy = limits.TransferOutcomeDays is { } whole ? work.Today.AddDays(whole) : null;
+        var unit = (await units.Book(work.Cancellation)).Find(entity.TransferredTo, entity.Division);
+        var to = unit?.Name ?? entity.TransferredTo!;
+        var letter = await work.Issue("CLUEMOVE", head => ClueLetters.Transfer(entity, to, replaces, work.Caller.Name, head), correctsId: replaces?.Id);
+        if ((await officers.Agencies(work.Cancellation)).FirstOrDefault(each => each.Id == unit?.Id) is { } agency && agency.Division != entity.Division)
+            await Deliver(entity, agency, letter.Number, work);
     }
 
     // An agency of the house has it at once, and the filing clock runs on from the finding.
-    private async Task Deliver(Clue thing, OrganisationCard agency, string? letter, Work work)
+    private async Task Deliver(Clue entity, OrganisationCard agency, string? letter, Work work)
     {
-        var sees = thing.Division.StartsWith(DivisionScope.Prefix(agency.Division), StringComparison.Ordinal);
+        var sees = entity.Division.StartsWith(DivisionScope.Prefix(agency.Division), StringComparison.Ordinal);
         var theirs = await entry.Make(
             new NewClue
             {
                 SourceCode = "dept_transfer",
-                FoundAt = thing.FoundAt,
-                EnterpriseId = sees ? thing.EnterpriseId : null,
-                Target = thing.Target,
+                FoundAt = entity.FoundAt,
+                EnterpriseId = sees ? entity.EnterpriseId : null,
+                Target = entity.Target,
                 Division = agency.Division,
-                Place = thing.Place,
-                Longitude = thing.Longitude,
-                Latitude = thing.Latitude,
-                Element = thing.Element,
-                Content = thing.Content,
-                FileIds = thing.FileIds,
+                Place = entity.Place,
+                Longitude = entity.Longitude,
+                Latitude = entity.Latitude,
+                Element = entity.Element,
+                Content = entity.Content,
+                FileIds = entity.FileIds,
             },
             work.Cancellation
         );
-        (theirs.CameFrom, thing.TransferReceivedOn) = (thing.Id, work.Today);
-        (theirs.SentBy, theirs.SentNumber, theirs.SentReceivedOn) = (thing.HandlerName ?? "本局", letter, work.Today);
-        work.Begins(theirs, "register", $"收到移送的线索{thing.Number}：{thing.Opinion}");
+        (theirs.CameFrom, entity.TransferReceivedOn) = (entity.Id, work.Today);
+        (theirs.SentBy, theirs.SentNumber, theirs.SentReceivedOn) = (entity.HandlerName ?? "本局", letter, work.Today);
+        work.Begins(theirs, "register", $"收到移送的线索{entity.Number}：{entity.Opinion}");
     }
 }

@@ -8,7 +8,7 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
         : IAsk,
             IReasoned;
 
-    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.TransferOutcome is null);
+    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.TransferOutcome is null);
 
     private Rule<(Clue Clue, Work Work)>[] Rules =>
         [
@@ -20,26 +20,26 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
             ),
         ];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
         var (book, to) = (await units.Book(work.Cancellation), Typed.Line(ask.To));
-        if (book.Unknown("to", to, thing.Division, work) is { } unknown)
+        if (book.Unknown("to", to, entity.Division, work) is { } unknown)
             return unknown;
-        if ((book.Find(to, thing.Division)?.Name ?? to) == (book.Find(thing.TransferredTo, thing.Division)?.Name ?? thing.TransferredTo))
+        if ((book.Find(to, entity.Division)?.Name ?? to) == (book.Find(entity.TransferredTo, entity.Division)?.Name ?? entity.TransferredTo))
             return Refusal.OfField("transfer-same", "to", "现在就是移送给这个单位的，请选择另一个。");
-        foreach (var theirs in await Theirs(thing).Where(each => each.State == ClueState.Registered).ToListAsync(work.Cancellation))
+        foreach (var theirs in await Theirs(entity).Where(each => each.State == ClueState.Registered).ToListAsync(work.Cancellation))
             if (await work.Along<Clue, RecallClue, RecallClue.For>(theirs, new(ask.Reason)) is { } refused)
                 return refused;
-        work.Say($"更正接收单位：由{thing.TransferredTo}改为{to}");
-        (thing.TransferredTo, thing.TransferReceivedOn) = (to, null);
-        await transfer.Send(thing, (await db.Papers(thing.Id, work.Cancellation)).LastOrDefault(paper => paper.Code == "CLUEMOVE"), work);
+        work.Say($"更正接收单位：由{entity.TransferredTo}改为{to}");
+        (entity.TransferredTo, entity.TransferReceivedOn) = (to, null);
+        await transfer.Send(entity, (await db.Papers(entity.Id, work.Cancellation)).LastOrDefault(paper => paper.Code == "CLUEMOVE"), work);
         return null;
     }
 
     // The copy lies in the area of the agency that got it.
-    private IQueryable<Clue> Theirs(Clue thing) => db.Clues.IgnoreQueryFilters().Where(each => each.CameFrom == thing.Id);
+    private IQueryable<Clue> Theirs(Clue entity) => db.Clues.IgnoreQueryFilters().Where(each => each.CameFrom == entity.Id);
 }
 
 /// <summary>The agency that handed it over has sent it elsewhere, before anybody here looked at it.</summary>
@@ -47,10 +47,10 @@ internal sealed class RecallClue : ActOn<Clue, RecallClue.For>
 {
     internal sealed record For(string Reason) : IReasoned;
 
-    public override Task<Refusal?> Do(Clue thing, For ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, For ask, Work work)
     {
-        thing.Review($"移送单位收回：{ask.Reason}", work);
-        thing.FilingDone = work.Today;
+        entity.Review($"移送单位收回：{ask.Reason}", work);
+        entity.FilingDone = work.Today;
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -65,7 +65,7 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
         [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome), Optional = true, Hint = "对方其实还没有反馈的，清空")] string? Outcome = null
     ) : IAsk, IReasoned;
 
-    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing.TransferReceivedOn is not null);
+    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.TransferReceivedOn is not null);
 
     private static readonly Rule<(Clue Clue, DateOnly? On, string? Outcome)>[] Rules =
     [
@@ -76,13 +76,13 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
         new("transfer-day", "有办理结果的有签收日期", "", it => it is (_, null, not null), "有办理结果的必须填写签收日期。") { Field = "receivedOn" },
     ];
 
-    public override Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
         var outcome = Typed.Text(ask.Outcome) is { Length: > 0 } text ? text : null;
-        if (work.CheckNow(Rules, (thing, ask.ReceivedOn, outcome)) is { } why)
+        if (work.CheckNow(Rules, (entity, ask.ReceivedOn, outcome)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        var changes = LetterChanges.Of(("签收日期", thing.TransferReceivedOn, ask.ReceivedOn), ("办理结果", thing.TransferOutcome, outcome));
-        (thing.TransferReceivedOn, thing.TransferOutcome) = (ask.ReceivedOn, outcome);
+        var changes = LetterChanges.Of(("签收日期", entity.TransferReceivedOn, ask.ReceivedOn), ("办理结果", entity.TransferOutcome, outcome));
+        (entity.TransferReceivedOn, entity.TransferOutcome) = (ask.ReceivedOn, outcome);
         work.Because($"{changes}。{ask.Reason.Trim()}");
         return Task.FromResult(changes.Length == 0 ? LetterChanges.None : null);
     }
@@ -100,7 +100,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
         [Asks("更正的理由", Most = 500, Optional = true, Hint = "改动已经登记的来函时填写")] string? Reason = null
     ) : IAsk;
 
-    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(IsFromOutside(thing));
+    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(IsFromOutside(entity));
 
     private static readonly Rule<Clue>[] Rules =
     [
@@ -112,25 +112,25 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
         new("transfer-day", "答复期限不早于签收", "", it => it.AnswerBy < it.ReceivedOn, "答复期限不能早于签收日期。") { Field = "answerBy" },
     ];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
         var book = await units.Book(work.Cancellation);
-        if ((book.Unknown("from", ask.From, thing.Division, work) ?? work.CheckNow(RequestRules, ask)) is { } why)
+        if ((book.Unknown("from", ask.From, entity.Division, work) ?? work.CheckNow(RequestRules, ask)) is { } why)
             return why;
-        var from = book.Find(ask.From, thing.Division)?.Name ?? Typed.Line(ask.From);
+        var from = book.Find(ask.From, entity.Division)?.Name ?? Typed.Line(ask.From);
         var number = Typed.Line(ask.Number) is { Length: > 0 } text ? text : null;
         var due = ask.AnswerBy ?? (law.Steps(work.Today).Body.TransferOutcomeDays is { } days ? ask.ReceivedOn.AddDays(days) : null);
-        if (thing.SentBy is null)
+        if (entity.SentBy is null)
             work.Say($"签收{from}来函{number}");
         else
         {
             var changes = LetterChanges.Of(
-                ("移送单位", thing.SentBy, from),
-                ("来函文号", thing.SentNumber, number),
-                ("签收日期", thing.SentReceivedOn, ask.ReceivedOn),
-                ("答复期限", thing.AnswerBy, due)
+                ("移送单位", entity.SentBy, from),
+                ("来函文号", entity.SentNumber, number),
+                ("签收日期", entity.SentReceivedOn, ask.ReceivedOn),
+                ("答复期限", entity.AnswerBy, due)
             );
             if (changes.Length == 0)
                 return LetterChanges.None;
@@ -138,11 +138,11 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
                 return Refusal.OfField("reason-missing", "reason", "请写明更正的理由。");
             work.Say("更正来函").Because($"{changes}。{Typed.Text(ask.Reason)}");
         }
-        (thing.SentBy, thing.SentNumber, thing.SentReceivedOn, thing.AnswerBy) = (from, number, ask.ReceivedOn, due);
+        (entity.SentBy, entity.SentNumber, entity.SentReceivedOn, entity.AnswerBy) = (from, number, ask.ReceivedOn, due);
         return null;
     }
 
-    private static bool IsFromOutside(Clue thing) => thing is { SourceCode: "dept_transfer" or Clue.FromAbove, CameFrom: null };
+    private static bool IsFromOutside(Clue entity) => entity is { SourceCode: "dept_transfer" or Clue.FromAbove, CameFrom: null };
 }
 
 /// <summary>函复 to the department that sent the clue. A further letter may follow, or correct the first.</summary>
@@ -151,18 +151,18 @@ internal sealed class AnswerLetter : ActOn<Clue, AnswerLetter.Request>
 {
     internal sealed record Request(long Version, [Asks("办理情况", Most = 2000)] string Outcome) : IAsk;
 
-    public override Task<bool> Useful(Clue thing, Work work) => Task.FromResult(thing is { SentBy: not null, CameFrom: null });
+    public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity is { SentBy: not null, CameFrom: null });
 
     private static readonly Rule<Clue>[] Rules = [new("transfer-no-letter", "已经登记来函", "", it => it.SentBy is null, "请先登记来函。")];
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
-        thing.AnsweredOn ??= work.Today;
-        if (thing is { SourceCode: Clue.FromAbove } or { ParcelKey: not null })
-            thing.Tell(ask.Outcome, work);
-        await work.Say($"函复{thing.SentBy}").Issue("CLUEREPLY", head => ClueLetters.Answer(thing, ask.Outcome, work.Caller.Name, head));
+        entity.AnsweredOn ??= work.Today;
+        if (entity is { SourceCode: Clue.FromAbove } or { ParcelKey: not null })
+            entity.Tell(ask.Outcome, work);
+        await work.Say($"函复{entity.SentBy}").Issue("CLUEREPLY", head => ClueLetters.Answer(entity, ask.Outcome, work.Caller.Name, head));
         return null;
     }
 }

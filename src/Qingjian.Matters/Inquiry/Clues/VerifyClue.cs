@@ -23,35 +23,35 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
         return TypedResults.Ok(await sent.Select(task => new Answer(task.Id, task.Number)).SingleAsync(ct));
     }
 
-    public override Task<Refusal?> Not(Clue thing, Work work) => work.Check([ClueRules.NotInCase], thing);
+    public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Do(Clue thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
     {
         if (string.IsNullOrWhiteSpace(ask.Opinion))
             return Refusal.OfField("opinion-missing", "opinion", "请写明处理意见，例如：情况具体，建议现场核查。");
         var joins = !string.IsNullOrEmpty(ask.JoinTaskId);
         // Whoever verifies need not be a head of the planned visit that he joins the clue to.
-        var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == ask.JoinTaskId, work.Cancellation) : await maker.From(thing, work.Cancellation);
-        var doubles = await db.DoublesOf(thing, work.Cancellation);
-        if (task is null || (task.ThreadId != thing.ThreadId && !doubles.Exists(other => other.TaskId == task.Id)))
+        var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == ask.JoinTaskId, work.Cancellation) : await maker.From(entity, work.Cancellation);
+        var doubles = await db.DoublesOf(entity, work.Cancellation);
+        if (task is null || (task.ThreadId != entity.ThreadId && !doubles.Exists(other => other.TaskId == task.Id)))
             return Refusal.OfField("other-thread", "joinTaskId", "只能并入同一对象的任务，请刷新后重新选择。");
-        task.Heed(thing);
+        task.Heed(entity);
         if (!joins)
-            work.Begins(task, "initiate", $"发起任务，来自线索 {thing.Number}");
-        else if (await work.Along<FieldTask, JoinTask, JoinTask.Further>(task, new(thing)) is { } why)
+            work.Begins(task, "initiate", $"发起任务，来自线索 {entity.Number}");
+        else if (await work.Along<FieldTask, JoinTask, JoinTask.Further>(task, new(entity)) is { } why)
             return why;
 
         foreach (var id in ask.Along?.Distinct() ?? [])
         {
             if (doubles.Find(each => each.Id == id) is not { } other)
                 return Refusal.OfField("clue-not-double", "along", "所选的线索已经由别人办理，请刷新后重新选择。");
-            if (await work.Along<Clue, JoinClue, JoinClue.Into>(other, new(task, thing.Number, ask.Opinion)) is { } apart)
+            if (await work.Along<Clue, JoinClue, JoinClue.Into>(other, new(task, entity.Number, ask.Opinion)) is { } apart)
                 return apart;
         }
-        (thing.TaskId, thing.ThreadId) = (task.Id, task.ThreadId);
-        thing.Review(ask.Opinion, work);
+        (entity.TaskId, entity.ThreadId) = (task.Id, task.ThreadId);
+        entity.Review(ask.Opinion, work);
         work.Because(ask.Opinion).Say($"核实线索，{(joins ? "并入" : "发起")}任务 {task.Number}");
-        await register.Make(thing, $"{thing.Opinion}\n派出检查（任务{task.Number}）。", work);
+        await register.Make(entity, $"{entity.Opinion}\n派出检查（任务{task.Number}）。", work);
         return null;
     }
 }

@@ -3,9 +3,9 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>A clue that is withdrawn as entered by mistake ends without a review, and its filing clock stops.</summary>
 internal sealed class WithdrawClue : ActOn<Clue, Plain>
 {
-    public override Task<Refusal?> Do(Clue thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Plain ask, Work work)
     {
-        (thing.FilingDone, thing.TaskId) = (work.Today, null);
+        (entity.FilingDone, entity.TaskId) = (work.Today, null);
         work.Say("终止核查，不再计算立案期限");
         return Task.FromResult<Refusal?>(null);
     }

@@ -26,25 +26,25 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
         return TypedResults.Ok(new Answer(made.Id, made.Ordinal, made.Sha256));
     }
 
-    public override Refusal? Closed(Inspection thing) =>
+    public override Refusal? Closed(Inspection entity) =>
         Refusal.Of(
             "record-not-sealed",
-            thing.State == InspectionState.Draft ? "笔录还没有封存，直接修改即可，不用补正。" : $"笔录 {thing.Number} 已作废，不用补正。"
+            entity.State == InspectionState.Draft ? "笔录还没有封存，直接修改即可，不用补正。" : $"笔录 {entity.Number} 已作废，不用补正。"
         );
 
-    public override Task<Refusal?> Not(Inspection thing, Work work) => Task.FromResult(thing.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Not(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Do(Inspection thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Inspection entity, Request ask, Work work)
     {
         if (string.IsNullOrWhiteSpace(ask.Text))
             return Refusal.OfField("amendment-empty", "text", "请写明补正的内容：原文哪一处，改为什么。");
         var (reason, said) = (ask.Reason.Trim(), ask.Text.Trim());
-        var ordinal = await db.Set<InspectionAmendment>().CountAsync(a => a.InspectionId == thing.Id, work.Cancellation) + 1;
+        var ordinal = await db.Set<InspectionAmendment>().CountAsync(a => a.InspectionId == entity.Id, work.Cancellation) + 1;
         var text = JsonSerializer.Serialize(
             new
             {
-                thing.Number,
-                thing.Sha256,
+                entity.Number,
+                entity.Sha256,
                 ordinal,
                 reason,
                 text = said,
@@ -53,16 +53,16 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
             },
             HouseJson.Options
         );
-        var day = BeijingTime.DayOf(thing.SealedAt!.Value);
+        var day = BeijingTime.DayOf(entity.SealedAt!.Value);
         var paper = await work.Issue(
             "COR-IN",
             head =>
                 CorrectionPaper.Blocks(
-                    thing.Target,
+                    entity.Target,
                     book.PaperOn("DOC04", day).Name,
-                    thing.Number,
+                    entity.Number,
                     day,
-                    thing.Sha256!,
+                    entity.Sha256!,
                     null,
                     said,
                     reason,
@@ -70,14 +70,14 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
                     head.Agency.Name,
                     head.Day
                 ),
-            correctsId: thing.Id
+            correctsId: entity.Id
         );
         var amendment = new InspectionAmendment
         {
             Id = NewId.Make(),
             PaperId = paper.Id,
-            InspectionId = thing.Id,
-            Division = thing.Division,
+            InspectionId = entity.Id,
+            Division = entity.Division,
             Ordinal = ordinal,
             Reason = reason,
             Text = said,

@@ -31,30 +31,30 @@ internal sealed class BeginInspection(
         return TypedResults.Created($"/api/inspections/{record.Id}", new Answer(record.Id, record.Number));
     }
 
-    public override async Task<Refusal?> Not(FieldTask thing, Work work)
+    public override async Task<Refusal?> Not(FieldTask entity, Work work)
     {
-        if (thing.NotOfCrew(work.Caller) is { } stranger)
+        if (entity.NotOfCrew(work.Caller) is { } stranger)
             return stranger;
-        if (await db.AwaitsCorrection(thing.Id, work.Cancellation))
+        if (await db.AwaitsCorrection(entity.Id, work.Cancellation))
             return Refusal.Of("correction-waiting", "这项任务有一份更正或撤回的申请在等待批准，办完以后才能开始检查。");
-        if (thing.VisitOn > work.Today)
-            return Refusal.Of("visit-early", $"批准的检查日期是{BeijingTime.InChinese(thing.VisitOn.Value)}。要提前检查的，请派发人改派到今天。");
-        if (await work.Check(VisitApproval.Rules, await approval.Unsigned(thing, work.Cancellation)) is { } unsigned)
+        if (entity.VisitOn > work.Today)
+            return Refusal.Of("visit-early", $"批准的检查日期是{BeijingTime.InChinese(entity.VisitOn.Value)}。要提前检查的，请派发人改派到今天。");
+        if (await work.Check(VisitApproval.Rules, await approval.Unsigned(entity, work.Cancellation)) is { } unsigned)
             return unsigned with { Message = $"{unsigned.Message}签批以后才能开始检查；改在纸上签批的，请派发人在“文书签名”里点“取消网上签名”。" };
-        if (!(await Fit(thing, work)).Try(out _, out var unfit))
+        if (!(await Fit(entity, work)).Try(out _, out var unfit))
             return unfit;
-        return await OnePlaceAtATime.Unfinished(db, thing.LeadPersonId!, thing.SecondPersonId!, work.Cancellation);
+        return await OnePlaceAtATime.Unfinished(db, entity.LeadPersonId!, entity.SecondPersonId!, work.Cancellation);
     }
 
-    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        if (!(await Fit(thing, work)).Try(out var crew, out var unfit))
+        if (!(await Fit(entity, work)).Try(out var crew, out var unfit))
             return unfit;
-        var enterprise = thing.EnterpriseId is { } firm ? await sources.Enterprise(firm, work.Cancellation) : null;
-        var checklist = await checklists.For(thing, enterprise, work.Today, work.Cancellation);
-        var hearsay = await db.Set<Clue>().Where(Clue.IsHearsay).AnyAsync(clue => clue.TaskId == thing.Id, work.Cancellation);
-        var record = await blank.For(thing, crew, checklist, Known(thing, enterprise, ask, hearsay), work);
-        (thing.ArrivedAt, thing.InspectionId) = (work.Now, record.Id);
+        var enterprise = entity.EnterpriseId is { } firm ? await sources.Enterprise(firm, work.Cancellation) : null;
+        var checklist = await checklists.For(entity, enterprise, work.Today, work.Cancellation);
+        var hearsay = await db.Set<Clue>().Where(Clue.IsHearsay).AnyAsync(clue => clue.TaskId == entity.Id, work.Cancellation);
+        var record = await blank.For(entity, crew, checklist, Known(entity, enterprise, ask, hearsay), work);
+        (entity.ArrivedAt, entity.InspectionId) = (work.Now, record.Id);
         work.Say($"到达现场：{string.Join("、", crew.Select(member => member.Name))}").Begins(record, "begin", $"开始笔录 {record.Number}");
         return null;
     }

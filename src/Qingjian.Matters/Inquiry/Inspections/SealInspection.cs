@@ -29,41 +29,41 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
                 )
             );
 
-    public override Refusal? Closed(Inspection thing) => thing.Closed();
+    public override Refusal? Closed(Inspection entity) => entity.Closed();
 
-    public override async Task<Refusal?> Not(Inspection thing, Work work) => thing.NotOfCrew(work.Caller) ?? thing.Closed() ?? await Lacks(thing, work);
+    public override async Task<Refusal?> Not(Inspection entity, Work work) => entity.NotOfCrew(work.Caller) ?? entity.Closed() ?? await Lacks(entity, work);
 
     /// <summary>What stands in the way whoever seals it.</summary>
-    public async Task<Refusal?> Lacks(Inspection thing, Work work) =>
-        SealCheck.AsRefusal(SealCheck.Of(thing, await db.Photos(thing.Id, work.Cancellation), work.Now))
-        ?? await Unqualified(thing, work.Cancellation)
-        ?? await OnePlaceAtATime.Overlap(db, thing.Id, thing.LeadPersonId, thing.SecondPersonId, thing.StartedAt, thing.EndedAt!.Value, work.Cancellation);
+    public async Task<Refusal?> Lacks(Inspection entity, Work work) =>
+        SealCheck.AsRefusal(SealCheck.Of(entity, await db.Photos(entity.Id, work.Cancellation), work.Now))
+        ?? await Unqualified(entity, work.Cancellation)
+        ?? await OnePlaceAtATime.Overlap(db, entity.Id, entity.LeadPersonId, entity.SecondPersonId, entity.StartedAt, entity.EndedAt!.Value, work.Cancellation);
 
-    public override async Task<Refusal?> Do(Inspection thing, Request ask, Work work) => await work.Check([Interviews], thing) ?? await Seal(thing, work);
+    public override async Task<Refusal?> Do(Inspection entity, Request ask, Work work) => await work.Check([Interviews], entity) ?? await Seal(entity, work);
 
     /// <summary>Seals a record that lacks nothing.</summary>
-    public async Task<Refusal?> Seal(Inspection thing, Work work)
+    public async Task<Refusal?> Seal(Inspection entity, Work work)
     {
-        thing.SealedText = RecordText.Seal(thing, await db.Photos(thing.Id, work.Cancellation));
-        thing.Sha256 = RecordText.Digest(thing.SealedText);
-        (thing.SealedAt, thing.SealedBy) = (work.Now, work.Caller.PersonId);
+        entity.SealedText = RecordText.Seal(entity, await db.Photos(entity.Id, work.Cancellation));
+        entity.Sha256 = RecordText.Digest(entity.SealedText);
+        (entity.SealedAt, entity.SealedBy) = (work.Now, work.Caller.PersonId);
         // A head who takes in a record from a phone was not on site.
-        var what = thing.Crew.Any(officer => work.Caller.Is(officer.PersonId))
+        var what = entity.Crew.Any(officer => work.Caller.Is(officer.PersonId))
             ? "封存现场检查笔录"
-            : $"{string.Join('、', thing.Crew.Select(officer => officer.Name))}在现场签字的检查笔录入卷封存";
-        work.Say(what).Fixed(thing.Sha256).Act.Enter("evidence.add", thing.Sha256, Encoding.UTF8.GetByteCount(thing.SealedText));
-        var task = await db.Tasks.SingleAsync(task => task.Id == thing.TaskId, work.Cancellation);
-        await RegisterNotice(thing, work);
+            : $"{string.Join('、', entity.Crew.Select(officer => officer.Name))}在现场签字的检查笔录入卷封存";
+        work.Say(what).Fixed(entity.Sha256).Act.Enter("evidence.add", entity.Sha256, Encoding.UTF8.GetByteCount(entity.SealedText));
+        var task = await db.Tasks.SingleAsync(task => task.Id == entity.TaskId, work.Cancellation);
+        await RegisterNotice(entity, work);
         // A record that was taken in beside the task's own tells the task nothing.
-        return task.InspectionId != thing.Id
+        return task.InspectionId != entity.Id
             ? null
             : await work.Along<FieldTask, TakeFeedback, Visit>(
                 task,
-                new(thing.Content.Found!.Value, FoundFacts.Of(thing.Content.Violation, thing.Checklist), thing.Content.Measures)
+                new(entity.Content.Found!.Value, FoundFacts.Of(entity.Content.Violation, entity.Checklist), entity.Content.Measures)
             );
     }
 
-    public static Task<Answer> Fixed(Inspection thing, Work work) => Task.FromResult(new Answer(thing.Sha256!));
+    public static Task<Answer> Fixed(Inspection entity, Work work) => Task.FromResult(new Answer(entity.Sha256!));
 
     // The record says that the notice was handed over, and the party has signed it, or refused to before a witness.
     private async Task RegisterNotice(Inspection record, Work work)

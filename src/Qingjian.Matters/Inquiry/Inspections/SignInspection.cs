@@ -24,19 +24,19 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : ActOn<Insp
 
     internal sealed record Answer(long Version);
 
-    public override Refusal? Closed(Inspection thing) => thing.Closed();
+    public override Refusal? Closed(Inspection entity) => entity.Closed();
 
-    public override Task<Refusal?> Not(Inspection thing, Work work) => Task.FromResult(thing.NotOfCrew(work.Caller) ?? thing.Closed());
+    public override Task<Refusal?> Not(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller) ?? entity.Closed());
 
-    public override async Task<Refusal?> Do(Inspection thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Inspection entity, Request ask, Work work)
     {
         var file = string.IsNullOrEmpty(ask.FileId) ? null : (await files.Find([ask.FileId], work.Cancellation)).SingleOrDefault();
-        var digest = RecordText.ContentDigest(thing, await db.Photos(thing.Id, work.Cancellation));
-        if (!Decide(thing, ask, file, digest, work.Now).Try(out var signature, out var why))
+        var digest = RecordText.ContentDigest(entity, await db.Photos(entity.Id, work.Cancellation));
+        if (!Decide(entity, ask, file, digest, work.Now).Try(out var signature, out var why))
             return why;
-        thing.Signatures =
+        entity.Signatures =
         [
-            .. thing.Signatures.Where(s =>
+            .. entity.Signatures.Where(s =>
                 Signature.Signer(s.Role, s.PersonId, s.Name) != Signature.Signer(signature.Role, signature.PersonId, signature.Name)
             ),
             signature,
@@ -47,7 +47,7 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : ActOn<Insp
         return null;
     }
 
-    public static Task<Answer> Signed(Inspection thing, Work work) => Task.FromResult(new Answer(thing.Version));
+    public static Task<Answer> Signed(Inspection entity, Work work) => Task.FromResult(new Answer(entity.Version));
 
     internal static Outcome<Signature> Decide(Inspection record, Request request, StoredFile? file, string digest, DateTimeOffset now)
     {

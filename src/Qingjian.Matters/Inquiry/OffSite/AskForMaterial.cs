@@ -49,11 +49,11 @@ internal sealed class GiveMaterial(FileStore files) : ActOn<MaterialRequest, Giv
 {
     internal sealed record Request(long Version, [Asks("说明", Most = 1000)] string Answer, [Asks("材料")] IReadOnlyList<string> FileIds) : IAsk;
 
-    public override async Task<Refusal?> Do(MaterialRequest thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(MaterialRequest entity, Request ask, Work work)
     {
         if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        (thing.Answer, thing.FileIds, thing.GivenAt) = (ask.Answer.Trim(), ask.FileIds, work.Now);
+        (entity.Answer, entity.FileIds, entity.GivenAt) = (ask.Answer.Trim(), ask.FileIds, work.Now);
         return null;
     }
 }

@@ -5,27 +5,27 @@ namespace Qingjian.Matters.Inquiry.OffSite;
 /// <summary>改为非现场检查: nobody drives there, and no visit is counted. Whoever stands on the positive list is checked like this unless there is a clue.</summary>
 internal sealed class CheckRemotely(IListings listings) : ActOn<FieldTask, Plain>
 {
-    public override async Task<Refusal?> Not(FieldTask thing, Work work) =>
-        thing.EnterpriseId is null ? Refusal.Of("remote-no-firm", "没有登记的企业，不能非现场检查。")
-        : thing.ClueId is not null ? Refusal.Of("remote-clue", "有线索的任务要到现场核查。")
-        : thing.DrawId is not null && await listings.ExemptsFromVisit(thing.EnterpriseId, work.Cancellation) is null
+    public override async Task<Refusal?> Not(FieldTask entity, Work work) =>
+        entity.EnterpriseId is null ? Refusal.Of("remote-no-firm", "没有登记的企业，不能非现场检查。")
+        : entity.ClueId is not null ? Refusal.Of("remote-clue", "有线索的任务要到现场核查。")
+        : entity.DrawId is not null && await listings.ExemptsFromVisit(entity.EnterpriseId, work.Cancellation) is null
             ? Refusal.Of("remote-drawn", "抽中的企业由抽中的人员到现场检查；只有正面清单内的改为非现场。")
         : null;
 
-    public override Task<Refusal?> Do(FieldTask thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Plain ask, Work work)
     {
         var check = new RemoteCheck
         {
             Id = NewId.Make(),
-            Division = thing.Division,
-            EnterpriseId = thing.EnterpriseId!,
-            EnterpriseName = thing.Target,
-            TaskId = thing.Id,
-            Matter = thing.Facts,
+            Division = entity.Division,
+            EnterpriseId = entity.EnterpriseId!,
+            EnterpriseName = entity.Target,
+            TaskId = entity.Id,
+            Matter = entity.Facts,
             BegunAt = work.Now,
             BegunBy = work.Caller.Name,
         };
-        work.Begins(check, "begin", $"发起非现场检查，来自任务 {thing.Number}").At($"/remote-checks/{check.Id}");
+        work.Begins(check, "begin", $"发起非现场检查，来自任务 {entity.Number}").At($"/remote-checks/{check.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -33,9 +33,9 @@ internal sealed class CheckRemotely(IListings listings) : ActOn<FieldTask, Plain
 /// <summary>The result comes back to the task. A suspicion became a clue, which brings a visit.</summary>
 internal sealed class TakeRemote : ActOn<FieldTask, Visit>
 {
-    public override Task<Refusal?> Do(FieldTask thing, Visit ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Visit ask, Work work)
     {
-        (thing.Found, thing.Findings, thing.Measures, thing.FeedbackAt) = (ask.Found, ask.Findings, ask.Measures, work.Now);
+        (entity.Found, entity.Findings, entity.Measures, entity.FeedbackAt) = (ask.Found, ask.Findings, ask.Measures, work.Now);
         work.Say($"非现场检查：{(ask.Found ? "建议现场检查" : "未发现问题")}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -13,42 +13,42 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
         [Asks("建议到现场检查", Optional = true)] bool Visit = false
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(RemoteCheck thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(RemoteCheck entity, Request ask, Work work)
     {
-        (thing.Seen, thing.Findings, thing.DoneBy, thing.DoneAt) = (await seen.Of(thing, work.Cancellation), ask.Findings.Trim(), work.Caller.Name, work.Now);
+        (entity.Seen, entity.Findings, entity.DoneBy, entity.DoneAt) = (await seen.Of(entity, work.Cancellation), ask.Findings.Trim(), work.Caller.Name, work.Now);
         if (ask.Visit)
         {
-            thing.State = RemoteState.Suspect;
-            var firm = await sources.Enterprise(thing.EnterpriseId, work.Cancellation);
+            entity.State = RemoteState.Suspect;
+            var firm = await sources.Enterprise(entity.EnterpriseId, work.Cancellation);
             var clue = await entry.Make(
                 new()
                 {
                     SourceCode = "routine_inspection",
                     FoundAt = work.Now,
-                    EnterpriseId = thing.EnterpriseId,
-                    Target = thing.EnterpriseName,
-                    Division = thing.Division,
+                    EnterpriseId = entity.EnterpriseId,
+                    Target = entity.EnterpriseName,
+                    Division = entity.Division,
                     Place = Raised.Place(firm, null),
                     Element = "other",
-                    Content = thing.Findings,
+                    Content = entity.Findings,
                 },
                 work.Cancellation
             );
             work.Begins(clue, "register", "非现场检查发现疑点，登记线索");
         }
         if (
-            await db.Tasks.FirstOrDefaultAsync(each => each.Id == thing.TaskId, work.Cancellation) is { } task
-            && await work.Along<FieldTask, TakeRemote, Visit>(task, new(ask.Visit, thing.Findings, "")) is { } why
+            await db.Tasks.FirstOrDefaultAsync(each => each.Id == entity.TaskId, work.Cancellation) is { } task
+            && await work.Along<FieldTask, TakeRemote, Visit>(task, new(ask.Visit, entity.Findings, "")) is { } why
         )
             return why;
         work.Say(ask.Visit ? "建议现场检查" : "未发现问题");
         return await work.Issue(
             "REMOTE",
             [
-                new("检查对象", thing.EnterpriseName),
-                new("检查事项", thing.Matter),
-                new("调取的内容", string.Join("\n", thing.Seen)),
-                new("核查情况", thing.Findings),
+                new("检查对象", entity.EnterpriseName),
+                new("检查事项", entity.Matter),
+                new("调取的内容", string.Join("\n", entity.Seen)),
+                new("核查情况", entity.Findings),
                 new("结论", ask.Visit ? "存在疑点，建议到现场检查。" : "未发现问题，不到现场检查。", $"检查人：{work.Caller.Name}\n{PaperWords.Of(work.Today)}")
                 {
                     SignerId = Field.Actor,

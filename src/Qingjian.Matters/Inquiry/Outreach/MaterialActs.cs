@@ -49,12 +49,12 @@ internal sealed class RestockMaterial : ActOn<OutreachMaterial, RestockMaterial.
 {
     internal sealed record Request(long Version, [Asks("入库份数", From = 1, To = 1_000_000)] int Copies) : IAsk;
 
-    public override Task<Refusal?> Not(OutreachMaterial thing, Work work) => Task.FromResult(thing.NotKeptBy(work.Caller));
+    public override Task<Refusal?> Not(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
 
-    public override Task<Refusal?> Do(OutreachMaterial thing, Request ask, Work work)
+    public override Task<Refusal?> Do(OutreachMaterial entity, Request ask, Work work)
     {
-        thing.Copies += ask.Copies;
-        work.Say($"入库{ask.Copies}份，累计{thing.Copies}份");
+        entity.Copies += ask.Copies;
+        work.Say($"入库{ask.Copies}份，累计{entity.Copies}份");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -71,17 +71,17 @@ internal sealed class EditMaterial(FileStore files) : ActOn<OutreachMaterial, Ed
         [Asks("更换文件", Optional = true, Hint = "不上传就保留原有的")] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(OutreachMaterial thing, Work work) => Task.FromResult(thing.NotKeptBy(work.Caller));
+    public override Task<Refusal?> Not(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
 
-    public override async Task<Refusal?> Do(OutreachMaterial thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(OutreachMaterial entity, Request ask, Work work)
     {
         if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        var was = Words(thing);
-        (thing.Title, thing.Kind, thing.Copies, thing.Summary) = (ask.Title.Trim(), ask.Kind, ask.Copies, Typed.Text(ask.Summary));
+        var was = Words(entity);
+        (entity.Title, entity.Kind, entity.Copies, entity.Summary) = (ask.Title.Trim(), ask.Kind, ask.Copies, Typed.Text(ask.Summary));
         if (ask.FileIds is { Count: > 0 })
-            thing.FileIds = ask.FileIds;
-        work.Say($"修改：{was} → {Words(thing)}{(ask.FileIds is { Count: > 0 } ? "；更换文件" : "")}");
+            entity.FileIds = ask.FileIds;
+        work.Say($"修改：{was} → {Words(entity)}{(ask.FileIds is { Count: > 0 } ? "；更换文件" : "")}");
         return null;
     }
 

@@ -14,9 +14,9 @@ internal sealed class AcceptTask(MattersDb db) : ActOn<FieldTask, Plain>
             ),
         ];
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Plain ask, Work work)
     {
         work.Say("接受任务");
         return Task.FromResult<Refusal?>(null);

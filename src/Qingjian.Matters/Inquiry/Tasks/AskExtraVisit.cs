@@ -3,8 +3,8 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>申请超频次检查, with the lawful reason; somebody else approves it.</summary>
 internal sealed class AskExtraVisit(VisitBudget budget) : ActOn<FieldTask, Reasoned>
 {
-    public override async Task<bool> Useful(FieldTask thing, Work work) =>
-        thing.ExtraReason is null && await budget.Refuse(thing, work.Today, work.Cancellation) is not null;
+    public override async Task<bool> Useful(FieldTask entity, Work work) =>
+        entity.ExtraReason is null && await budget.Refuse(entity, work.Today, work.Cancellation) is not null;
 
     private Rule<(FieldTask Task, Work Work)>[] Rules =>
         [
@@ -13,11 +13,11 @@ internal sealed class AskExtraVisit(VisitBudget budget) : ActOn<FieldTask, Reaso
             ),
         ];
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
     {
-        (thing.ExtraReason, thing.ExtraAskedBy) = (ask.Reason.Trim(), work.Caller.PersonId);
+        (entity.ExtraReason, entity.ExtraAskedBy) = (ask.Reason.Trim(), work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -9,13 +9,13 @@ internal sealed class ApproveExtraVisit : ActOn<FieldTask, Plain>
         new("extra-own", "不由申请人批准", "", it => it.Work.Caller.Is(it.Task.ExtraAskedBy), "申请由您提出，请由另一人批准。") { OfCaller = true },
     ];
 
-    public override Task<bool> Useful(FieldTask thing, Work work) => Task.FromResult(thing.WaitsForExtra);
+    public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.WaitsForExtra);
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask thing, Plain ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Plain ask, Work work)
     {
-        thing.ExtraApprovedBy = work.Caller.Name;
+        entity.ExtraApprovedBy = work.Caller.Name;
         work.Say("批准超频次检查");
         return Task.FromResult<Refusal?>(null);
     }
@@ -24,13 +24,13 @@ internal sealed class ApproveExtraVisit : ActOn<FieldTask, Plain>
 /// <summary>不批准: the visit waits for the next year, or is dismissed.</summary>
 internal sealed class DenyExtraVisit : ActOn<FieldTask, Reasoned>
 {
-    public override Task<bool> Useful(FieldTask thing, Work work) => Task.FromResult(thing.WaitsForExtra);
+    public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.WaitsForExtra);
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(ApproveExtraVisit.Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(ApproveExtraVisit.Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
     {
-        (thing.ExtraReason, thing.ExtraAskedBy) = (null, null);
+        (entity.ExtraReason, entity.ExtraAskedBy) = (null, null);
         return Task.FromResult<Refusal?>(null);
     }
 }

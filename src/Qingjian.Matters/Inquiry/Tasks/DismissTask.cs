@@ -5,15 +5,15 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>撤销: the task ends before anybody went, a notice that was not handed over is void, and its clues are free again.</summary>
 internal sealed class DismissTask(MattersDb db) : ActOn<FieldTask, Reasoned>
 {
-    public override async Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
     {
-        thing.ClosedAt = work.Now;
+        entity.ClosedAt = work.Now;
         work.Say("撤销任务");
-        var notices = await db.Set<Paper>().Where(paper => paper.OwnerId == thing.Id && paper.Code == "DOC03").ToListAsync(work.Cancellation);
+        var notices = await db.Set<Paper>().Where(paper => paper.OwnerId == entity.Id && paper.Code == "DOC03").ToListAsync(work.Cancellation);
         foreach (var notice in notices.Where(paper => paper is { CancelledReason: null, Service: null }))
             await db.Cancel(notice, "任务已撤销", work.Cancellation);
-        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == thing.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, DropTask, DropTask.Dropped>(clue, new(thing.Number, ask.Reason)) is { } why)
+        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == entity.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
+            if (await work.Along<Clue, DropTask, DropTask.Dropped>(clue, new(entity.Number, ask.Reason)) is { } why)
                 return why;
         return null;
     }

@@ -74,40 +74,40 @@ internal sealed class DispatchTask(
             Field = field,
         };
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        if (work.CheckNow(RequestRules, (thing, ask)) is { } why)
+        if (work.CheckNow(RequestRules, (entity, ask)) is { } why)
             return why;
         if (ask.Partners?.Length > 300 || ask.Samplers?.Length > 300)
             return Refusal.OfField("partners-long", ask.Partners?.Length > 300 ? "partners" : "samplers", "协同人员不超过300个字。");
-        (thing.Partners, thing.Samplers) = (
+        (entity.Partners, entity.Samplers) = (
             Typed.Text(ask.Partners) is { Length: > 0 } others ? others : null,
             Typed.Text(ask.Samplers) is { Length: > 0 } team ? team : null
         );
-        return fitness.Need(thing, ask.Devices) ?? await Send(thing, ask.Lead, ask.Second, ask.VisitOn, ask.Instruction, work);
+        return fitness.Need(entity, ask.Devices) ?? await Send(entity, ask.Lead, ask.Second, ask.VisitOn, ask.Instruction, work);
     }
 
     /// <summary>Names the two officers and approves their visit.</summary>
-    internal async Task<Refusal?> Send(FieldTask thing, string lead, string second, DateOnly? visitOn, string? instruction, Work work)
+    internal async Task<Refusal?> Send(FieldTask entity, string lead, string second, DateOnly? visitOn, string? instruction, Work work)
     {
         var day = visitOn ?? work.Today;
-        if ((work.CheckNow([rules.VisitAhead], visitOn) ?? await Follow(thing, work)) is { } unfit)
+        if ((work.CheckNow([rules.VisitAhead], visitOn) ?? await Follow(entity, work)) is { } unfit)
             return unfit;
-        var chosen = await Decide(officers, db, thing, lead, second, Instant(day, work.Now), work.Cancellation);
-        if (await work.Check(VisitRules, new(thing, day, chosen, work.Cancellation)) is { } why)
+        var chosen = await Decide(officers, db, entity, lead, second, Instant(day, work.Now), work.Cancellation);
+        if (await work.Check(VisitRules, new(entity, day, chosen, work.Cancellation)) is { } why)
             return why;
         var crew = chosen.Result();
-        (thing.Crew, thing.LeadPersonId, thing.SecondPersonId, thing.VisitOn) = ([.. crew], crew[0].PersonId, crew[1].PersonId, day);
-        thing.ReturnReason = null;
+        (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([.. crew], crew[0].PersonId, crew[1].PersonId, day);
+        entity.ReturnReason = null;
         // Nobody reports before the day that is approved now. The hotline's last day still holds.
-        if (thing.FeedbackBy < BeijingTime.StartOf(day))
-            thing.FeedbackBy = null;
-        thing.VisitCode ??= NewId.Make()[..12].ToUpperInvariant();
+        if (entity.FeedbackBy < BeijingTime.StartOf(day))
+            entity.FeedbackBy = null;
+        entity.VisitCode ??= NewId.Make()[..12].ToUpperInvariant();
         work.Because(instruction).Say($"派发任务：{string.Join("、", crew.Select(member => member.Name))}");
-        thing.Instruction = work.Act.Reason ?? thing.Instruction;
-        return await Approve(thing, work);
+        entity.Instruction = work.Act.Reason ?? entity.Instruction;
+        return await Approve(entity, work);
     }
 
     // A clue is looked into where the act was done; a planned visit goes where the enterprise is now.

@@ -6,9 +6,9 @@ internal sealed class CallOffDrawnTask(DismissTask dismiss) : ActOn<FieldTask, R
     /// <summary>States in which a visit is still to come.</summary>
     public static readonly TaskState[] Coming = [TaskState.Triaged, TaskState.Returned, TaskState.Dispatched, TaskState.Accepted];
 
-    public override async Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
     {
-        if (await dismiss.Do(thing, ask, work) is { } why)
+        if (await dismiss.Do(entity, ask, work) is { } why)
             return why;
         work.Say("撤销任务");
         return null;
@@ -22,10 +22,10 @@ internal sealed class RecallDrawnTask : ActOn<FieldTask, RecallDrawnTask.Request
     /// <param name="Line">For the time line.</param>
     internal sealed record Request(IReadOnlyList<string> Crew, string Line);
 
-    public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        thing.DrawnCrew = ask.Crew;
-        (thing.Crew, thing.LeadPersonId, thing.SecondPersonId, thing.VisitOn) = ([], null, null, null);
+        entity.DrawnCrew = ask.Crew;
+        (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([], null, null, null);
         work.Say(ask.Line);
         return Task.FromResult<Refusal?>(null);
     }
@@ -34,7 +34,7 @@ internal sealed class RecallDrawnTask : ActOn<FieldTask, RecallDrawnTask.Request
 /// <summary>上门无人: the officers of a drawn task came and met nobody. It counts as no visit, and waits for another day.</summary>
 internal sealed class FindNobodyIn : ActOn<FieldTask, Reasoned>
 {
-    public override Task<bool> Useful(FieldTask thing, Work work) => Task.FromResult(thing.DrawId is not null && thing.VisitOn <= work.Today);
+    public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.DrawId is not null && entity.VisitOn <= work.Today);
 
     private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
@@ -42,13 +42,13 @@ internal sealed class FindNobodyIn : ActOn<FieldTask, Reasoned>
         new("visit-to-come", "已经到批准的检查日期", "", it => it.Task.VisitOn > it.Work.Today, "还没有到批准的检查日期；不能去的，请退回任务。"),
     ];
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
     {
-        thing.NobodyInOn = [.. thing.NobodyInOn, work.Today];
-        thing.ReturnReason = $"上门无人：{work.Act.Reason}";
-        work.Say($"第{thing.NobodyInOn.Count}次上门无人");
+        entity.NobodyInOn = [.. entity.NobodyInOn, work.Today];
+        entity.ReturnReason = $"上门无人：{work.Act.Reason}";
+        work.Say($"第{entity.NobodyInOn.Count}次上门无人");
         return Task.FromResult<Refusal?>(null);
     }
 }

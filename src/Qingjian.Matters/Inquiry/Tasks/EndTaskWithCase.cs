@@ -6,9 +6,9 @@ internal sealed class EndTaskWithCase(MattersDb db) : ActOn<FieldTask, EndTaskWi
     /// <param name="Number">Number of the case.</param>
     internal sealed record CaseClosed(string Number);
 
-    public override Task<Refusal?> Do(FieldTask thing, CaseClosed ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, CaseClosed ask, Work work)
     {
         work.Say($"案件{ask.Number}结案，任务随之办结");
-        return CloseTask.End(db, thing, work);
+        return CloseTask.End(db, entity, work);
     }
 }

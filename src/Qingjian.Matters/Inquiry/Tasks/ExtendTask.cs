@@ -21,8 +21,8 @@ internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
             Field = "until",
         },
         new("complaint-beyond-outer", "不晚于来源平台的期限", "", it =>
-            it.Task is { OuterDueAt: { } last } thing && last > it.Now && it.Until > last
-                ? $"不能晚于{thing.OuterChannel}的期限（{OuterLimit.Moment(last)}）。请先在举报件上登记热线延期。"
+            it.Task is { OuterDueAt: { } last } entity && last > it.Now && it.Until > last
+                ? $"不能晚于{entity.OuterChannel}的期限（{OuterLimit.Moment(last)}）。请先在举报件上登记热线延期。"
                 : null
         )
         {
@@ -30,20 +30,20 @@ internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check([TaskRules.NotOwn], (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn], (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        if (work.CheckNow(Rules, (thing, ask.Until, work.Now)) is { } why)
+        if (work.CheckNow(Rules, (entity, ask.Until, work.Now)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        (thing.StepDue, thing.UncappedDue) = (ask.Until, null);
-        if (thing.FeedbackBy < ask.Until)
-            thing.FeedbackBy = ask.Until;
-        if (thing.DueAt < ask.Until)
-            thing.DueAt = ask.Until;
-        thing.Extended++;
-        thing.Escalated = 0;
-        work.Say($"“{thing.State.InChinese()}”环节延期至{BeijingTime.ClockOf(ask.Until):M月d日HH:mm}");
+        (entity.StepDue, entity.UncappedDue) = (ask.Until, null);
+        if (entity.FeedbackBy < ask.Until)
+            entity.FeedbackBy = ask.Until;
+        if (entity.DueAt < ask.Until)
+            entity.DueAt = ask.Until;
+        entity.Extended++;
+        entity.Escalated = 0;
+        work.Say($"“{entity.State.InChinese()}”环节延期至{BeijingTime.ClockOf(ask.Until):M月d日HH:mm}");
         return Task.FromResult<Refusal?>(null);
     }
 }

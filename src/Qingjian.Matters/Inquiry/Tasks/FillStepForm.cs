@@ -9,7 +9,7 @@ internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
 {
     internal sealed record Request(long Version, IReadOnlyList<FormAnswer> Answers) : IAsk;
 
-    public override Task<bool> Useful(FieldTask thing, Work work) => Task.FromResult(thing.StepForm is not null);
+    public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.StepForm is not null);
 
     private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
@@ -24,11 +24,11 @@ internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
         && !caller.IsAmong(turn.Except)
         && (turn.People.Count == 0 || caller.IsAmong(turn.People));
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        var (form, answers) = (thing.StepForm!, ask.Answers.DistinctBy(each => each.ItemId).ToList());
+        var (form, answers) = (entity.StepForm!, ask.Answers.DistinctBy(each => each.ItemId).ToList());
         if (answers.Exists(each => each.Answer.Length + each.Note.Length > 2000))
             return Task.FromResult<Refusal?>(Refusal.OfField("step-form", "answers", "每题不超过2000个字。"));
         if (form.Faults(answers, new HashSet<string>()).Select(fault => fault.Message).ToList() is [_, ..] faults)
@@ -39,7 +39,7 @@ internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
             where each.Answer is { Answer.Length: > 0 }
             select $"{each.Question.Question}：{each.Question.InWords(each.Answer!.Answer)} {each.Answer.Note}".Trim(),
         ];
-        (thing.Forms, thing.StepForm) = ([.. thing.Forms, new(form.Title, work.Caller.Name, work.Now, lines)], null);
+        (entity.Forms, entity.StepForm) = ([.. entity.Forms, new(form.Title, work.Caller.Name, work.Now, lines)], null);
         work.Say($"填写{form.Title}").Keep(lines);
         return Task.FromResult<Refusal?>(null);
     }

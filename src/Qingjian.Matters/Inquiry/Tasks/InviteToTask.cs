@@ -17,14 +17,14 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : ActOn<Fie
             )
             : Problems.NotFound();
 
-    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        if ((await Free(thing, work.Cancellation)).Find(each => each.PersonId == ask.PersonId) is not { } person)
+        if ((await Free(entity, work.Cancellation)).Find(each => each.PersonId == ask.PersonId) is not { } person)
             return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、没有申报回避、还不在这项任务里的人员。");
-        if (await db.IsSealedFrom(thing.Id, person.PersonId, work.Cancellation))
+        if (await db.IsSealedFrom(entity.Id, person.PersonId, work.Cancellation))
             return Refusal.OfField("not-member", "personId", $"这项任务属于保密的专案，请先把{person.Name}加入专案组。");
-        thing.Companions = [.. thing.Companions, new(person.PersonId, person.Name, person.Organisation.ShortName, person.Organisation.Division, ask.Joining)];
-        thing.Guests = NameList.Of(thing.Companions.Where(each => !each.FromElsewhere).Select(each => each.PersonId));
+        entity.Companions = [.. entity.Companions, new(person.PersonId, person.Name, person.Organisation.ShortName, person.Organisation.Division, ask.Joining)];
+        entity.Guests = NameList.Of(entity.Companions.Where(each => !each.FromElsewhere).Select(each => each.PersonId));
         work.Say($"{ask.Joining.InChinese()}：{person.Organisation.ShortName}{person.Name}");
         return null;
     }

@@ -7,9 +7,9 @@ internal sealed class LeaveSite : ActOn<FieldTask, LeaveSite.Discarded>
     /// <param name="Reason">Why it was discarded.</param>
     internal sealed record Discarded(string Record, string Reason) : IReasoned;
 
-    public override Task<Refusal?> Do(FieldTask thing, Discarded ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Discarded ask, Work work)
     {
-        (thing.InspectionId, thing.ArrivedAt) = (null, null);
+        (entity.InspectionId, entity.ArrivedAt) = (null, null);
         work.Say($"笔录 {ask.Record} 作废，任务等待重新到场");
         return Task.FromResult<Refusal?>(null);
     }

@@ -7,30 +7,30 @@ internal sealed class MergeTask(MattersDb db) : ActOn<FieldTask, MergeTask.Reque
 {
     internal sealed record Request(long Version, [Asks("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IAsk;
 
-    public override Task<bool> Useful(FieldTask thing, Work work) => Others(thing).AnyAsync(work.Cancellation);
+    public override Task<bool> Useful(FieldTask entity, Work work) => Others(entity).AnyAsync(work.Cancellation);
 
-    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
         var number = DocumentNumber.Read(ask.Number);
-        if (await Others(thing).FirstOrDefaultAsync(each => each.Number == number, work.Cancellation) is not { } other)
+        if (await Others(entity).FirstOrDefaultAsync(each => each.Number == number, work.Cancellation) is not { } other)
             return Refusal.OfField("merge-unknown", "number", "没有这个任务：只能并入同一家企业、还没有派发的任务。");
-        if (await work.Along<FieldTask, JoinVisit, JoinVisit.With>(other, new(thing)) is { } why)
+        if (await work.Along<FieldTask, JoinVisit, JoinVisit.With>(other, new(entity)) is { } why)
             return why;
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == other.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
-            clue.TaskId = thing.Id;
-        thing.Matters = [.. thing.Matters.Union(other.Matters)];
-        thing.Facts = $"{thing.Facts}\n{other.Facts}";
+            clue.TaskId = entity.Id;
+        entity.Matters = [.. entity.Matters.Union(other.Matters)];
+        entity.Facts = $"{entity.Facts}\n{other.Facts}";
         work.Say($"并入{other.Number}，一次检查");
         return null;
     }
 
     /// <summary>Tasks at the same enterprise that nobody has been sent for. A sealed visit shares no record with another.</summary>
-    public IQueryable<FieldTask> Others(FieldTask thing) =>
+    public IQueryable<FieldTask> Others(FieldTask entity) =>
         db.Tasks.Where(each =>
             each.EnterpriseId != null
-            && each.EnterpriseId == thing.EnterpriseId
-            && each.Id != thing.Id
-            && !db.CaseSeals.Any(seal => seal.ObjectId == each.Id || seal.ObjectId == thing.Id)
+            && each.EnterpriseId == entity.EnterpriseId
+            && each.Id != entity.Id
+            && !db.CaseSeals.Any(seal => seal.ObjectId == each.Id || seal.ObjectId == entity.Id)
             && (each.State == TaskState.Initiated || each.State == TaskState.Triaged || each.State == TaskState.Returned)
         );
 }
@@ -40,9 +40,9 @@ internal sealed class JoinVisit : ActOn<FieldTask, JoinVisit.With>
 {
     internal sealed record With(FieldTask Task);
 
-    public override Task<Refusal?> Do(FieldTask thing, With ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, With ask, Work work)
     {
-        (thing.MergedInto, thing.ClosedAt) = (ask.Task.Id, work.Now);
+        (entity.MergedInto, entity.ClosedAt) = (ask.Task.Id, work.Now);
         work.Say($"并入{ask.Task.Number}，一次检查").At($"/tasks/{ask.Task.Id}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -16,11 +16,11 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
         },
     ];
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        thing.Companions = [.. thing.Companions.Select(each => work.Caller.Is(each.PersonId) ? each with { Note = ask.Note.Trim() } : each)];
+        entity.Companions = [.. entity.Companions.Select(each => work.Caller.Is(each.PersonId) ? each with { Note = ask.Note.Trim() } : each)];
         work.Because(ask.Note);
         return Task.FromResult<Refusal?>(null);
     }
@@ -29,9 +29,9 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
 /// <summary>The same of an officer of another city, who says it at the point of his campaign.</summary>
 internal sealed class NoteOfGuest : ActOn<FieldTask, Companion>
 {
-    public override Task<Refusal?> Do(FieldTask thing, Companion ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Companion ask, Work work)
     {
-        thing.Companions = [.. thing.Companions.Where(each => each.PersonId != ask.PersonId), ask];
+        entity.Companions = [.. entity.Companions.Where(each => each.PersonId != ask.PersonId), ask];
         work.Say($"{ask.Unit}{ask.Name}登记协同情况").Because(ask.Note);
         return Task.FromResult<Refusal?>(null);
     }

@@ -9,23 +9,23 @@ internal sealed class NoteVisit(MattersDb db) : ActOn<FieldTask, NoteVisit.Reque
         [Asks("联合检查的部门", Most = 200, Optional = true, Picks = Picker.Units, Hint = "同一次入企、各查各的事项的其他部门")] string? JointWith = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) =>
-        Task.FromResult(work.Caller.May(Duty.DispatchTasks) ? null : thing.NotOfCrew(work.Caller));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) =>
+        Task.FromResult(work.Caller.May(Duty.DispatchTasks) ? null : entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
         var (code, joint) = (Typed.Optional(Typed.Narrow(Typed.Filled(ask.OfficialCode))), Typed.Optional(Typed.Line(Typed.Filled(ask.JointWith))));
-        if ((code, joint) == (thing.OfficialCode, thing.JointWith))
+        if ((code, joint) == (entity.OfficialCode, entity.JointWith))
             return Refusal.Of("visit-same", "没有改动任何一项。");
         if (code is not null)
             await db.ClaimUnique(["visit code", code], work.Cancellation);
         if (
             code is not null
-            && await db.Tasks.Where(other => other.OfficialCode == code && other.Id != thing.Id).Select(other => other.Number).FirstOrDefaultAsync(work.Cancellation)
+            && await db.Tasks.Where(other => other.OfficialCode == code && other.Id != entity.Id).Select(other => other.Number).FirstOrDefaultAsync(work.Cancellation)
                 is { } twin
         )
             return Refusal.OfField("visit-code-used", "officialCode", $"这个检查码已经登记在{twin}上，请核对。");
-        (thing.OfficialCode, thing.JointWith) = (code, joint);
+        (entity.OfficialCode, entity.JointWith) = (code, joint);
         work.Say($"检查码：{code ?? "未登记"}；联合检查：{joint ?? "无"}");
         return null;
     }

@@ -15,20 +15,20 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
         : IAsk,
             IReasoned;
 
-    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        var same = thing.LeadPersonId == ask.Lead && thing.SecondPersonId == ask.Second;
-        if (same && (ask.VisitOn ?? thing.VisitOn) == thing.VisitOn)
+        var same = entity.LeadPersonId == ask.Lead && entity.SecondPersonId == ask.Second;
+        if (same && (ask.VisitOn ?? entity.VisitOn) == entity.VisitOn)
             return Refusal.OfField("same-officers", "second", "承办人和检查日期都没有变化，请选择要换上的人员，或者另选一天。");
-        var (before, day) = (string.Join("、", thing.Crew.Select(member => member.Name)), thing.VisitOn);
-        if ((fitness.Need(thing, ask.Devices) ?? await dispatch.Send(thing, ask.Lead, ask.Second, ask.VisitOn, null, work)) is { } why)
+        var (before, day) = (string.Join("、", entity.Crew.Select(member => member.Name)), entity.VisitOn);
+        if ((fitness.Need(entity, ask.Devices) ?? await dispatch.Send(entity, ask.Lead, ask.Second, ask.VisitOn, null, work)) is { } why)
             return why;
         // The state stays, so nothing else gives the new crew, or the new day, its own time to accept.
-        if (thing.State == TaskState.Dispatched)
-            clock.Start(thing, work.Now);
+        if (entity.State == TaskState.Dispatched)
+            clock.Start(entity, work.Now);
         work.Because(ask.Reason)
             .Say(
-                $"改派任务：{string.Join("、", thing.Crew.Select(member => member.Name))}（原 {before}）{(day == thing.VisitOn ? "" : $"，检查日期由{day:M月d日}改为{thing.VisitOn:M月d日}")}"
+                $"改派任务：{string.Join("、", entity.Crew.Select(member => member.Name))}（原 {before}）{(day == entity.VisitOn ? "" : $"，检查日期由{day:M月d日}改为{entity.VisitOn:M月d日}")}"
             );
         return null;
     }

@@ -12,14 +12,14 @@ internal sealed class RecordOutreach(MattersDb db) : ActOn<FieldTask, RecordOutr
         IReadOnlyList<HandedMaterial>? Materials = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check([TaskRules.OfCrew], (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.OfCrew], (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        if (!(await Handouts.Replace(db, thing.Id, ask.Materials ?? [], work.Cancellation)).Try(out var handed, out var why))
+        if (!(await Handouts.Replace(db, entity.Id, ask.Materials ?? [], work.Cancellation)).Try(out var handed, out var why))
             return why;
-        (thing.Outreach, thing.OutreachPeople) = (ask.Matter.Trim(), ask.People);
-        work.Say($"普法{ask.People}人次：{thing.Outreach}{(handed.Length > 0 ? $"；材料：{handed}" : "")}");
+        (entity.Outreach, entity.OutreachPeople) = (ask.Matter.Trim(), ask.People);
+        work.Say($"普法{ask.People}人次：{entity.Outreach}{(handed.Length > 0 ? $"；材料：{handed}" : "")}");
         return null;
     }
 }

@@ -11,22 +11,22 @@ internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask 
     /// <param name="Day">Beijing day of the visit.</param>
     internal sealed record Visit(string Lead, string Second, DateOnly Day);
 
-    public override async Task<Refusal?> Do(FieldTask thing, Visit ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Visit ask, Work work)
     {
         if (work.Caller.HeadsVisits)
         {
-            if (await dispatch.Send(thing, ask.Lead, ask.Second, ask.Day, null, work) is { } refused)
+            if (await dispatch.Send(entity, ask.Lead, ask.Second, ask.Day, null, work) is { } refused)
                 return refused;
-            if (thing.State == TaskState.Dispatched)
-                clock.Start(thing, work.Now);
-            work.Say($"更正后重新派发：{string.Join("、", thing.Crew.Select(member => member.Name))}");
+            if (entity.State == TaskState.Dispatched)
+                clock.Start(entity, work.Now);
+            work.Say($"更正后重新派发：{string.Join("、", entity.Crew.Select(member => member.Name))}");
             return null;
         }
-        var crew = await DispatchTask.Decide(officers, db, thing, ask.Lead, ask.Second, DispatchTask.Instant(ask.Day, work.Now), work.Cancellation);
+        var crew = await DispatchTask.Decide(officers, db, entity, ask.Lead, ask.Second, DispatchTask.Instant(ask.Day, work.Now), work.Cancellation);
         if (!crew.Try(out var members, out var why))
             return why;
-        (thing.Crew, thing.LeadPersonId, thing.SecondPersonId, thing.VisitOn) = ([.. members], ask.Lead, ask.Second, ask.Day);
-        thing.State = TaskState.Triaged;
+        (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([.. members], ask.Lead, ask.Second, ask.Day);
+        entity.State = TaskState.Triaged;
         work.Say("更正后等待重新派发");
         return null;
     }

@@ -17,15 +17,15 @@ internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, Reasoned>
             ),
         ];
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
     {
-        thing.Reworks++;
-        thing.ReturnReason = work.Act.Reason;
+        entity.Reworks++;
+        entity.ReturnReason = work.Act.Reason;
         work.Say("任务退回返工");
-        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == thing.Id && Judged.Contains(clue.State)).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, ReinspectClue, ReinspectClue.SentBack>(clue, new(thing.Number, ask.Reason)) is { } why)
+        foreach (var clue in await db.Clues.Where(clue => clue.TaskId == entity.Id && Judged.Contains(clue.State)).ToListAsync(work.Cancellation))
+            if (await work.Along<Clue, ReinspectClue, ReinspectClue.SentBack>(clue, new(entity.Number, ask.Reason)) is { } why)
                 return why;
         return null;
     }

@@ -10,8 +10,8 @@ internal sealed class SupplementFeedback(MattersDb db) : ActOn<FieldTask, Supple
     /// <param name="Measures">Measures; null leaves those of the record.</param>
     internal sealed record Request(long Version, string Findings, string? Measures) : IAsk;
 
-    public override Refusal? Closed(FieldTask thing) =>
-        thing.State == TaskState.OnSite ? Refusal.Of("feedback-by-record", "现场检查的反馈随笔录封存一并提交，请先完成并封存笔录。") : null;
+    public override Refusal? Closed(FieldTask entity) =>
+        entity.State == TaskState.OnSite ? Refusal.Of("feedback-by-record", "现场检查的反馈随笔录封存一并提交，请先完成并封存笔录。") : null;
 
     private Rule<(FieldTask Task, Work Work)>[] Rules =>
         [
@@ -21,16 +21,16 @@ internal sealed class SupplementFeedback(MattersDb db) : ActOn<FieldTask, Supple
             ),
         ];
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
         if (string.IsNullOrWhiteSpace(ask.Findings))
             return Refusal.OfField("findings-missing", "findings", "请写明补充的情况。");
-        var found = (await Record(thing, work))!.Content.Found == true;
-        var measures = string.IsNullOrWhiteSpace(ask.Measures) ? thing.Measures ?? "" : ask.Measures.Trim();
+        var found = (await Record(entity, work))!.Content.Found == true;
+        var measures = string.IsNullOrWhiteSpace(ask.Measures) ? entity.Measures ?? "" : ask.Measures.Trim();
         work.Because(ask.Findings).Say("补充反馈");
-        return await CarryFindings.Back(db, thing, new(found, ask.Findings.Trim(), measures), work);
+        return await CarryFindings.Back(db, entity, new(found, ask.Findings.Trim(), measures), work);
     }
 
     private Task<Inspection?> Record(FieldTask task, Work work) =>

@@ -12,16 +12,16 @@ internal interface IAfterVisit
 /// <summary>反馈: the sealed record brings the findings. What a visit without a clue finds becomes one, so that a case can follow.</summary>
 internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IAfterVisit> after) : ActOn<FieldTask, Visit>
 {
-    public override async Task<Refusal?> Do(FieldTask thing, Visit ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Visit ask, Work work)
     {
         work.Say($"反馈：{(ask.Found ? "查实" : "未发现违法行为")}");
-        if (await CarryFindings.Back(db, thing, ask, work) is { } why)
+        if (await CarryFindings.Back(db, entity, ask, work) is { } why)
             return why;
-        if (ask.Found && thing.ClueId is null && !await db.Clues.AnyAsync(clue => clue.TaskId == thing.Id, work.Cancellation))
-            await Raise(thing, ask, work);
+        if (ask.Found && entity.ClueId is null && !await db.Clues.AnyAsync(clue => clue.TaskId == entity.Id, work.Cancellation))
+            await Raise(entity, ask, work);
         // What was done on the same visit hears the same.
-        var together = await db.Tasks.Where(task => task.MergedInto == thing.Id).ToListAsync(work.Cancellation);
-        foreach (var task in together.Prepend(thing))
+        var together = await db.Tasks.Where(task => task.MergedInto == entity.Id).ToListAsync(work.Cancellation);
+        foreach (var task in together.Prepend(entity))
         foreach (var follower in after)
             if (await follower.After(task, ask, work) is { } fault)
                 return fault;

@@ -24,17 +24,17 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<
         },
     ];
 
-    public override async Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
         if (await officers.Organisation(ask.OrganisationId, work.Cancellation) is not { } unit)
             return Refusal.OfField("unit-unknown", "organisationId", "没有找到这个单位，请重新选择。");
-        if (work.CheckNow(Rules, (thing, unit)) is { } why)
+        if (work.CheckNow(Rules, (entity, unit)) is { } why)
             return why;
-        (thing.OrganisationId, thing.OrganisationName) = (unit.Id, unit.ShortName);
-        (thing.Crew, thing.LeadPersonId, thing.SecondPersonId, thing.VisitOn) = ([], null, null, null);
+        (entity.OrganisationId, entity.OrganisationName) = (unit.Id, unit.ShortName);
+        (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([], null, null, null);
         // The state stays, so nothing else gives the other unit its own time to dispatch.
-        if (thing.State == TaskState.Triaged)
-            clock.Start(thing, work.Now);
+        if (entity.State == TaskState.Triaged)
+            clock.Start(entity, work.Now);
         work.Say($"任务转办至{unit.ShortName}");
         return null;
     }

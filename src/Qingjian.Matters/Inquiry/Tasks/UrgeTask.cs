@@ -3,10 +3,10 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>督办: the task stands in the box of that name of whoever has it.</summary>
 internal sealed class UrgeTask : ActOn<FieldTask, Reasoned>
 {
-    public override Task<Refusal?> Do(FieldTask thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
     {
-        thing.Urged++;
-        thing.UrgedAt = work.Now;
+        entity.Urged++;
+        entity.UrgedAt = work.Now;
         work.Say("督办任务");
         return Task.FromResult<Refusal?>(null);
     }

@@ -8,11 +8,11 @@ internal sealed record Remarked(long Version, string? Remark) : IAsk;
 /// <summary>核验通过 by the side that initiated, never by the officers who went.</summary>
 internal sealed class VerifyTask : ActOn<FieldTask, Remarked>
 {
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (thing, work));
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask thing, Remarked ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Remarked ask, Work work)
     {
-        thing.VerifiedBy = work.Caller.PersonId;
+        entity.VerifiedBy = work.Caller.PersonId;
         work.Because(ask.Remark).Say("任务反馈核验通过");
         return Task.FromResult<Refusal?>(null);
     }

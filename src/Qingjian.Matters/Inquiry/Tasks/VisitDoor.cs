@@ -101,9 +101,9 @@ internal sealed class ScanVisit : ActOn<FieldTask, ScanVisit.Seen>
 {
     internal sealed record Seen;
 
-    public override Task<Refusal?> Do(FieldTask thing, Seen ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Seen ask, Work work)
     {
-        thing.ScannedAt = work.Now;
+        entity.ScannedAt = work.Now;
         work.Say("企业扫码核验了检查人员");
         return Task.FromResult<Refusal?>(null);
     }
@@ -116,12 +116,12 @@ internal sealed class RateVisit : ActOn<FieldTask, RateVisit.Request>
 
     private static readonly Rule<FieldTask>[] Rules = [new("visit-rated", "只评价一次", "", it => it.Rating is not null, "已经评价过了，谢谢。")];
 
-    public override Task<Refusal?> Not(FieldTask thing, Work work) => work.Check(Rules, thing);
+    public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(FieldTask thing, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {
-        (thing.Rating, thing.RatingRemark) = (ask.Rating, Typed.Text(ask.Remark) is { Length: > 0 } said ? said : null);
-        work.Because(thing.RatingRemark).Say($"企业评价本次检查：{ask.Rating.InChinese()}");
+        (entity.Rating, entity.RatingRemark) = (ask.Rating, Typed.Text(ask.Remark) is { Length: > 0 } said ? said : null);
+        work.Because(entity.RatingRemark).Say($"企业评价本次检查：{ask.Rating.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -70,19 +70,19 @@ internal sealed class AmendThirdPartyFinding : ActOn<ThirdPartyFinding, AmendThi
         [Asks("理由", Most = 500)] string Reason
     ) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Do(ThirdPartyFinding thing, Request ask, Work work)
+    public override Task<Refusal?> Do(ThirdPartyFinding entity, Request ask, Work work)
     {
         (string Label, string Old, string Now)[] fields =
         [
-            ("单位名称", thing.Target, Typed.Line(ask.Target)),
-            ("地点", thing.Place, ask.Place.Trim()),
-            ("问题", thing.Content, ask.Content.Trim()),
+            ("单位名称", entity.Target, Typed.Line(ask.Target)),
+            ("地点", entity.Place, ask.Place.Trim()),
+            ("问题", entity.Content, ask.Content.Trim()),
         ];
         var changes = string.Join('；', fields.Where(each => each.Old != each.Now).Select(each => $"{each.Label}“{each.Old}”改为“{each.Now}”"));
         if (changes.Length == 0)
             return Task.FromResult<Refusal?>(Refusal.Of("finding-same", "内容没有改动。"));
-        (thing.Target, thing.Place, thing.Content) = (fields[0].Now, fields[1].Now, fields[2].Now);
-        work.Say($"更正：{changes}").Tell(new ThirdPartyReported(thing.Id, $"更正：{changes}", ask.Reason.Trim()));
+        (entity.Target, entity.Place, entity.Content) = (fields[0].Now, fields[1].Now, fields[2].Now);
+        work.Say($"更正：{changes}").Tell(new ThirdPartyReported(entity.Id, $"更正：{changes}", ask.Reason.Trim()));
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -90,9 +90,9 @@ internal sealed class AmendThirdPartyFinding : ActOn<ThirdPartyFinding, AmendThi
 /// <summary>撤回 by the third party. It cannot end the clue: the firm that it reported might ask it to.</summary>
 internal sealed class WithdrawThirdPartyFinding : ActOn<ThirdPartyFinding, Reasoned>
 {
-    public override Task<Refusal?> Do(ThirdPartyFinding thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(ThirdPartyFinding entity, Reasoned ask, Work work)
     {
-        work.Tell(new ThirdPartyReported(thing.Id, "撤回了这项上报，是否继续核实由本局决定", ask.Reason.Trim()));
+        work.Tell(new ThirdPartyReported(entity.Id, "撤回了这项上报，是否继续核实由本局决定", ask.Reason.Trim()));
         return Task.FromResult<Refusal?>(null);
     }
 }

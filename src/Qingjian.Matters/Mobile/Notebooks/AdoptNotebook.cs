@@ -9,17 +9,17 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// </summary>
 internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByPhone arriving) : ActOn<Notebook, Reasoned>
 {
-    public override async Task<Refusal?> Not(Notebook thing, Work work) => thing.Writes ? FileNotebook.Unsigned(await Noted.Of(db, thing, work.Cancellation)) : null;
+    public override async Task<Refusal?> Not(Notebook entity, Work work) => entity.Writes ? FileNotebook.Unsigned(await Noted.Of(db, entity, work.Cancellation)) : null;
 
-    public override Task<Refusal?> Do(Notebook thing, Reasoned ask, Work work) => db.DoneBy(thing.Writer(), () => TakeIn(thing, work));
+    public override Task<Refusal?> Do(Notebook entity, Reasoned ask, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, work));
 
-    private async Task<Refusal?> TakeIn(Notebook thing, Work work)
+    private async Task<Refusal?> TakeIn(Notebook entity, Work work)
     {
-        thing.Obstacle = null;
-        if (!thing.Writes)
+        entity.Obstacle = null;
+        if (!entity.Writes)
             return null;
-        var noted = await Noted.Of(db, thing, work.Cancellation);
-        if (noted.AsArrival() is not { } arrival || await db.Tasks.FirstOrDefaultAsync(task => task.Id == thing.TaskId, work.Cancellation) is not { } task)
+        var noted = await Noted.Of(db, entity, work.Cancellation);
+        if (noted.AsArrival() is not { } arrival || await db.Tasks.FirstOrDefaultAsync(task => task.Id == entity.TaskId, work.Cancellation) is not { } task)
             return Refusal.Of("task-moved-on", "记录里没有到场记录，或者任务不在您的辖区，不能入卷。请留存，或者请上级机关处理。");
         var record = await db.Inspections.FirstOrDefaultAsync(
             each => each.Id == task.InspectionId && each.OnPhone && each.State == InspectionState.Draft,
@@ -27,10 +27,10 @@ internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByP
         );
         if (
             record is not null
-            && record.ChecklistSha256 == thing.Sent.ChecklistSha256
-            && record.Crew.TrueForAll(member => thing.Sent.Crew.Any(sent => sent.PersonId == member.PersonId))
+            && record.ChecklistSha256 == entity.Sent.ChecklistSha256
+            && record.Crew.TrueForAll(member => entity.Sent.Crew.Any(sent => sent.PersonId == member.PersonId))
         )
-            record.NotebookId = thing.Id;
+            record.NotebookId = entity.Id;
         else if (!ArriveByPhone.Possible.Contains(task.State))
             record = await arriving.Begin(task, arrival, work);
         else if (await work.Along<FieldTask, ArriveByPhone, ArriveByPhone.Arrival>(task, arrival) is { } why)

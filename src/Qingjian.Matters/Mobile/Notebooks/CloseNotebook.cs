@@ -7,15 +7,15 @@ internal sealed class CloseNotebook(MattersDb db, Intake intake) : ActOn<Noteboo
 {
     internal sealed record Closing;
 
-    public override async Task<Refusal?> Do(Notebook thing, Closing ask, Work work)
+    public override async Task<Refusal?> Do(Notebook entity, Closing ask, Work work)
     {
-        thing.Closed = true;
-        var noted = await Noted.Of(db, thing, work.Cancellation);
-        if (await intake.RecordOf(thing, work.Cancellation) is { OnPhone: true } record)
+        entity.Closed = true;
+        var noted = await Noted.Of(db, entity, work.Cancellation);
+        if (await intake.RecordOf(entity, work.Cancellation) is { OnPhone: true } record)
             record.EndedAt = noted.Sheet?.EndedAt ?? work.Now;
-        work.Say($"现场结束，共 {thing.Count} 条记录").Fixed(thing.Head);
+        work.Say($"现场结束，共 {entity.Count} 条记录").Fixed(entity.Head);
         // Whoever only carries the notebook cannot discard the record: that waits until it is whole, and then for a person.
-        return noted.Abandoned is null || !work.Caller.Is(thing.PersonId) ? null : await Discard(noted, work);
+        return noted.Abandoned is null || !work.Caller.Is(entity.PersonId) ? null : await Discard(noted, work);
     }
 
     /// <summary>Discards the record of a visit that was given up, so that its task waits for the visit again.</summary>

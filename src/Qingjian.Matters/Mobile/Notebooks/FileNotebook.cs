@@ -10,22 +10,22 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
     /// <param name="Hindrance">Why its record could not be begun.</param>
     internal sealed record Whole(Refusal? Hindrance);
 
-    public override Task<Refusal?> Do(Notebook thing, Whole ask, Work work) => db.DoneBy(thing.Writer(), () => TakeIn(thing, ask, work));
+    public override Task<Refusal?> Do(Notebook entity, Whole ask, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, ask, work));
 
-    private async Task<Refusal?> TakeIn(Notebook thing, Whole ask, Work work)
+    private async Task<Refusal?> TakeIn(Notebook entity, Whole ask, Work work)
     {
-        var noted = await Noted.Of(db, thing, work.Cancellation);
-        (thing.Closed, thing.CompleteAt) = (true, work.Now);
-        work.Say($"记录和证据传完，共 {thing.Count} 条记录").Fixed(thing.Head);
+        var noted = await Noted.Of(db, entity, work.Cancellation);
+        (entity.Closed, entity.CompleteAt) = (true, work.Now);
+        work.Say($"记录和证据传完，共 {entity.Count} 条记录").Fixed(entity.Head);
         if (noted.Abandoned is { } reason)
         {
-            (thing.State, thing.Obstacle) = (NotebookState.SetAside, $"记录人作废：{reason}");
+            (entity.State, entity.Obstacle) = (NotebookState.SetAside, $"记录人作废：{reason}");
             work.Because(reason).Say("记录人作废了这次记录");
             return await closing.Discard(noted, work);
         }
-        if (thing.IsSighting() && (await sightings.Of(thing, work.Cancellation))?.State is var state and not SightingState.Approved)
+        if (entity.IsSighting() && (await sightings.Of(entity, work.Cancellation))?.State is var state and not SightingState.Approved)
         {
-            thing.State = state switch
+            entity.State = state switch
             {
                 null => NotebookState.SetAside,
                 SightingState.Reported => NotebookState.Reported,
@@ -33,11 +33,11 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
             };
             return null;
         }
-        if ((ask.Hindrance ?? await intake.Lost(thing, work.Cancellation)) is { } why)
+        if ((ask.Hindrance ?? await intake.Lost(entity, work.Cancellation)) is { } why)
             return why;
-        if (!thing.Writes)
+        if (!entity.Writes)
             return null;
-        return await intake.RecordOf(thing, work.Cancellation) switch
+        return await intake.RecordOf(entity, work.Cancellation) switch
         {
             { State: InspectionState.Draft, OnPhone: true } record => await Seal(noted, record, work),
             { State: InspectionState.Discarded } record => Refusal.Of("record-discarded", $"笔录 {record.Number} 已作废。"),

@@ -5,13 +5,13 @@ internal sealed class ParkNotebook(MattersDb db, Intake intake) : ActOn<Notebook
 {
     internal sealed record Unfit(string Reason) : IReasoned;
 
-    public override async Task<Refusal?> Do(Notebook thing, Unfit ask, Work work)
+    public override async Task<Refusal?> Do(Notebook entity, Unfit ask, Work work)
     {
-        (thing.Closed, thing.CompleteAt, thing.Obstacle) = (true, thing.CompleteAt ?? work.Now, ask.Reason);
+        (entity.Closed, entity.CompleteAt, entity.Obstacle) = (true, entity.CompleteAt ?? work.Now, ask.Reason);
         // Without an end the record would keep both officers from beginning another.
-        if (await intake.RecordOf(thing, work.Cancellation) is { OnPhone: true, EndedAt: null } record)
-            record.EndedAt = (await Noted.Of(db, thing, work.Cancellation)).Notes[^1].At is var last && last > record.StartedAt && last < work.Now ? last : work.Now;
-        work.Fixed(thing.Head);
+        if (await intake.RecordOf(entity, work.Cancellation) is { OnPhone: true, EndedAt: null } record)
+            record.EndedAt = (await Noted.Of(db, entity, work.Cancellation)).Notes[^1].At is var last && last > record.StartedAt && last < work.Now ? last : work.Now;
+        work.Fixed(entity.Head);
         return null;
     }
 }

@@ -7,24 +7,24 @@ namespace Qingjian.Matters.Mobile.Sightings;
 [Issues("DOC02")]
 internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval) : ActOn<Sighting, Plain>
 {
-    public override Task<bool> Useful(Sighting thing, Work work) => Task.FromResult(thing.SecondChanged);
+    public override Task<bool> Useful(Sighting entity, Work work) => Task.FromResult(entity.SecondChanged);
 
-    public override Task<Refusal?> Not(Sighting thing, Work work) =>
+    public override Task<Refusal?> Not(Sighting entity, Work work) =>
         Task.FromResult(
-            thing.NotToDecide(work.Caller) ?? (thing.SecondChanged ? null : Refusal.Of("nothing-corrected", "检查人员与审批表相同，不需要再批准。"))
+            entity.NotToDecide(work.Caller) ?? (entity.SecondChanged ? null : Refusal.Of("nothing-corrected", "检查人员与审批表相同，不需要再批准。"))
         );
 
-    public override async Task<Refusal?> Do(Sighting thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Sighting entity, Plain ask, Work work)
     {
-        var taskId = Notebook.TaskIdAfter(thing.NotebookId);
+        var taskId = Notebook.TaskIdAfter(entity.NotebookId);
         if (
             await db.Tasks.FirstOrDefaultAsync(each => each.Id == taskId, work.Cancellation) is not { } task
-            || await db.Clues.FirstOrDefaultAsync(each => each.Id == thing.ClueId, work.Cancellation) is not { } clue
+            || await db.Clues.FirstOrDefaultAsync(each => each.Id == entity.ClueId, work.Cancellation) is not { } clue
         )
             return Refusal.Of("task-moved-on", "这项任务已经转到别的辖区，请由上级机关的局领导批准。");
-        thing.SecondChanged = false;
-        var facts = approval.Facts(thing, clue, task, work);
-        Field corrects = new("更正说明", $"{PaperWords.Of(thing.DecidedAt!.Value)}批准的审批表所列检查人员有误，以本表为准。");
+        entity.SecondChanged = false;
+        var facts = approval.Facts(entity, clue, task, work);
+        Field corrects = new("更正说明", $"{PaperWords.Of(entity.DecidedAt!.Value)}批准的审批表所列检查人员有误，以本表为准。");
         return await work.Along<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new([.. facts[..^1], corrects, facts[^1]]));
     }
 }

@@ -11,34 +11,34 @@ namespace Qingjian.Matters.Mobile.Sightings;
 [Issues("DOC02")]
 internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, SightedClue clues, MakeTask maker, Rulebook law) : ActOn<Sighting, Plain>
 {
-    public override async Task<Refusal?> Not(Sighting thing, Work work)
+    public override async Task<Refusal?> Not(Sighting entity, Work work)
     {
-        if (thing.NotToDecide(work.Caller) is { } stranger)
+        if (entity.NotToDecide(work.Caller) is { } stranger)
             return stranger;
-        if (thing.ClueId is { } id && !await db.Clues.AnyAsync(clue => clue.Id == id && clue.State == ClueState.Registered, work.Cancellation))
+        if (entity.ClueId is { } id && !await db.Clues.AnyAsync(clue => clue.Id == id && clue.State == ClueState.Registered, work.Cancellation))
             return Refusal.Of("sighting-moved-on", "线索已经另行办理，不能再补办这次检查的审批。");
-        return (await sightings.Crew(thing, work.Cancellation)).Try(out _, out var why)
+        return (await sightings.Crew(entity, work.Cancellation)).Try(out _, out var why)
             ? null
             : Refusal.Of(why.Code, $"{string.Concat(why.Fields!.Values.SelectMany(each => each))}这次检查不能批准，可以不予批准后另派人员核查。");
     }
 
-    public override async Task<Refusal?> Do(Sighting thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Sighting entity, Plain ask, Work work)
     {
-        if (!(await sightings.Crew(thing, work.Cancellation)).Try(out var crew, out var unfit))
+        if (!(await sightings.Crew(entity, work.Cancellation)).Try(out var crew, out var unfit))
             return unfit;
-        var book = await db.Set<Notebook>().IgnoreQueryFilters().SingleAsync(each => each.Id == thing.NotebookId, work.Cancellation);
-        var known = await db.Clues.FirstOrDefaultAsync(each => each.Id == thing.ClueId, work.Cancellation);
-        var clue = known ?? await clues.Make(thing, work.Cancellation);
-        var task = await maker.Afterwards(clue, book.TaskId, crew, BeijingTime.DayOf(thing.BegunAt!.Value), work.Cancellation);
+        var book = await db.Set<Notebook>().IgnoreQueryFilters().SingleAsync(each => each.Id == entity.NotebookId, work.Cancellation);
+        var known = await db.Clues.FirstOrDefaultAsync(each => each.Id == entity.ClueId, work.Cancellation);
+        var clue = known ?? await clues.Make(entity, work.Cancellation);
+        var task = await maker.Afterwards(clue, book.TaskId, crew, BeijingTime.DayOf(entity.BegunAt!.Value), work.Cancellation);
         book.Sent = book.Sent with { Crew = crew };
-        (thing.DecidedAt, thing.RefusedFor) = (work.Now, null);
+        (entity.DecidedAt, entity.RefusedFor) = (work.Now, null);
 
         if (known is null)
             work.Begins(clue, "register", SightedClue.FirstLine);
         work.Begins(task, "initiate", $"当场检查补办审批，来自线索 {clue.Number}");
         work.Say($"补办审批，列为任务 {task.Number}").Tell(new SightingDecided(book.Id));
         return await work.Along<Clue, InspectedAtOnce, InspectedAtOnce.By>(clue, new(task))
-            ?? await work.Along<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new(Facts(thing, clue, task, work)));
+            ?? await work.Along<FieldTask, ApproveAfterwards, ApproveAfterwards.Form>(task, new(Facts(entity, clue, task, work)));
     }
 
     /// <summary>What the 行政检查审批表 says.</summary>

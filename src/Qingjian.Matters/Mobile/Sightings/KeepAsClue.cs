@@ -3,9 +3,9 @@ namespace Qingjian.Matters.Mobile.Sightings;
 /// <summary>No record will come of it, and what was seen goes to the initial review like any clue.</summary>
 internal sealed class KeepAsClue(SightedClue clues) : ActOn<Sighting, Reasoned>
 {
-    public override async Task<Refusal?> Do(Sighting thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Sighting entity, Reasoned ask, Work work)
     {
-        work.Begins(await clues.Make(thing, work.Cancellation), "register", SightedClue.FirstLine);
+        work.Begins(await clues.Make(entity, work.Cancellation), "register", SightedClue.FirstLine);
         return null;
     }
 }

@@ -10,22 +10,22 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
     internal sealed record Request(long Version, [Asks("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null)
         : IAsk;
 
-    public override async Task<Refusal?> Not(Sighting thing, Work work) =>
-        thing.NotToRegister(work.Caller)
+    public override async Task<Refusal?> Not(Sighting entity, Work work) =>
+        entity.NotToRegister(work.Caller)
         ?? (
-            await db.Clues.AnyAsync(clue => clue.Id == thing.ClueId && (clue.CaseId ?? clue.SpotPenaltyId) != null, work.Cancellation)
-            && await cases.AnyInFile(thing.ClueId!, work.Cancellation)
+            await db.Clues.AnyAsync(clue => clue.Id == entity.ClueId && (clue.CaseId ?? clue.SpotPenaltyId) != null, work.Cancellation)
+            && await cases.AnyInFile(entity.ClueId!, work.Cancellation)
                 ? Refusal.Of("already-filed", "已经对这家企业提请立案或当场处罚，当事人请在案件里更正。")
                 : null
         );
 
-    public override async Task<Refusal?> Do(Sighting thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Sighting entity, Request ask, Work work)
     {
         var firm = string.IsNullOrEmpty(ask.EnterpriseId) ? null : await sources.Enterprise(ask.EnterpriseId, work.Cancellation);
-        if (firm is null && (thing.EnterpriseId is null || !string.IsNullOrEmpty(ask.EnterpriseId)))
+        if (firm is null && (entity.EnterpriseId is null || !string.IsNullOrEmpty(ask.EnterpriseId)))
             return Refusal.OfField("source-unknown", "enterpriseId", "请选择您辖区内的一家企业。");
-        work.Say(firm is null ? $"取消与{thing.Target}档案的关联" : $"关联{firm.Name}的档案").Tell(new SightingLinked(thing.Id, Registered: false));
-        await Move(thing, firm?.Id, firm?.Name ?? (thing.PartyName.Length > 0 ? thing.PartyName : thing.Place), work.Cancellation);
+        work.Say(firm is null ? $"取消与{entity.Target}档案的关联" : $"关联{firm.Name}的档案").Tell(new SightingLinked(entity.Id, Registered: false));
+        await Move(entity, firm?.Id, firm?.Name ?? (entity.PartyName.Length > 0 ? entity.PartyName : entity.Place), work.Cancellation);
         return null;
     }
 

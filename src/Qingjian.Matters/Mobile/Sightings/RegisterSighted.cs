@@ -15,15 +15,15 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
         [Asks("是已登记单位的另一个厂区", Optional = true)] bool AnotherPlant = false
     ) : IAsk;
 
-    public override Task<bool> Useful(Sighting thing, Work work) => Task.FromResult(thing.EnterpriseId is null);
+    public override Task<bool> Useful(Sighting entity, Work work) => Task.FromResult(entity.EnterpriseId is null);
 
-    public override Task<Refusal?> Not(Sighting thing, Work work) =>
+    public override Task<Refusal?> Not(Sighting entity, Work work) =>
         Task.FromResult(
-            thing.NotToRegister(work.Caller)
-                ?? (thing.EnterpriseId is null ? null : Refusal.Of("sighting-registered", "已经有档案了。关联错了的，请用“关联已有档案”改正。"))
+            entity.NotToRegister(work.Caller)
+                ?? (entity.EnterpriseId is null ? null : Refusal.Of("sighting-registered", "已经有档案了。关联错了的，请用“关联已有档案”改正。"))
         );
 
-    public override async Task<Refusal?> Do(Sighting thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Sighting entity, Request ask, Work work)
     {
         string? code = null;
         if (!string.IsNullOrWhiteSpace(ask.CreditCode))
@@ -51,7 +51,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
             return Refusal.OfField("source-known", "creditCode", $"这个信用代码{whose}；是它的另一个厂区的，请在下面注明。");
         }
 
-        var note = $"{thing.PersonName}于{BeijingTime.InChinese(BeijingTime.DayOf(thing.FoundAt))}现场发现。";
+        var note = $"{entity.PersonName}于{BeijingTime.InChinese(BeijingTime.DayOf(entity.FoundAt))}现场发现。";
         work.Say($"建立{name}的档案")
             .Tell(
                 // The firm's own accounts read the note, and a grid worker is its neighbour.
@@ -59,21 +59,21 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
                     id,
                     DiscoverSource.CodeOf(ask.Kind),
                     name,
-                    thing.Division,
-                    thing.Longitude,
-                    thing.Latitude,
-                    thing.ByGridWorker ? "现场发现。" : note
+                    entity.Division,
+                    entity.Longitude,
+                    entity.Latitude,
+                    entity.ByGridWorker ? "现场发现。" : note
                 )
                 {
                     Address = Typed.Line(ask.Address),
                     CreditCode = code,
-                    CreditCodeUnknown = code is null && ask.Kind == FoundKind.Plant && thing.PartyForm != PartyForm.NaturalPerson,
-                    LegalName = ask.AnotherPlant && thing.PartyName != name ? thing.PartyName : "",
+                    CreditCodeUnknown = code is null && ask.Kind == FoundKind.Plant && entity.PartyForm != PartyForm.NaturalPerson,
+                    LegalName = ask.AnotherPlant && entity.PartyName != name ? entity.PartyName : "",
                     LegalRepresentative = Typed.Line(ask.Representative ?? ""),
                 }
             );
-        work.Tell(new SightingLinked(thing.Id, Registered: true));
-        await linking.Move(thing, id, name, work.Cancellation);
+        work.Tell(new SightingLinked(entity.Id, Registered: true));
+        await linking.Move(entity, id, name, work.Cancellation);
         return null;
     }
 }

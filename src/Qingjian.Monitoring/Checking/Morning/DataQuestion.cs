@@ -98,13 +98,13 @@ internal sealed class AnswerQuestion(FileStore files) : ActOn<DataQuestion, Answ
         [Asks("证明材料", Optional = true)] IReadOnlyList<string>? FileIds
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(DataQuestion thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(DataQuestion entity, Request ask, Work work)
     {
         if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        (thing.Cause, thing.Answer, thing.FileIds) = (ask.Cause, ask.Answer.Trim(), ask.FileIds ?? []);
-        (thing.AnsweredBy, thing.AnsweredAt) = (work.Caller.Name, work.Now);
-        work.Because(thing.Answer).Say($"答复：{ask.Cause.InChinese()}");
+        (entity.Cause, entity.Answer, entity.FileIds) = (ask.Cause, ask.Answer.Trim(), ask.FileIds ?? []);
+        (entity.AnsweredBy, entity.AnsweredAt) = (work.Caller.Name, work.Now);
+        work.Because(entity.Answer).Say($"答复：{ask.Cause.InChinese()}");
         return null;
     }
 }

@@ -11,18 +11,18 @@ internal sealed class ExplainFlag : ActOn<DeviceFlag, ExplainFlag.Request>
         [Asks("依据", Most = 500, Example = "例如：厂家通讯协议说明书第12页")] string Basis
     ) : IAsk;
 
-    public override Task<Refusal?> Do(DeviceFlag thing, Request ask, Work work)
+    public override Task<Refusal?> Do(DeviceFlag entity, Request ask, Work work)
     {
-        thing.Rejudging |= thing.Meaning != ask.Meaning;
-        (thing.Meaning, thing.Basis) = (ask.Meaning, ask.Basis.Trim());
-        work.Say($"标记“{thing.Flag}”登记为：{ask.Meaning?.InChinese()}")
-            .Because(thing.Basis)
+        entity.Rejudging |= entity.Meaning != ask.Meaning;
+        (entity.Meaning, entity.Basis) = (ask.Meaning, ask.Basis.Trim());
+        work.Say($"标记“{entity.Flag}”登记为：{ask.Meaning?.InChinese()}")
+            .Because(entity.Basis)
             .Keep(
                 new
                 {
-                    thing.Mn,
-                    thing.Flag,
-                    thing.Meaning,
+                    entity.Mn,
+                    entity.Flag,
+                    entity.Meaning,
                 }
             );
         return Task.FromResult<Refusal?>(null);

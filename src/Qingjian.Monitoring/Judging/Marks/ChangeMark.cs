@@ -20,35 +20,35 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : ActOn<M
         [Called("附件")] IReadOnlyList<string>? FileIds = null
     ) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Not(Mark thing, Work work) => MarkLife.NotOfOrder(thing);
+    public override Task<Refusal?> Not(Mark entity, Work work) => MarkLife.NotOfOrder(entity);
 
-    public override async Task<Refusal?> Do(Mark thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Mark entity, Request ask, Work work)
     {
         var wish = new MarkWish(ask.Kind, ask.From, ask.To, ask.Factors, ask.Reason, ask.FileIds);
-        if (await outlets.Find(thing.OutletId, null, DateOnly.FromDateTime(wish.Wanted.From), work.Cancellation) is not { } outlet)
+        if (await outlets.Find(entity.OutletId, null, DateOnly.FromDateTime(wish.Wanted.From), work.Cancellation) is not { } outlet)
             return Refusal.OfField("outlet-not-marked", "from", "排放口在这一天没有绑定监测设备，不能标记；请核对日期。");
-        if (!(await place.Rows(outlet, wish, null, thing, work.Cancellation)).Try(out var rows, out var why))
+        if (!(await place.Rows(outlet, wish, null, entity, work.Cancellation)).Try(out var rows, out var why))
             return why;
 
         var now = rows[0];
-        var (before, after) = ($"“{thing.Name}” {thing.Span}", $"“{now.Name}” {now.Span}");
-        work.Keep(thing.Kept()).Begins(now, "make", $"由{before}修改为{after}{MakeMark.Said(now)}", now.Kept());
+        var (before, after) = ($"“{entity.Name}” {entity.Span}", $"“{now.Name}” {now.Span}");
+        work.Keep(entity.Kept()).Begins(now, "make", $"由{before}修改为{after}{MakeMark.Said(now)}", now.Kept());
         if (now.State == MarkState.Standing)
             work.Stands(now);
         outlets.Events(work.Act, now, outlet);
         // What had no effect yet gives way at once; what has, only to one that takes effect.
-        if (thing.State == MarkState.Standing && now.State != MarkState.Standing)
+        if (entity.State == MarkState.Standing && now.State != MarkState.Standing)
             work.Say($"修改为{after}待审核，审核前原标记继续有效");
         else
         {
-            work.Say($"由{after}代替").Ends(thing);
-            thing.State = MarkState.Replaced;
+            work.Say($"由{after}代替").Ends(entity);
+            entity.State = MarkState.Replaced;
         }
         return null;
     }
 
     /// <summary>The mark that stands or waits in place of it.</summary>
-    public static async Task<MakeMark.Made> Answer(Mark thing, Work work)
+    public static async Task<MakeMark.Made> Answer(Mark entity, Work work)
     {
         var now = work.Born.OfType<Mark>().Single();
         return new([MarkView.Of(now, await work.Next(now))], MakeMark.Sentence([now]), false);

@@ -3,10 +3,10 @@ namespace Qingjian.Monitoring.Judging.Marks;
 /// <summary>不予采纳 by an officer: the mark loses its effect, or never gets one.</summary>
 internal sealed class RefuseMark : ActOn<Mark, Reasoned>
 {
-    public override Task<Refusal?> Do(Mark thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Mark entity, Reasoned ask, Work work)
     {
-        (thing.ReviewedAt, thing.ReviewReason, thing.AcceptedBy) = (work.Now, work.Act.Reason, work.Caller.Name);
-        work.Say($"不予采纳标记“{thing.Name}” {thing.Span}").Keep(thing.Kept()).Ends(thing);
+        (entity.ReviewedAt, entity.ReviewReason, entity.AcceptedBy) = (work.Now, work.Act.Reason, work.Caller.Name);
+        work.Say($"不予采纳标记“{entity.Name}” {entity.Span}").Keep(entity.Kept()).Ends(entity);
         return Task.FromResult<Refusal?>(null);
     }
 }

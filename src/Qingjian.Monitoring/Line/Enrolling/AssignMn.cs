@@ -12,26 +12,26 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
             string? Mn = null
     ) : IAsk;
 
-    public override Task<Refusal?> Not(LoggerEnrolment thing, Work work) => Task.FromResult(OfOtherArea(thing, stations, visible));
+    public override Task<Refusal?> Not(LoggerEnrolment entity, Work work) => Task.FromResult(OfOtherArea(entity, stations, visible));
 
-    public static Refusal? OfOtherArea(LoggerEnrolment thing, IStations stations, VisibleStations visible) =>
-        thing.Mn is { } mn && stations.Find(mn) is { } station && !visible.MaySee(station)
+    public static Refusal? OfOtherArea(LoggerEnrolment entity, IStations stations, VisibleStations visible) =>
+        entity.Mn is { } mn && stations.Find(mn) is { } station && !visible.MaySee(station)
             ? Refusal.OfCaller("enrolment-foreign", "这台数采仪已由其他地区受理，请联系该地区的工程师。")
             : null;
 
-    public override async Task<Refusal?> Do(LoggerEnrolment thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(LoggerEnrolment entity, Request ask, Work work)
     {
-        var mn = string.IsNullOrWhiteSpace(ask.Mn) ? thing.Mn ?? thing.ProposedMn : ask.Mn.Trim();
+        var mn = string.IsNullOrWhiteSpace(ask.Mn) ? entity.Mn ?? entity.ProposedMn : ask.Mn.Trim();
         if (visible.OfMn(mn) is not { State: MonitorState.Active } station)
             return Refusal.OfField("enrolment-unregistered", "mn", $"本辖区没有 MN 为 {mn} 的在用数采仪。请先登记或者导入它，再来同意。");
         if (
             await db.Set<LoggerEnrolment>()
-                .AnyAsync(other => other.Mn == station.Mn && other.State == LoggerEnrolmentState.Assigned && other.Id != thing.Id, work.Cancellation)
+                .AnyAsync(other => other.Mn == station.Mn && other.State == LoggerEnrolmentState.Assigned && other.Id != entity.Id, work.Cancellation)
         )
             return Refusal.OfField("enrolment-taken", "mn", "这个 MN 已经分给另一份入网申请，请先改正那一份。");
-        if (thing.Mn != station.Mn && work.Now - links.Find(station.Mn)?.LastPacketAt < TimeSpan.FromMinutes(10))
+        if (entity.Mn != station.Mn && work.Now - links.Find(station.Mn)?.LastPacketAt < TimeSpan.FromMinutes(10))
             return Refusal.OfField("enrolment-taken", "mn", "十分钟内还有设备用这个 MN 上报。请核对 MN；更换设备的，请等旧设备停止上报十分钟。");
-        thing.Assign(station.Mn);
+        entity.Assign(station.Mn);
         work.Say($"同意入网，MN 为 {station.Mn}");
         return null;
     }

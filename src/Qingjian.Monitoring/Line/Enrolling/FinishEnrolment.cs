@@ -3,9 +3,9 @@ namespace Qingjian.Monitoring.Line.Enrolling;
 /// <summary>The logger has taken its MN. The request says how that is known.</summary>
 internal sealed class FinishEnrolment : ActOn<LoggerEnrolment, string>
 {
-    public override Task<Refusal?> Do(LoggerEnrolment thing, string ask, Work work)
+    public override Task<Refusal?> Do(LoggerEnrolment entity, string ask, Work work)
     {
-        thing.Trouble = null;
+        entity.Trouble = null;
         work.Say(ask);
         return Task.FromResult<Refusal?>(null);
     }

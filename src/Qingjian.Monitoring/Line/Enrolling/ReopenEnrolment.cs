@@ -4,11 +4,11 @@ namespace Qingjian.Monitoring.Line.Enrolling;
 /// decides anew.</summary>
 internal sealed class ReopenEnrolment : ActOn<LoggerEnrolment, string>
 {
-    public override Task<Refusal?> Do(LoggerEnrolment thing, string ask, Work work)
+    public override Task<Refusal?> Do(LoggerEnrolment entity, string ask, Work work)
     {
-        work.Say($"从 {ask} 再次申请，原来的 MN 为 {thing.Mn}");
-        (thing.Peer, thing.AskedAt) = (ask, work.Now);
-        thing.Assign(null);
+        work.Say($"从 {ask} 再次申请，原来的 MN 为 {entity.Mn}");
+        (entity.Peer, entity.AskedAt) = (ask, work.Now);
+        entity.Assign(null);
         return Task.FromResult<Refusal?>(null);
     }
 }

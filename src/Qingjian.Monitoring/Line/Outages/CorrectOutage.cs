@@ -10,23 +10,23 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
         [Asks("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
     ) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Not(Outage thing, Work work) =>
+    public override Task<Refusal?> Not(Outage entity, Work work) =>
         Task.FromResult(
             guards.OfArea()
-                ?? (thing is { Cause: not OutageCause.Entered, EndedAt: null } ? Refusal.Of("outage-lasts", "系统测得的中断仍在持续，请在恢复后修改。") : null)
+                ?? (entity is { Cause: not OutageCause.Entered, EndedAt: null } ? Refusal.Of("outage-lasts", "系统测得的中断仍在持续，请在恢复后修改。") : null)
         );
 
-    public override async Task<Refusal?> Do(Outage thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Outage entity, Request ask, Work work)
     {
-        if (ask.EndedAt is null && thing.Cause != OutageCause.Entered)
+        if (ask.EndedAt is null && entity.Cause != OutageCause.Entered)
             return Refusal.OfField("outage-end", "endedAt", "这次中断已经恢复，请填写恢复时间。");
-        if (await guards.OfTimes(thing.Id, ask.Since, ask.EndedAt, work.Cancellation) is { } unfit)
+        if (await guards.OfTimes(entity.Id, ask.Since, ask.EndedAt, work.Cancellation) is { } unfit)
             return unfit;
-        var before = thing.Times();
-        recounts.Ask(thing.Since, thing.EndedAt);
-        (thing.Since, thing.EndedAt, thing.Note, thing.Deducted) = (ask.Since, ask.EndedAt, ask.Reason.Trim(), true);
-        recounts.Ask(thing.Since, thing.EndedAt);
-        work.Say($"起止时间由“{before}”改为“{thing.Times()}”");
+        var before = entity.Times();
+        recounts.Ask(entity.Since, entity.EndedAt);
+        (entity.Since, entity.EndedAt, entity.Note, entity.Deducted) = (ask.Since, ask.EndedAt, ask.Reason.Trim(), true);
+        recounts.Ask(entity.Since, entity.EndedAt);
+        work.Say($"起止时间由“{before}”改为“{entity.Times()}”");
         return null;
     }
 }

@@ -5,11 +5,11 @@ internal sealed class EndOutage(OutageRecounts recounts) : ActOn<Outage, EndOuta
 {
     internal sealed record Until(DateTimeOffset At);
 
-    public override Task<Refusal?> Do(Outage thing, Until ask, Work work)
+    public override Task<Refusal?> Do(Outage entity, Until ask, Work work)
     {
-        recounts.Ask(thing.Since, thing.EndedAt > ask.At ? thing.EndedAt : ask.At);
-        thing.EndedAt = ask.At;
-        work.Say($"恢复，共中断{(ask.At - thing.Since).TotalMinutes:0}分钟");
+        recounts.Ask(entity.Since, entity.EndedAt > ask.At ? entity.EndedAt : ask.At);
+        entity.EndedAt = ask.At;
+        work.Say($"恢复，共中断{(ask.At - entity.Since).TotalMinutes:0}分钟");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>责令限期整改, where need be with a stop or limit of production until that day.</summary>
 internal sealed class OrderCorrection(Rulebook book) : ActOn<Card, CardLife.Request>
 {
-    public override Task<Refusal?> Do(Card thing, CardLife.Request ask, Work work) => Task.FromResult(Order(thing, ask, work));
+    public override Task<Refusal?> Do(Card entity, CardLife.Request ask, Work work) => Task.FromResult(Order(entity, ask, work));
 
     private Refusal? Order(Card card, CardLife.Request ask, Work work)
     {

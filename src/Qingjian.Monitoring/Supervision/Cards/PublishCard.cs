@@ -5,18 +5,18 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>公布: anybody sees the unit and the computation on the public site.</summary>
 internal sealed class PublishCard : ActOn<Card, CardLife.Request>
 {
-    public override Task<Refusal?> Do(Card thing, CardLife.Request ask, Work work)
+    public override Task<Refusal?> Do(Card entity, CardLife.Request ask, Work work)
     {
-        thing.PublishedAt = work.Now;
+        entity.PublishedAt = work.Now;
         work.Tell(
             new CardListed(
-                thing.Id,
-                thing.Period,
-                thing.Colour.InChinese(),
-                thing.EnterpriseName,
-                thing.Division,
-                string.Join('；', thing.Working),
-                thing.Measure,
+                entity.Id,
+                entity.Period,
+                entity.Colour.InChinese(),
+                entity.EnterpriseName,
+                entity.Division,
+                string.Join('；', entity.Working),
+                entity.Measure,
                 work.Now
             )
         );

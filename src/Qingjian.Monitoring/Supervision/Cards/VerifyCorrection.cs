@@ -5,13 +5,13 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>核查认定已改正: takes the unit off the list.</summary>
 internal sealed class VerifyCorrection : ActOn<Card, CardLife.Request>
 {
-    public override Task<Refusal?> Not(Card thing, Work work) =>
-        Task.FromResult(thing.CorrectionDue is null ? Refusal.Of("not-ordered", "还没有责令限期整改，不能核查解除。") : null);
+    public override Task<Refusal?> Not(Card entity, Work work) =>
+        Task.FromResult(entity.CorrectionDue is null ? Refusal.Of("not-ordered", "还没有责令限期整改，不能核查解除。") : null);
 
-    public override Task<Refusal?> Do(Card thing, CardLife.Request ask, Work work)
+    public override Task<Refusal?> Do(Card entity, CardLife.Request ask, Work work)
     {
-        thing.CorrectedOn = work.Today;
-        work.Tell(new CardLifted(thing.Id, work.Now));
+        entity.CorrectedOn = work.Today;
+        work.Tell(new CardLifted(entity.Id, work.Now));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,16 +7,16 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>采纳: the explanation holds and the order is closed. Accepted marks take effect, so that their hours are judged anew.</summary>
 internal sealed class AcceptOrder(MonitoringDb db, Rulebook book) : ActOn<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Do(SupervisionOrder thing, CheckOrder.Request ask, Work work)
+    public override async Task<Refusal?> Do(SupervisionOrder entity, CheckOrder.Request ask, Work work)
     {
-        var answer = await db.Settle(thing, "accepted", work);
-        (thing.ClosedAt, thing.CloseNote) = (work.Now, work.Act.Reason);
+        var answer = await db.Settle(entity, "accepted", work);
+        (entity.ClosedAt, entity.CloseNote) = (work.Now, work.Act.Reason);
         var marks = ask.AcceptMarks && answer is not null ? answer.Marks : [];
         work.Say("采纳企业说明，办结" + (marks.Count > 0 ? $"；采纳标记{marks.Count}项" : ""));
         var kinds = book.SupervisionOn(work.Today)?.Marks ?? [];
         foreach (var stated in marks)
         {
-            var mark = MarkOf(thing, answer!, stated, kinds.FirstOrDefault(kind => kind.Code == stated.Kind)?.Effect, work);
+            var mark = MarkOf(entity, answer!, stated, kinds.FirstOrDefault(kind => kind.Code == stated.Kind)?.Effect, work);
             work.Begins(mark, "make", $"随督办反馈标记“{mark.Name}” {mark.Span}", mark.Kept());
             if (mark.Effect is not null)
                 work.Tell(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));

@@ -32,18 +32,18 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
     );
 
     // An early warning shows why it needs none.
-    public override Task<Refusal?> Not(SupervisionOrder thing, Work work) =>
+    public override Task<Refusal?> Not(SupervisionOrder entity, Work work) =>
         Task.FromResult(
             book.SupervisionOn(work.Today) is null ? Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。")
-            : thing.State == OrderState.Reminded
+            : entity.State == OrderState.Reminded
                 ? Refusal.Of("warning-needs-no-answer", "事前预警只作提醒，不需反馈；请按提醒及时处置或者标记，预警事项结束后自动办结。")
             : null
         );
 
-    public override async Task<Refusal?> Do(SupervisionOrder thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(SupervisionOrder entity, Request ask, Work work)
     {
         var rule = book.SupervisionOn(work.Today)!;
-        if (!Decide(thing, ask, rule, work.Now).Try(out var marks, out var why))
+        if (!Decide(entity, ask, rule, work.Now).Try(out var marks, out var why))
             return why;
         foreach (var mark in marks)
             db.NameForSigner(mark.Kind, mark.Name);
@@ -54,9 +54,9 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
         var answer = new OrderAnswer
         {
             Id = NewId.Make(),
-            OrderId = thing.Id,
-            Division = thing.Division,
-            EnterpriseId = thing.EnterpriseId,
+            OrderId = entity.Id,
+            Division = entity.Division,
+            EnterpriseId = entity.EnterpriseId,
             At = work.Now,
             PersonId = work.Caller.PersonId,
             PersonName = work.Caller.Name,
@@ -67,14 +67,14 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
             Measures = ask.Measures.Trim(),
             Marks = marks,
             FileIds = attached,
-            Late = work.Now > thing.DueAt,
+            Late = work.Now > entity.DueAt,
         };
         db.Answers.Add(answer);
-        thing.AnsweredAt = work.Now;
-        thing.FirstAnsweredAt ??= work.Now;
-        thing.ReceivedAt ??= work.Now;
-        thing.ReceivedBy ??= work.Caller.Name;
-        work.Say($"企业反馈：{answer.CauseName}" + (answer.Late ? "（逾期）" : "")).Because(answer.Text).Inform("order.answered", thing, "county");
+        entity.AnsweredAt = work.Now;
+        entity.FirstAnsweredAt ??= work.Now;
+        entity.ReceivedAt ??= work.Now;
+        entity.ReceivedBy ??= work.Caller.Name;
+        work.Say($"企业反馈：{answer.CauseName}" + (answer.Late ? "（逾期）" : "")).Because(answer.Text).Inform("order.answered", entity, "county");
         return null;
     }
 

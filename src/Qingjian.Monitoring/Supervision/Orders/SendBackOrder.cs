@@ -5,12 +5,12 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>退回: the enterprise is to answer again; its time begins anew by the supervision rule of the day.</summary>
 internal sealed class SendBackOrder(MonitoringDb db, Rulebook book) : ActOn<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Do(SupervisionOrder thing, CheckOrder.Request ask, Work work)
+    public override async Task<Refusal?> Do(SupervisionOrder entity, CheckOrder.Request ask, Work work)
     {
-        await db.Settle(thing, "sentBack", work);
-        thing.Returns++;
-        (thing.DueAt, thing.Level, thing.UnansweredTold) = (work.Now.AddHours(book.SupervisionOn(work.Today)?.EnterpriseAnswerHours ?? 24), 0, false);
-        work.Say($"退回，请于{BeijingTime.ClockOf(thing.DueAt):M月d日HH:mm}前重新反馈").Inform("order.returned", thing, "enterprise");
+        await db.Settle(entity, "sentBack", work);
+        entity.Returns++;
+        (entity.DueAt, entity.Level, entity.UnansweredTold) = (work.Now.AddHours(book.SupervisionOn(work.Today)?.EnterpriseAnswerHours ?? 24), 0, false);
+        work.Say($"退回，请于{BeijingTime.ClockOf(entity.DueAt):M月d日HH:mm}前重新反馈").Inform("order.returned", entity, "enterprise");
         return null;
     }
 }

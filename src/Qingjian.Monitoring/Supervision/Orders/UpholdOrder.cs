@@ -6,35 +6,35 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>核实为超标: the exceedance stands and becomes a clue.</summary>
 internal sealed class UpholdOrder(MonitoringDb db) : ActOn<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Not(SupervisionOrder thing, Work work)
+    public override async Task<Refusal?> Not(SupervisionOrder entity, Work work)
     {
-        if (Blocked(thing, work.Now) is { } why)
+        if (Blocked(entity, work.Now) is { } why)
             return why;
         // A furnace is ordered to act before its day is over and judged.
-        var standing = thing.Standing.Select(each => each.VerdictId).ToList();
+        var standing = entity.Standing.Select(each => each.VerdictId).ToList();
         return await db.Verdicts.AnyAsync(verdict => standing.Contains(verdict.Id), work.Cancellation)
             ? null
             : Refusal.Of("no-exceedance", "本单所依据的判定尚未作出（日终后判定），现在不能核实为超标；请待判定后再核实，急需查处的请登记线索。");
     }
 
-    public override async Task<Refusal?> Do(SupervisionOrder thing, CheckOrder.Request ask, Work work)
+    public override async Task<Refusal?> Do(SupervisionOrder entity, CheckOrder.Request ask, Work work)
     {
-        await db.Settle(thing, "upheld", work);
-        var standing = thing.Standing;
+        await db.Settle(entity, "upheld", work);
+        var standing = entity.Standing;
         work.Say("核实为超标，转为线索")
             .Tell(
                 new ExceedanceUpheld(
-                    thing.Id,
-                    thing.Number,
-                    thing.OutletId,
-                    thing.EnterpriseId!,
-                    thing.Division,
-                    thing.Factor,
+                    entity.Id,
+                    entity.Number,
+                    entity.OutletId,
+                    entity.EnterpriseId!,
+                    entity.Division,
+                    entity.Factor,
                     Exceedances.Together(standing.OrderBy(each => each.From).Select(each => each.Sentence)),
                     standing.Min(each => each.From),
                     standing.Max(each => each.To),
-                    thing.Value ?? 0,
-                    thing.Limit ?? 0,
+                    entity.Value ?? 0,
+                    entity.Limit ?? 0,
                     [.. standing.Select(each => each.VerdictId)]
                 )
             );

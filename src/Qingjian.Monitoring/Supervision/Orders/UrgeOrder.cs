@@ -7,10 +7,10 @@ internal sealed class UrgeOrder : ActOn<SupervisionOrder, UrgeOrder.Request>
     /// <param name="Reason">What is asked.</param>
     internal sealed record Request(long Version, string Reason) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Do(SupervisionOrder thing, Request ask, Work work)
+    public override Task<Refusal?> Do(SupervisionOrder entity, Request ask, Work work)
     {
-        (thing.Urged, thing.UrgedAt) = (thing.Urged + 1, work.Now);
-        work.Say($"催办（第{thing.Urged}次）").Inform("order.urged", thing, OrderLife.Waiting.Contains(thing.State) ? "enterprise" : "county");
+        (entity.Urged, entity.UrgedAt) = (entity.Urged + 1, work.Now);
+        work.Say($"催办（第{entity.Urged}次）").Inform("order.urged", entity, OrderLife.Waiting.Contains(entity.State) ? "enterprise" : "county");
         return Task.FromResult<Refusal?>(null);
     }
 }

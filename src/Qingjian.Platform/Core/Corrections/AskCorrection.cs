@@ -89,7 +89,7 @@ internal sealed class AskCorrection(
         if (await files.Lacking(request.FileIds, ct) is { } lacking)
             return lacking.ToProblem();
         // A refusal leaves no record, so it must not depend on what the mask hides. The preview, which does not mask, refuses first.
-        var masked = await kinds.OfThing(request.ObjectId, ct) is { Life: { } life } && KeptLines.Types.Contains(life.Type);
+        var masked = await kinds.OfEntity(request.ObjectId, ct) is { Life: { } life } && KeptLines.Types.Contains(life.Type);
         if (masked && (await Preview(request, this, ct)).Result is ProblemHttpResult refused)
             return refused;
         return await Run<Asked>(request, preview: false, (desk, tried, approval) => Keep(request, desk, tried, approval, ct), ct);
@@ -145,7 +145,7 @@ internal sealed class AskCorrection(
     {
         if (request.Reason?.Length > LongestReason || request.Values?.Count > MostValues)
             return Refusal.OfField("field-unfit", "reason", $"理由不超过{LongestReason}个字，一次更正不超过{MostValues}项。").ToProblem();
-        if (await kinds.OfThing(request.ObjectId, ct) is not { } kind)
+        if (await kinds.OfEntity(request.ObjectId, ct) is not { } kind)
             return Problems.NotFound();
         var desk = kind.DeskOf(services);
         try

@@ -51,28 +51,28 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, Ask
     public static CorrectedField<T> Of(CorrectedPart part) =>
         new(part.Key, null, new AsksAttribute($"{part.Of} {part.Label}") { Optional = part.Optional, Most = part.Most }) { Part = part };
 
-    public bool IsOpen(T thing, Caller caller) => Conditions.TrueForAll(holds => holds(thing, caller));
+    public bool IsOpen(T entity, Caller caller) => Conditions.TrueForAll(holds => holds(entity, caller));
 
-    public string ValueOf(T thing) => Written(Part?.Value ?? property?.GetValue(thing));
+    public string ValueOf(T entity) => Written(Part?.Value ?? property?.GetValue(entity));
 
-    public async Task<IReadOnlyList<CorrectionChoice>?> Choices(IServiceProvider services, T thing, CancellationToken ct)
+    public async Task<IReadOnlyList<CorrectionChoice>?> Choices(IServiceProvider services, T entity, CancellationToken ct)
     {
         if (Options is not null)
-            return [.. await Options(services, thing, ct)];
+            return [.. await Options(services, entity, ct)];
         if (!Type.IsEnum)
             return Part?.Choices;
         return [.. Says.Of(Type).Select(each => new CorrectionChoice(JsonNamingPolicy.CamelCase.ConvertName(each.Key), each.Value.Word))];
     }
 
     /// <summary>The value as people read it.</summary>
-    public string Shown(T thing, IReadOnlyList<CorrectionChoice>? choices, ICorrectionLookups lookups) =>
-        (Part?.Value ?? property?.GetValue(thing)) switch
+    public string Shown(T entity, IReadOnlyList<CorrectionChoice>? choices, ICorrectionLookups lookups) =>
+        (Part?.Value ?? property?.GetValue(entity)) switch
         {
             _ when IsSecret => "已封存",
             null or "" => Control == "firm" ? "未认定" : "未填写",
-            _ when Name?.GetValue(thing) is string named => named,
+            _ when Name?.GetValue(entity) is string named => named,
             string code when Control == "county" => lookups.County(code) ?? code,
-            _ when choices is not null => choices.FirstOrDefault(each => each.Key == ValueOf(thing))?.Word ?? "原来的选项",
+            _ when choices is not null => choices.FirstOrDefault(each => each.Key == ValueOf(entity))?.Word ?? "原来的选项",
             DateOnly day => BeijingTime.InChinese(day),
             DateTimeOffset at => BeijingTime.ClockOf(at).ToString("yyyy年M月d日 HH:mm", CultureInfo.InvariantCulture),
             bool flag => flag ? "是" : "否",

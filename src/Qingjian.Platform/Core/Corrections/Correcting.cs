@@ -41,21 +41,21 @@ public sealed class Correcting<T>
     private readonly List<(CorrectedValue Value, bool Guarded)> told = [];
     private bool withdrawn;
 
-    internal Correcting(CorrectionRun run, T thing)
+    internal Correcting(CorrectionRun run, T entity)
     {
-        (this.run, Thing, first) = (run, thing, run.Parts.Count == 0);
+        (this.run, Entity, first) = (run, entity, run.Parts.Count == 0);
         desk = run.Services.GetRequiredService<Desk<T>>();
-        Work = desk.BeginChange(thing, "correction", "更正", run.Stop).Because(run.Reason);
-        var entry = desk.Db.Entry(thing);
+        Work = desk.BeginChange(entity, "correction", "更正", run.Stop).Because(run.Reason);
+        var entry = desk.Db.Entry(entity);
         before = entry.Properties.ToDictionary(each => each.Metadata.Name, each => each.CurrentValue);
         // Its version moves in any case: whoever has the old page open is told.
         entry.Property(each => each.Version).IsModified = true;
-        run.Parts[thing.Id] = this;
+        run.Parts[entity.Id] = this;
         run.Lines.Add(Note);
     }
 
     /// <summary>The thing, with its new values.</summary>
-    public T Thing { get; }
+    public T Entity { get; }
 
     /// <summary>For papers, facts and acts that go along. Its line and reason are written by the correction.</summary>
     public Work Work { get; }
@@ -94,12 +94,12 @@ public sealed class Correcting<T>
     public TValue Was<TValue>(Expression<Func<T, TValue>> property) => (TValue)before[CorrectionRules<T>.PropertyOf(property).Name]!;
 
     /// <summary>Whether one of some properties has another value now.</summary>
-    public bool Changed(params string[] properties) => properties.Any(name => !Equals(before[name], desk.Db.Entry(Thing).Property(name).CurrentValue));
+    public bool Changed(params string[] properties) => properties.Any(name => !Equals(before[name], desk.Db.Entry(Entity).Property(name).CurrentValue));
 
     /// <summary>Gives a property another value, also an init-only one. With a label, both values stand on the time line of the thing.</summary>
     public Correcting<T> Set<TValue>(Expression<Func<T, TValue>> property, TValue value, string? label = null, bool guarded = false)
     {
-        var entry = desk.Db.Entry(Thing).Property(property);
+        var entry = desk.Db.Entry(Entity).Property(property);
         var (old, now) = (CorrectedField<T>.Written(entry.CurrentValue), CorrectedField<T>.Written(value));
         entry.CurrentValue = value;
         return label is null || old == now ? this : Tell(label, old, now, guarded);
@@ -125,7 +125,7 @@ public sealed class Correcting<T>
     public void Withdraw(bool listed = false)
     {
         if (!withdrawn && !listed)
-            desk.Db.Add(new Withdrawal { Id = Thing.Id, At = Work.Now });
+            desk.Db.Add(new Withdrawal { Id = Entity.Id, At = Work.Now });
         withdrawn = true;
     }
 
@@ -198,7 +198,7 @@ public sealed class Correcting<T>
                     Values = values.ToList(),
                 }
             );
-        desk.Beside(with, Thing, Work);
+        desk.Beside(with, Entity, Work);
     }
 
     private string Digest(string text) => "sha256:" + Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(run.Id + text)));

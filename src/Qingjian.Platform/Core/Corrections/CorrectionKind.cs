@@ -83,13 +83,13 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     public async Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken ct)
     {
         var (db, lookups) = (services.GetRequiredService<Desk<T>>().Db, services.GetRequiredService<ICorrectionLookups>());
-        if (await db.Set<T>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } thing)
+        if (await db.Set<T>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } entity)
             return null;
-        var withdrawn = thing is IWithdrawable && await db.Withdrawals.AnyAsync(mark => mark.Id == id, ct);
-        var suits = !withdrawn && Suits(db.Caller) && IsOwn(thing, db.Caller);
-        var bar = suits ? Bar(thing, db.Caller) : null;
-        var open = suits && bar is null ? (await FieldsOf(services, thing, ct)).FindAll(field => field.IsOpen(thing, db.Caller)) : [];
-        var kept = suits && bar is null ? Kept(thing) : null;
+        var withdrawn = entity is IWithdrawable && await db.Withdrawals.AnyAsync(mark => mark.Id == id, ct);
+        var suits = !withdrawn && Suits(db.Caller) && IsOwn(entity, db.Caller);
+        var bar = suits ? Bar(entity, db.Caller) : null;
+        var open = suits && bar is null ? (await FieldsOf(services, entity, ct)).FindAll(field => field.IsOpen(entity, db.Caller)) : [];
+        var kept = suits && bar is null ? Kept(entity) : null;
         var offer = new CorrectionOffer(withdrawn, open.Count > 0, suits && Rules.CanWithdraw && bar is null && kept is null)
         {
             Advice = withdrawn || !db.Caller.May(Duty.ReadCases) ? [] : [.. new[] { bar, kept }.Concat(Advice()).OfType<string>()],
@@ -99,25 +99,25 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         var fields = new List<CorrectionOffer.Input>();
         foreach (var field in open)
         {
-            var choices = await field.Choices(services, thing, ct);
-            var shown = await Shown(field, thing, choices, lookups, ct);
-            var (value, asks) = (field.ValueOf(thing), field.Asks);
+            var choices = await field.Choices(services, entity, ct);
+            var shown = await Shown(field, entity, choices, lookups, ct);
+            var (value, asks) = (field.ValueOf(entity), field.Asks);
             fields.Add(new(field.Key, field.Label, field.Input, value, shown, !asks.Optional, asks.Most, choices, asks.Picks) { Of = field.Part?.Of });
         }
         var begun = await db.Set<Step>().AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).FirstOrDefaultAsync(ct);
-        var standing = thing.Standing();
-        return offer with { Thing = new(life!.Word, standing.Title, standing.State, standing.Path, thing.Version, begun?.PersonName, begun?.At, fields) };
+        var standing = entity.Standing();
+        return offer with { Thing = new(life!.Word, standing.Title, standing.State, standing.Path, entity.Version, begun?.PersonName, begun?.At, fields) };
     }
 
     public async Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken ct)
     {
-        if (await services.GetRequiredService<Desk<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, ct) is not { } thing)
+        if (await services.GetRequiredService<Desk<T>>().All.FirstOrDefaultAsync(each => each.Id == request.ObjectId, ct) is not { } entity)
             return $"这个{life!.Word}已经撤回，或者不在您的管辖范围内";
         if (request.Purpose == CorrectionPurpose.Withdraw)
-            return $"{life!.StateOf(thing)}" == request.ObjectState ? null : $"申请之后{life.Word}又往下办了，现在是“{life.WordOf(thing)}”";
-        var fields = await FieldsOf(services, thing, ct);
+            return $"{life!.StateOf(entity)}" == request.ObjectState ? null : $"申请之后{life.Word}又往下办了，现在是“{life.WordOf(entity)}”";
+        var fields = await FieldsOf(services, entity, ct);
         var moved = request.Changes.FirstOrDefault(change =>
-            change.Key.Length > 0 && fields.Find(field => field.Key == change.Key)?.ValueOf(thing) != change.OldValue
+            change.Key.Length > 0 && fields.Find(field => field.Key == change.Key)?.ValueOf(entity) != change.OldValue
         );
         return moved is null ? null : $"申请之后，{moved.Label}已经被改过";
     }
@@ -129,15 +129,15 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
             desk.Db.StandInPostThat(Suits);
         var (db, caller) = (desk.Db, desk.Db.Caller);
         // Whoever corrects nothing of this kind may not be allowed to read it either, so he does not learn what the id names.
-        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, ct) is not { } thing || !(approved || Suits(caller)))
+        if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, ct) is not { } entity || !(approved || Suits(caller)))
             return Refusal.Of(CorrectionsModule.Missing, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
-        if (!approved && !IsOwn(thing, caller))
+        if (!approved && !IsOwn(entity, caller))
             return Refusal.OfCaller("correction-others", $"这个{life!.Word}不由您的岗位或单位登记，请找登记它的人{wish.Purpose.InChinese()}。");
         // What depends on the person was asked of whoever made the request.
         var asker = approved ? Caller.System : caller;
-        if (Bar(thing, asker) is { } bar)
+        if (Bar(entity, asker) is { } bar)
             return Refusal.Of("correction-barred", bar);
-        var (standing, division, state, version) = (thing.Standing(), thing.Division, $"{life!.StateOf(thing)}", thing.Version);
+        var (standing, division, state, version) = (entity.Standing(), entity.Division, $"{life!.StateOf(entity)}", entity.Version);
         var run = new CorrectionRun(id, services, wish.Declined, ct)
         {
             Reason = Typed.Text(wish.Reason),
@@ -147,14 +147,14 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         };
         if (KeptLines.Types.Contains(life.Type) && InformantMask.IsNeededFor(run.Reason))
             run.Reason = InformantMask.Plain.Hide(run.Reason);
-        run.Reliances.AddRange(Rules.Reliances.Select(why => why(thing)).OfType<string>());
-        var slip = new Correcting<T>(run, thing);
+        run.Reliances.AddRange(Rules.Reliances.Select(why => why(entity)).OfType<string>());
+        var slip = new Correcting<T>(run, entity);
         var withdraws = wish.Purpose == CorrectionPurpose.Withdraw;
         if ((withdraws ? await Withdraw(slip, run) : await Correct(slip, run, wish, asker)) is { } refused)
             return refused;
-        if (!approved && await Others(db, thing.Id, withdraws, ct) is { } others)
+        if (!approved && await Others(db, entity.Id, withdraws, ct) is { } others)
             run.Reliances.Add(others);
-        var papers = await db.Set<Paper>().CountAsync(paper => paper.OwnerId == thing.Id, ct);
+        var papers = await db.Set<Paper>().CountAsync(paper => paper.OwnerId == entity.Id, ct);
         if (papers > 0)
             slip.Stays("已出具的文书", $"{papers}份文书保持原样，不会改写");
         slip.Stays("编号和办理记录", withdraws ? "编号不再使用；原记录保留，随时可查" : "编号照旧；原来的内容留在办理记录里");
@@ -162,11 +162,11 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     }
 
     // The parts are made anew each time, so each may hold its new value.
-    private async Task<List<CorrectedField<T>>> FieldsOf(IServiceProvider services, T thing, CancellationToken ct)
+    private async Task<List<CorrectedField<T>>> FieldsOf(IServiceProvider services, T entity, CancellationToken ct)
     {
         List<CorrectedField<T>> fields = [.. Rules.Fields];
         foreach (var parts in Rules.PartSources)
-            fields.AddRange((await parts(services, thing, ct)).Select(CorrectedField<T>.Of));
+            fields.AddRange((await parts(services, entity, ct)).Select(CorrectedField<T>.Of));
         return fields;
     }
 
@@ -174,46 +174,46 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     {
         if (!Rules.CanWithdraw)
             return Refusal.Of("correction-barred", $"{life!.Word}不在这里撤回。{string.Concat(Advice())}");
-        if (Kept(slip.Thing) is { } kept)
+        if (Kept(slip.Entity) is { } kept)
             return Refusal.Of("correction-barred", kept);
         await Screen(slip, run);
         foreach (var follow in Rules.AfterWithdrawal)
             if (await follow(slip) is { } why)
                 return why;
         slip.Withdraw();
-        if (run.Services.GetRequiredService<Desk<T>>().Db.Withdrawals.Local.Any(mark => mark.Id == slip.Thing.Id))
+        if (run.Services.GetRequiredService<Desk<T>>().Db.Withdrawals.Local.Any(mark => mark.Id == slip.Entity.Id))
             slip.Follows("待办、台账和统计", $"这个{life!.Word}不再计时，不再列入清单、导出、统计和企业档案");
         return null;
     }
 
     private async Task<Refusal?> Correct(Correcting<T> slip, CorrectionRun run, CorrectionWish wish, Caller asker)
     {
-        var (thing, lookups) = (slip.Thing, run.Services.GetRequiredService<ICorrectionLookups>());
+        var (entity, lookups) = (slip.Entity, run.Services.GetRequiredService<ICorrectionLookups>());
         var asked = new List<(CorrectedField<T> Field, IReadOnlyList<CorrectionChoice>? Choices, object? Value, string Old, string OldValue)>();
-        var fields = await FieldsOf(run.Services, thing, run.Stop);
+        var fields = await FieldsOf(run.Services, entity, run.Stop);
         // Everything is read against the thing as it was, before anything is set.
         foreach (var entry in wish.Values.DistinctBy(each => each.Key))
         {
-            if (fields.Find(each => each.Key == entry.Key) is not { } field || !field.IsOpen(thing, asker))
-                return Refusal.Of("correction-field", $"{life!.Word}现在是“{life.WordOf(thing)}”，有一项不能在这里更正。请刷新后重新选择。");
-            var choices = await field.Choices(run.Services, thing, run.Stop);
-            if (!field.IsSecret && entry.Value == field.ValueOf(thing))
+            if (fields.Find(each => each.Key == entry.Key) is not { } field || !field.IsOpen(entity, asker))
+                return Refusal.Of("correction-field", $"{life!.Word}现在是“{life.WordOf(entity)}”，有一项不能在这里更正。请刷新后重新选择。");
+            var choices = await field.Choices(run.Services, entity, run.Stop);
+            if (!field.IsSecret && entry.Value == field.ValueOf(entity))
                 continue;
             if (field.Read(entry.Value, choices, slip.Work.Today, out var value) is { } unfit)
                 return unfit;
-            asked.Add((field, choices, value, await Shown(field, thing, choices, lookups, run.Stop), field.ValueOf(thing)));
+            asked.Add((field, choices, value, await Shown(field, entity, choices, lookups, run.Stop), field.ValueOf(entity)));
         }
         var binding = new List<Rule<T>>();
         foreach (var rule in Rules.RuleLists.SelectMany(list => list(slip)))
-            if (asked.Exists(each => each.Field.Key == rule.Field) || await rule.Why(thing) is null)
+            if (asked.Exists(each => each.Field.Key == rule.Field) || await rule.Why(entity) is null)
                 binding.Add(rule);
         // The enterprise comes last: its name and county replace what was typed.
         foreach (var each in asked.OrderBy(each => each.Field.Control == "firm"))
             if (await Put(slip, run, each.Field, each.Value, lookups) is { } why)
                 return why;
         // Compared before masking: "nothing has changed" would confirm a name that was typed in place of its mask.
-        asked.RemoveAll(each => !each.Field.IsSecret && each.Field.ValueOf(thing) == each.OldValue);
-        if (await slip.Work.Check(binding, thing) is { } broken)
+        asked.RemoveAll(each => !each.Field.IsSecret && each.Field.ValueOf(entity) == each.OldValue);
+        if (await slip.Work.Check(binding, entity) is { } broken)
             return broken;
         await Screen(slip, run);
         foreach (var field in asked.Select(each => each.Field).Where(each => each.Part is not null))
@@ -227,8 +227,8 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
                 return why;
         foreach (var (at, (field, choices, _, old, oldValue)) in asked.Index())
         {
-            var now = field.IsSecret ? "已重新封存" : await Shown(field, thing, choices, lookups, run.Stop);
-            run.Changes.Insert(at, new(field.Key, field.Label, old, now, oldValue, field.ValueOf(thing)));
+            var now = field.IsSecret ? "已重新封存" : await Shown(field, entity, choices, lookups, run.Stop);
+            run.Changes.Insert(at, new(field.Key, field.Label, old, now, oldValue, field.ValueOf(entity)));
             slip.Tell(field.Label, old, now, field.Guarded);
         }
         return null;
@@ -246,13 +246,13 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
             slip.Secrets[field.Key] = (string)value!;
             return null;
         }
-        var row = slip.Work.Db.Entry(slip.Thing);
+        var row = slip.Work.Db.Entry(slip.Entity);
         if (field.Control == "county" && value is string code)
             if (lookups.County(code) is null || !code.StartsWith(slip.Work.Caller.Division, StringComparison.Ordinal))
                 return field.Fault("请选择管辖范围内的区县。");
         if (field.Control == "firm")
         {
-            var old = field.ValueOf(slip.Thing) is { Length: > 0 } was ? await lookups.Firm(was, run.Stop) : null;
+            var old = field.ValueOf(slip.Entity) is { Length: > 0 } was ? await lookups.Firm(was, run.Stop) : null;
             var firm = value is string id ? await lookups.Firm(id, run.Stop) : null;
             if (value is string { Length: > 0 } && firm is null)
                 return field.Fault("没有找到这家企业，或不在您的管辖范围内。");
@@ -277,20 +277,20 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     {
         if (run.IsPreview || run.Services.GetService<IAfterEachAct<T>>() is not { } after)
             return;
-        await after.Run(slip.Thing, slip.Work);
+        await after.Run(slip.Entity, slip.Work);
         run.Reason = slip.Work.Act.Reason ?? "";
     }
 
     private static async Task<string> Shown(
         CorrectedField<T> field,
-        T thing,
+        T entity,
         IReadOnlyList<CorrectionChoice>? choices,
         ICorrectionLookups lookups,
         CancellationToken ct
     ) =>
-        field is { Control: "firm", Name: null } && field.ValueOf(thing) is { Length: > 0 } id
+        field is { Control: "firm", Name: null } && field.ValueOf(entity) is { Length: > 0 } id
             ? (await lookups.Firm(id, ct))?.Name ?? "辖区以外的企业"
-            : field.Shown(thing, choices, lookups);
+            : field.Shown(entity, choices, lookups);
 
     // One's own slip is put right at once, as long as nobody has built on it. A head may also correct what others entered, but not withdraw it alone.
     private async Task<string?> Others(ModuleDb db, string id, bool withdraws, CancellationToken ct)
@@ -307,11 +307,11 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     }
 
     // Guests of a shared thing only watch.
-    private static bool IsOwn(T thing, Caller caller) => thing is IOfHouse || thing.Division.StartsWith(caller.Division, StringComparison.Ordinal);
+    private static bool IsOwn(T entity, Caller caller) => entity is IOfHouse || entity.Division.StartsWith(caller.Division, StringComparison.Ordinal);
 
-    private string? Bar(T thing, Caller caller) => Rules.Bars.Select(why => why(thing, caller)).FirstOrDefault(why => why is not null);
+    private string? Bar(T entity, Caller caller) => Rules.Bars.Select(why => why(entity, caller)).FirstOrDefault(why => why is not null);
 
-    private string? Kept(T thing) => Rules.WithdrawalBars.Select(why => why(thing)).FirstOrDefault(why => why is not null);
+    private string? Kept(T entity) => Rules.WithdrawalBars.Select(why => why(entity)).FirstOrDefault(why => why is not null);
 
     private IEnumerable<string?> Advice()
     {

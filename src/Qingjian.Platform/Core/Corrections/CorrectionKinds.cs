@@ -8,7 +8,7 @@ internal sealed class CorrectionKinds(IEnumerable<ICorrectionKind> all, Platform
 {
     public ICorrectionKind? Of(string? type) => type is null ? null : all.FirstOrDefault(kind => kind.Life?.Type == type);
 
-    public async Task<ICorrectionKind?> OfThing(string id, CancellationToken ct) =>
+    public async Task<ICorrectionKind?> OfEntity(string id, CancellationToken ct) =>
         Of(await db.Set<TurnRow>().Where(row => row.ObjectId == id && row.Ordinal == 0).Select(row => row.ObjectType).FirstOrDefaultAsync(ct));
 
     /// <summary>The kinds that the caller may correct.</summary>

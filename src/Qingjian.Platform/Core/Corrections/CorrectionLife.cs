@@ -24,11 +24,11 @@ internal static class CorrectionLife
 /// <summary>不予批准: nothing changes.</summary>
 internal sealed class RefuseCorrection : ActOn<Correction, Reasoned>
 {
-    public override Task<Refusal?> Not(Correction thing, Work work) => Task.FromResult(CorrectionLife.NotBefore(thing, work.Caller));
+    public override Task<Refusal?> Not(Correction entity, Work work) => Task.FromResult(CorrectionLife.NotBefore(entity, work.Caller));
 
-    public override Task<Refusal?> Do(Correction thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Correction entity, Reasoned ask, Work work)
     {
-        thing.DecidedAt = work.Now;
+        entity.DecidedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -51,29 +51,29 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
         return answer.Try(out _, out var problem) ? TypedResults.NoContent() : problem;
     }
 
-    public override async Task<Refusal?> Not(Correction thing, Work work) =>
-        CorrectionLife.NotBefore(thing, work.Caller)
-        ?? (kinds.Of(thing.ObjectType) is { } kind && await kind.Stale(services, thing, work.Cancellation) is { } why ? Stale(why) : null);
+    public override async Task<Refusal?> Not(Correction entity, Work work) =>
+        CorrectionLife.NotBefore(entity, work.Caller)
+        ?? (kinds.Of(entity.ObjectType) is { } kind && await kind.Stale(services, entity, work.Cancellation) is { } why ? Stale(why) : null);
 
-    public override async Task<Refusal?> Do(Correction thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Correction entity, Plain ask, Work work)
     {
-        if (kinds.Of(thing.ObjectType) is not { } kind || kind.DeskOf(services).Db != work.Db)
+        if (kinds.Of(entity.ObjectType) is not { } kind || kind.DeskOf(services).Db != work.Db)
             return Refusal.Of("correction-singly", "请打开这项申请，看过牵动的事项后逐件批准。");
         var wish = new CorrectionWish(
-            thing.ObjectId,
-            thing.Purpose,
-            [.. thing.Changes.Where(change => change.Key.Length > 0).Select(change => new CorrectionEntry(change.Key, change.NewValue))],
-            [.. thing.Consequences.Where(each => !each.Chosen).Select(each => each.Choice).OfType<string>()],
-            thing.Reason
+            entity.ObjectId,
+            entity.Purpose,
+            [.. entity.Changes.Where(change => change.Key.Length > 0).Select(change => new CorrectionEntry(change.Key, change.NewValue))],
+            [.. entity.Consequences.Where(each => !each.Chosen).Select(each => each.Choice).OfType<string>()],
+            entity.Reason
         );
-        if (!(await kind.Try(services, thing.Id, wish, approved: true, work.Cancellation)).Try(out var tried, out var why))
-            return Stale($"现在已经不能这样{thing.Purpose.InChinese()}：{why.Message.TrimEnd('。')}");
-        if (tried.Run.Touches != thing.Touches)
+        if (!(await kind.Try(services, entity.Id, wish, approved: true, work.Cancellation)).Try(out var tried, out var why))
+            return Stale($"现在已经不能这样{entity.Purpose.InChinese()}：{why.Message.TrimEnd('。')}");
+        if (tried.Run.Touches != entity.Touches)
             return Stale("申请之后，牵动的事项有了变化");
-        (thing.DecidedBy, thing.DecidedAt) = (work.Caller.Name, work.Now);
+        (entity.DecidedBy, entity.DecidedAt) = (work.Caller.Name, work.Now);
         if (tried.Division.Length > 0)
-            thing.Division = tried.Division;
-        AskCorrection.Note(thing, tried, work);
+            entity.Division = tried.Division;
+        AskCorrection.Note(entity, tried, work);
         return null;
     }
 

@@ -59,7 +59,7 @@ internal sealed record CorrectionOffer(bool Withdrawn, bool Corrects, bool Withd
     // The page asks of whatever it shows: of what has no life, or is not the caller's to see, nothing is offered.
     public static async Task<Ok<CorrectionOffer>> Read(string id, bool? fields, CorrectionKinds kinds, PlatformDb db, HttpContext http, CancellationToken ct)
     {
-        if (await kinds.OfThing(id, ct) is not { } kind || await kind.Offer(http.RequestServices, id, fields == true, ct) is not { } offer)
+        if (await kinds.OfEntity(id, ct) is not { } kind || await kind.Offer(http.RequestServices, id, fields == true, ct) is not { } offer)
             return TypedResults.Ok(new CorrectionOffer(false, false, false));
         var named = NameList.Of([id]);
         var earlier = await ListCorrections

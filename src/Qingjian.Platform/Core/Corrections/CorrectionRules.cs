@@ -50,7 +50,7 @@ public sealed class CorrectionRules<T>
     {
         var field = Field(property).Fields[^1];
         field.Asks.Optional = false;
-        return While(thing => field.ValueOf(thing).Length > 0);
+        return While(entity => field.ValueOf(entity).Length > 0);
     }
 
     /// <summary>The enterprise that it is about. Its name and the division of the thing follow, and it moves from one file to the other.</summary>
@@ -69,11 +69,11 @@ public sealed class CorrectionRules<T>
         With(() => Fields.Add(new(name, null, new AsksAttribute(label) { Most = most, Phone = phone })));
 
     /// <summary>Values within the thing, as many as it has. <see cref="Then"/> reads them by <see cref="Correcting{T}.Part"/> and stores them.</summary>
-    public CorrectionRules<T> Parts(Func<T, IEnumerable<CorrectedPart>> parts) => With(() => PartSources.Add((_, thing, _) => Task.FromResult(parts(thing))));
+    public CorrectionRules<T> Parts(Func<T, IEnumerable<CorrectedPart>> parts) => With(() => PartSources.Add((_, entity, _) => Task.FromResult(parts(entity))));
 
     /// <summary>The same where a class that is made of services has to look them up.</summary>
     public CorrectionRules<T> Parts<TFinder>(Func<TFinder, T, CancellationToken, Task<IEnumerable<CorrectedPart>>> parts) =>
-        With(() => PartSources.Add((services, thing, ct) => parts(ActivatorUtilities.GetServiceOrCreateInstance<TFinder>(services), thing, ct)));
+        With(() => PartSources.Add((services, entity, ct) => parts(ActivatorUtilities.GetServiceOrCreateInstance<TFinder>(services), entity, ct)));
 
     /// <summary>The field before this is chosen from a list.</summary>
     public CorrectionRules<T> Among(Func<IServiceProvider, T, CancellationToken, Task<IEnumerable<CorrectionChoice>>> options) =>
@@ -83,7 +83,7 @@ public sealed class CorrectionRules<T>
     public CorrectionRules<T> Picked(string control) => With(() => Fields[^1].Control = control);
 
     /// <summary>The field before this can be corrected only while something holds.</summary>
-    public CorrectionRules<T> While(Func<T, bool> holds) => With(() => Fields[^1].Conditions.Add((thing, _) => holds(thing)));
+    public CorrectionRules<T> While(Func<T, bool> holds) => With(() => Fields[^1].Conditions.Add((entity, _) => holds(entity)));
 
     /// <summary>The field before this is for those with a further duty.</summary>
     public CorrectionRules<T> Only(Duty duty) => With(() => Fields[^1].Conditions.Add((_, caller) => caller.May(duty)));
@@ -92,21 +92,21 @@ public sealed class CorrectionRules<T>
     public CorrectionRules<T> Guarded() => With(() => Fields[^1].Guarded = true);
 
     /// <summary>Nothing is corrected or withdrawn here while something holds. The sentence says why, and what to do instead.</summary>
-    public CorrectionRules<T> NotWhen(Func<T, bool> holds, string why) => With(() => Bars.Add((thing, _) => holds(thing) ? why : null));
+    public CorrectionRules<T> NotWhen(Func<T, bool> holds, string why) => With(() => Bars.Add((entity, _) => holds(entity) ? why : null));
 
     /// <summary>The same for some callers.</summary>
     public CorrectionRules<T> NotFor(Func<T, Caller, bool> holds, string why) =>
-        With(() => Bars.Add((thing, caller) => caller != Caller.System && holds(thing, caller) ? why : null));
+        With(() => Bars.Add((entity, caller) => caller != Caller.System && holds(entity, caller) ? why : null));
 
     /// <summary>Others rely on the thing while this holds, so a second person approves. They also do once somebody else has acted on it.</summary>
-    public CorrectionRules<T> ReliedOn(Func<T, bool> holds, string why) => With(() => Reliances.Add(thing => holds(thing) ? why : null));
+    public CorrectionRules<T> ReliedOn(Func<T, bool> holds, string why) => With(() => Reliances.Add(entity => holds(entity) ? why : null));
 
     /// <summary>Rules that the corrected thing has to meet. One that it broke before stands in the way only when its field is corrected.</summary>
     public CorrectionRules<T> Meets(Rule<T>[] rules) => With(() => RuleLists.Add(_ => rules));
 
     /// <summary>The same where a class that is made of services has the list.</summary>
     public CorrectionRules<T> Meets<TRules>(Func<TRules, T, IEnumerable<Rule<T>>> rules) =>
-        With(() => RuleLists.Add(slip => rules(slip.Get<TRules>(), slip.Thing)));
+        With(() => RuleLists.Add(slip => rules(slip.Get<TRules>(), slip.Entity)));
 
     /// <summary>Runs when the new values are set: checks them further, and changes and names what follows. It saves nothing.</summary>
     public CorrectionRules<T> Then(Func<Correcting<T>, Task<Refusal?>> follow) => With(() => AfterCorrection.Add(follow));
@@ -122,7 +122,7 @@ public sealed class CorrectionRules<T>
     }
 
     /// <summary>It is not withdrawn while something holds. The sentence says why, and what to do instead.</summary>
-    public CorrectionRules<T> KeptWhen(Func<T, bool> holds, string why) => With(() => WithdrawalBars.Add(thing => holds(thing) ? why : null));
+    public CorrectionRules<T> KeptWhen(Func<T, bool> holds, string why) => With(() => WithdrawalBars.Add(entity => holds(entity) ? why : null));
 
     /// <summary>These acts of its life correct it.</summary>
     public CorrectionRules<T> CorrectedBy(params string[] acts) => With(() => CorrectingActs.AddRange(acts));

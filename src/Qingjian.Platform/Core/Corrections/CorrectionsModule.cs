@@ -32,10 +32,10 @@ public static class CorrectionsModule
     }
 
     /// <summary>Ids of the corrections of some things, whoever may read them. They tell what the things tell, and are sealed with them.</summary>
-    public static Task<List<string>> CorrectionIds(this ModuleDb db, IReadOnlyList<string> things, CancellationToken ct)
+    public static Task<List<string>> CorrectionIds(this ModuleDb db, IReadOnlyList<string> entities, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
-        return db.Set<Correction>().IgnoreQueryFilters().Where(each => things.Contains(each.ObjectId)).Select(each => each.Id).ToListAsync(ct);
+        return db.Set<Correction>().IgnoreQueryFilters().Where(each => entities.Contains(each.ObjectId)).Select(each => each.Id).ToListAsync(ct);
     }
 
     internal static void AddCorrections(this IServiceCollection services)

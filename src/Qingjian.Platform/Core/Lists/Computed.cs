@@ -15,7 +15,7 @@ public static class ColumnOrders
         ArgumentNullException.ThrowIfNull(register);
         var view = new Lazy<Func<T, TRow>>(register.View.Compile);
         foreach (var (key, column) in register.Sheet)
-            register.Orders[key] = thing => column.Value(view.Value(thing));
+            register.Orders[key] = entity => column.Value(view.Value(entity));
         return register;
     }
 }

@@ -25,8 +25,8 @@ public sealed partial class Register<T, TRow>
                 var under = Narrowed(rows, query).Under(tabs, query.State);
                 return new Whole(await under.ToAllDressed(query, OrdersOf(query), ExportedPart(), async some => (await Shown(some, call)).ToList(), ct));
             case IQueryable<T> rows:
-                var things = await Narrowed(rows, query).ToAll(query, OrdersOf(query), tabs, ExportedPart(), ct);
-                return ShowsMany ? new Whole(await Shown([.. things], call)) : new Whole(things.Select(Each(call)), things.Count);
+                var entities = await Narrowed(rows, query).ToAll(query, OrdersOf(query), tabs, ExportedPart(), ct);
+                return ShowsMany ? new Whole(await Shown([.. entities], call)) : new Whole(entities.Select(Each(call)), entities.Count);
             default:
                 return new Whole(await Shown(Under(Narrowed((IEnumerable<T>)found!, query), tabs, query), call));
         }
@@ -35,7 +35,7 @@ public sealed partial class Register<T, TRow>
     private Expression<Func<T, T>> ExportedPart()
     {
         if (ExportReads is null)
-            return thing => thing;
+            return entity => entity;
         // A look at a planned visit is recorded only when the whole thing is read.
         if (ExportReads.Body is not NewExpression { Members: { } names } fields || typeof(ITellsOfTask).IsAssignableFrom(typeof(T)))
             throw new InvalidOperationException($"ExportReads of the list {Title} must make an anonymous object, of a thing that tells of no task.");

@@ -29,10 +29,10 @@ public sealed partial class Register<T, TRow>
                         : Narrowed(rows, query).ToPage(query, OrdersOf(query), tabs, View, ct)
                 );
             case IQueryable<T> rows:
-                var things = await (
+                var entities = await (
                     tabs.IsEmpty ? Narrowed(rows, query).ToPage(query, OrdersOf(query), ct) : Narrowed(rows, query).ToPage(query, OrdersOf(query), tabs, ct)
                 );
-                return things.As(await Shown(things.Items, call));
+                return entities.As(await Shown(entities.Items, call));
             default:
                 var all = Narrowed((IEnumerable<T>)found!, query);
                 var page = Under(all, tabs, query).ToPage(query, tabs.IsEmpty ? null : tabs.CountsOf(all));
@@ -61,30 +61,30 @@ public sealed partial class Register<T, TRow>
         return At is null ? rows : rows.Between(query, At);
     }
 
-    private List<T> Narrowed(IEnumerable<T> things, ListQuery query)
+    private List<T> Narrowed(IEnumerable<T> entities, ListQuery query)
     {
         if (!FiltersItself && query.Text is not null && (searched ??= Searched).Select(Compiled).ToList() is [_, ..] texts)
-            things = things.Where(thing => query.Says([.. texts.Select(text => text(thing))]));
+            entities = entities.Where(entity => query.Says([.. texts.Select(text => text(entity))]));
         if (!FiltersItself && !string.IsNullOrEmpty(query.Division) && Area is { } area)
-            things = things.AsQueryable().In(query.Division, area);
-        return [.. At is null ? things : things.AsQueryable().Between(query, At)];
+            entities = entities.AsQueryable().In(query.Division, area);
+        return [.. At is null ? entities : entities.AsQueryable().Between(query, At)];
     }
 
-    private List<T> Under(List<T> things, Tabs<T> tabs, ListQuery query)
+    private List<T> Under(List<T> entities, Tabs<T> tabs, ListQuery query)
     {
-        var under = tabs.Of(query.State) is { } condition ? things.FindAll(condition.CompileFor(things.Count).Invoke) : things;
+        var under = tabs.Of(query.State) is { } condition ? entities.FindAll(condition.CompileFor(entities.Count).Invoke) : entities;
         return OrdersOf(query) is { Count: > 0 } known ? [.. under.AsQueryable().Sorted(query, known)] : under;
     }
 
-    private async Task<IReadOnlyList<TRow>> Shown(IReadOnlyList<T> things, ListCall call) =>
-        ShowsMany ? [.. (IEnumerable<TRow>)(await call.Call(Show!, things.ToList()))!] : [.. things.Select(Each(call))];
+    private async Task<IReadOnlyList<TRow>> Shown(IReadOnlyList<T> entities, ListCall call) =>
+        ShowsMany ? [.. (IEnumerable<TRow>)(await call.Call(Show!, entities.ToList()))!] : [.. entities.Select(Each(call))];
 
     private Func<T, TRow> Each(ListCall call)
     {
         if (Show is null)
             return Compiled(View);
         var show = call.Bind(Show, typeof(T));
-        return thing => (TRow)show(thing)!;
+        return entity => (TRow)show(entity)!;
     }
 
     private Func<T, TValue> Compiled<TValue>(Expression<Func<T, TValue>> field) => (Func<T, TValue>)compiled.GetOrAdd(field, static each => each.Compile());

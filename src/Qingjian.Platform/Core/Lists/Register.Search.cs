@@ -42,20 +42,20 @@ public sealed partial class Register<T, TRow>
     private async Task<IReadOnlyList<DescribedRow>> Describe(IQueryable<T> rows, IReadOnlyList<string> ids, ListCall call, IServiceProvider services)
     {
         var some = rows.Where(IdField.Is(id => ids.Contains(id))).OrderBy(IdField);
-        var things = await some.ToListAsync(call.Stop);
-        if (things.Count == 0)
+        var entities = await some.ToListAsync(call.Stop);
+        if (entities.Count == 0)
             return [];
-        var shown = Show is null ? await some.Select(View).ToListAsync(call.Stop) : await Shown(things, call);
+        var shown = Show is null ? await some.Select(View).ToListAsync(call.Stop) : await Shown(entities, call);
         var caller = services.GetRequiredService<CallerContext>();
         // The two readings belong together row by row; where a row came or went between them, they tell no facts.
         return
         [
-            .. things.Select(
-                (thing, at) =>
+            .. entities.Select(
+                (entity, at) =>
                     new DescribedRow(
-                        Compiled(IdField)(thing),
-                        [.. Numbers.Select(number => Compiled(number)(thing)).OfType<string>().Where(number => number.Length > 0).Distinct()],
-                        shown.Count == things.Count ? columns.FactsOf(caller.Shown(shown[at])) : []
+                        Compiled(IdField)(entity),
+                        [.. Numbers.Select(number => Compiled(number)(entity)).OfType<string>().Where(number => number.Length > 0).Distinct()],
+                        shown.Count == entities.Count ? columns.FactsOf(caller.Shown(shown[at])) : []
                     )
             ),
         ];

@@ -41,18 +41,18 @@ public abstract class ActOn<T, TAsk>
     where T : class, ILiving
 {
     /// <summary>Whether there is anything to do it to yet. Where not, it is not offered; whoever asks all the same is answered by the act.</summary>
-    public virtual Task<bool> Useful(T thing, Work work) => Task.FromResult(true);
+    public virtual Task<bool> Useful(T entity, Work work) => Task.FromResult(true);
 
     /// <summary>
     /// The guard: says why the act cannot be done now, whatever the request holds, or null when it can. The page shows this beside the button.
     /// </summary>
-    public virtual Task<Refusal?> Not(T thing, Work work) => Task.FromResult<Refusal?>(null);
+    public virtual Task<Refusal?> Not(T entity, Work work) => Task.FromResult<Refusal?>(null);
 
     /// <summary>The effect: changes the rows, or returns a refusal, in which case the changes are discarded.</summary>
-    public abstract Task<Refusal?> Do(T thing, TAsk ask, Work work);
+    public abstract Task<Refusal?> Do(T entity, TAsk ask, Work work);
 
     /// <summary>What it says in a state that does not allow it, where the words of the life do not say enough.</summary>
-    public virtual Refusal? Closed(T thing) => null;
+    public virtual Refusal? Closed(T entity) => null;
 }
 
 /// <summary>An act that does no more than move the thing, with its reason.</summary>
@@ -60,18 +60,18 @@ public sealed class Moves<T, TAsk> : ActOn<T, TAsk>
     where T : class, ILiving
 {
     /// <inheritdoc/>
-    public override Task<Refusal?> Do(T thing, TAsk ask, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Do(T entity, TAsk ask, Work work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>The unit of work of one running command: who acts, when, and what else is written in the same transaction.</summary>
 public sealed class Work
 {
     private readonly IServiceProvider services;
-    private readonly ILiving thing;
+    private readonly ILiving entity;
     private readonly List<object> born = [];
 
-    internal Work(ModuleDb db, IServiceProvider services, ILiving thing, Act act, CancellationToken ct) =>
-        (Db, this.services, this.thing, Act, Cancellation) = (db, services, thing, act, ct);
+    internal Work(ModuleDb db, IServiceProvider services, ILiving entity, Act act, CancellationToken ct) =>
+        (Db, this.services, this.entity, Act, Cancellation) = (db, services, entity, act, ct);
 
     internal ModuleDb Db { get; }
 
@@ -201,13 +201,13 @@ public sealed class Work
         Func<string, string>? title = null
     )
     {
-        var draft = new PaperDraft(code, thing.Division, words)
+        var draft = new PaperDraft(code, entity.Division, words)
         {
             Agency = agency,
             Number = number,
             Title = title,
             CorrectsId = correctsId,
-            Guests = (thing as IShared)?.Guests ?? "",
+            Guests = (entity as IShared)?.Guests ?? "",
             Names = Names,
         };
         return await Issue(draft);
@@ -216,7 +216,7 @@ public sealed class Work
     /// <summary>Files a paper that was made and handed over on site, with the words, number and Beijing day that it bore there.</summary>
     public Task<Paper> FileHandedOver(string code, IReadOnlyList<Block> words, Agency agency, string number, DateOnly day) =>
         Issue(
-            new PaperDraft(code, thing.Division, _ => words)
+            new PaperDraft(code, entity.Division, _ => words)
             {
                 Agency = agency,
                 Number = number,
@@ -229,7 +229,7 @@ public sealed class Work
     {
         reserved.CancelledReason = null;
         return Issue(
-            new PaperDraft(code, thing.Division, _ => words)
+            new PaperDraft(code, entity.Division, _ => words)
             {
                 Id = reserved.PaperId,
                 Agency = agency,
@@ -261,8 +261,8 @@ public sealed class Work
     }
 
     /// <summary>What the caller may do next with a thing, for the answer of a route.</summary>
-    public Task<IReadOnlyList<NextAct>> Next<TOther>(TOther thing)
-        where TOther : class, ILiving => services.GetRequiredService<Desk<TOther>>().Next(thing, Cancellation);
+    public Task<IReadOnlyList<NextAct>> Next<TOther>(TOther entity)
+        where TOther : class, ILiving => services.GetRequiredService<Desk<TOther>>().Next(entity, Cancellation);
 
     /// <summary>Another thing moves with this one: its own table decides, its own line, entry and record are written, all in the same commit.</summary>
     /// <returns>Why it may not move; null when it did.</returns>

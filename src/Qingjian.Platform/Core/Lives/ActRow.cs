@@ -70,22 +70,22 @@ internal abstract class ActRow<T>(Type act, string name, string word, Duty? duty
     public abstract IEnumerable<object> Starts { get; }
 
     /// <summary>Whether the state allows it.</summary>
-    public abstract bool Opens(T thing);
+    public abstract bool Opens(T entity);
 
     /// <summary>What the act itself says in a state that does not allow it; null for the words of the life.</summary>
-    public abstract Vocabulary.Refusal? Closed(IServiceProvider services, T thing);
+    public abstract Vocabulary.Refusal? Closed(IServiceProvider services, T entity);
 
     /// <summary>Moves the thing to where the act leads, unless the act chose one of its other ends itself.</summary>
-    public abstract void Lead(T thing, object was);
+    public abstract void Lead(T entity, object was);
 
     /// <summary>Whether there is anything to do it to.</summary>
-    public abstract Task<bool> Useful(IServiceProvider services, T thing, Work work);
+    public abstract Task<bool> Useful(IServiceProvider services, T entity, Work work);
 
     /// <summary>What stands in the way although the state allows it.</summary>
-    public abstract Task<Vocabulary.Refusal?> Not(IServiceProvider services, T thing, Work work);
+    public abstract Task<Vocabulary.Refusal?> Not(IServiceProvider services, T entity, Work work);
 
     /// <summary>Does it, or says why not.</summary>
-    public abstract Task<Vocabulary.Refusal?> Do(IServiceProvider services, T thing, object ask, Work work);
+    public abstract Task<Vocabulary.Refusal?> Do(IServiceProvider services, T entity, object ask, Work work);
 
     /// <summary>What is asked, read from a body whose act is known by its name alone.</summary>
     /// <exception cref="BadHttpRequestException">The body is not what the act asks for.</exception>
@@ -115,26 +115,26 @@ internal class ActRow<T, TState, TAct, TAsk>(string name, string word, Duty? dut
 
     public override IEnumerable<object> Starts => way.Starts.Cast<object>();
 
-    public override bool Opens(T thing) => way.Starts.Contains(thing.State) || AlsoWhile.Exists(holds => holds(thing));
+    public override bool Opens(T entity) => way.Starts.Contains(entity.State) || AlsoWhile.Exists(holds => holds(entity));
 
-    public override Vocabulary.Refusal? Closed(IServiceProvider services, T thing) => services.GetRequiredService<TAct>().Closed(thing);
+    public override Vocabulary.Refusal? Closed(IServiceProvider services, T entity) => services.GetRequiredService<TAct>().Closed(entity);
 
-    public override void Lead(T thing, object was)
+    public override void Lead(T entity, object was)
     {
-        var chosen = thing.State;
+        var chosen = entity.State;
         if (chosen.Equals((TState)was))
-            thing.State = way.Leads ?? chosen;
+            entity.State = way.Leads ?? chosen;
         else if (!way.Else.Contains(chosen) && !chosen.Equals(way.Leads))
             throw new InvalidOperationException($"{Act.Name} leads to {chosen}, which its way does not name.");
     }
 
-    public override Task<bool> Useful(IServiceProvider services, T thing, Work work) => services.GetRequiredService<TAct>().Useful(thing, work);
+    public override Task<bool> Useful(IServiceProvider services, T entity, Work work) => services.GetRequiredService<TAct>().Useful(entity, work);
 
-    public override Task<Vocabulary.Refusal?> Not(IServiceProvider services, T thing, Work work) =>
-        Blocks is null ? services.GetRequiredService<TAct>().Not(thing, work) : Task.FromResult(Blocks(thing, work.Caller));
+    public override Task<Vocabulary.Refusal?> Not(IServiceProvider services, T entity, Work work) =>
+        Blocks is null ? services.GetRequiredService<TAct>().Not(entity, work) : Task.FromResult(Blocks(entity, work.Caller));
 
-    public override Task<Vocabulary.Refusal?> Do(IServiceProvider services, T thing, object ask, Work work) =>
-        services.GetRequiredService<TAct>().Do(thing, (TAsk)ask, work);
+    public override Task<Vocabulary.Refusal?> Do(IServiceProvider services, T entity, object ask, Work work) =>
+        services.GetRequiredService<TAct>().Do(entity, (TAsk)ask, work);
 
     public override object Read(JsonElement body, JsonSerializerOptions options)
     {

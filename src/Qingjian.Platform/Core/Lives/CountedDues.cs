@@ -27,7 +27,7 @@ public static class CountedDues
         services.AddSingleton(
             new Kind(
                 (scope, ct) =>
-                    scope.GetRequiredService<Desk<T>>().RecountDue(name, runs, due, thing => count(thing, scope.GetRequiredService<TBy>()), caveat, ct)
+                    scope.GetRequiredService<Desk<T>>().RecountDue(name, runs, due, entity => count(entity, scope.GetRequiredService<TBy>()), caveat, ct)
             )
         );
 
@@ -49,14 +49,14 @@ public static class CountedDues
         var moving = (await desk.All.Where(runs).ToListAsync(ct)).Where(copy => Move(copy) is not null).Select(copy => copy.Id).ToList();
         return await desk.Amend(moving, runs, "recount", Move, ct) == moving.Count;
 
-        string? Move(T thing)
+        string? Move(T entity)
         {
-            var was = Day(thing);
-            count(thing);
-            return Day(thing) is var now && now != was ? $"按现行工作日历，{name}由{was}重算为{now}" : null;
+            var was = Day(entity);
+            count(entity);
+            return Day(entity) is var now && now != was ? $"按现行工作日历，{name}由{was}重算为{now}" : null;
         }
 
-        string Day(T thing) => due(thing) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + caveat?.Invoke(thing) : "不能确定";
+        string Day(T entity) => due(entity) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + caveat?.Invoke(entity) : "不能确定";
     }
 
     /// <summary>Works out again what was declared here, in a scope of the house. Each thing that moves has a commit of its own.</summary>

@@ -6,15 +6,15 @@ namespace Qingjian.Platform.Lives;
 public sealed partial class Desk<T>
 {
     /// <summary>Whether there is anything to do an open act to, and what stands in the caller's way.</summary>
-    internal async Task<(bool Useful, Refusal? Why)> Barred(ActRow<T> row, T thing, CancellationToken ct)
+    internal async Task<(bool Useful, Refusal? Why)> Barred(ActRow<T> row, T entity, CancellationToken ct)
     {
         var looking = db.Caller;
-        db.StandFor(thing);
+        db.StandFor(entity);
         try
         {
-            if (OnlyWatches(row, thing))
+            if (OnlyWatches(row, entity))
                 return (true, Watches(row));
-            var (_, useful, why) = await BestPost(row, thing, null, ct);
+            var (_, useful, why) = await BestPost(row, entity, null, ct);
             return (useful, why);
         }
         finally
@@ -24,7 +24,7 @@ public sealed partial class Desk<T>
     }
 
     // Asks the guard in each of the caller's posts that has the duty, until one lets him act. What bars the person bars him in all of them.
-    private async Task<Prospect> BestPost(ActRow<T> row, T thing, object? part, CancellationToken ct)
+    private async Task<Prospect> BestPost(ActRow<T> row, T entity, object? part, CancellationToken ct)
     {
         var (looking, best) = (db.Caller, (Prospect?)null);
         try
@@ -32,8 +32,8 @@ public sealed partial class Desk<T>
             foreach (var post in looking.InEachPost().Where(row.Suits).DefaultIfEmpty(looking))
             {
                 db.Caller = post;
-                var work = WorkOn(thing, row.Name, row.Word, ct, part);
-                Prospect tried = await row.Useful(services, thing, work) ? new(post, true, await row.Not(services, thing, work)) : new(post, false, null);
+                var work = WorkOn(entity, row.Name, row.Word, ct, part);
+                Prospect tried = await row.Useful(services, entity, work) ? new(post, true, await row.Not(services, entity, work)) : new(post, false, null);
                 if (best is null || tried.Distance < best.Distance)
                     best = tried;
                 if (best.Distance == 0)
@@ -56,9 +56,9 @@ public sealed partial class Desk<T>
             : 1;
     }
 
-    private async Task TakePost(ActRow<T> row, T thing, object? part, CancellationToken ct)
+    private async Task TakePost(ActRow<T> row, T entity, object? part, CancellationToken ct)
     {
-        if (db.Caller.Posts.Count > 0 && row.Opens(thing))
-            db.Caller = (await BestPost(row, thing, part, ct)).Post;
+        if (db.Caller.Posts.Count > 0 && row.Opens(entity))
+            db.Caller = (await BestPost(row, entity, part, ct)).Post;
     }
 }

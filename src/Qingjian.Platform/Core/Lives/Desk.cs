@@ -57,13 +57,13 @@ public sealed partial class Desk<T>
     /// <summary>Runs and commits an act that the program itself asks for, such as a listener or another module, on a row that is already loaded.</summary>
     /// <returns>Why it may not be done; null when it was. A refusal forgets every pending change of the module's context.</returns>
     /// <exception cref="DbUpdateConcurrencyException">Somebody else changed the thing meanwhile; nothing was written.</exception>
-    public async Task<Refusal?> Take<TAct, TAsk>(T thing, TAsk ask, CancellationToken ct)
+    public async Task<Refusal?> Take<TAct, TAsk>(T entity, TAsk ask, CancellationToken ct)
         where TAct : ActOn<T, TAsk>
-        where TAsk : notnull => (await Carry(life.Row(typeof(TAct), thing), thing, null, ask, ct)).Refused;
+        where TAsk : notnull => (await Carry(life.Row(typeof(TAct), entity), entity, null, ask, ct)).Refused;
 
     /// <summary>Checks the state only: says why it does not allow the act, or null when it does. Call it before storing something that the act needs.</summary>
-    public async Task<Refusal?> StateRefusal<TAct>(T thing, CancellationToken ct) =>
-        life.Row(typeof(TAct), thing) is var row && row.Opens(thing) ? null : await Closed(row, thing, ct);
+    public async Task<Refusal?> StateRefusal<TAct>(T entity, CancellationToken ct) =>
+        life.Row(typeof(TAct), entity) is var row && row.Opens(entity) ? null : await Closed(row, entity, ct);
 
     /// <summary>One act on many things, each in a commit of its own. What another process took meanwhile, or what is refused, is left out.</summary>
     /// <param name="ids">Ids of the things.</param>
@@ -82,9 +82,9 @@ public sealed partial class Desk<T>
         ArgumentNullException.ThrowIfNull(ids);
         ArgumentNullException.ThrowIfNull(ask);
         return OneByOne(ids, async id =>
-            await among.FirstOrDefaultAsync(each => each.Id == id, ct) is { } thing
-            && ask(thing) is { } asked
-            && await Take<TAct, TAsk>(thing, asked, ct) is null
+            await among.FirstOrDefaultAsync(each => each.Id == id, ct) is { } entity
+            && ask(entity) is { } asked
+            && await Take<TAct, TAsk>(entity, asked, ct) is null
         );
     }
 
@@ -92,12 +92,12 @@ public sealed partial class Desk<T>
     internal Task<int> Amend(IEnumerable<string> ids, Expression<Func<T, bool>> still, string name, Func<T, string?> change, CancellationToken ct) =>
         OneByOne(ids, async id =>
         {
-            if (await db.Set<T>().Where(still).FirstOrDefaultAsync(thing => thing.Id == id, ct) is not { } thing || change(thing) is not { } line)
+            if (await db.Set<T>().Where(still).FirstOrDefaultAsync(entity => entity.Id == id, ct) is not { } entity || change(entity) is not { } line)
             {
                 await db.Forget();
                 return false;
             }
-            await Commit(thing, BeginChange(thing, name, line, ct));
+            await Commit(entity, BeginChange(entity, name, line, ct));
             return true;
         });
 
@@ -123,55 +123,55 @@ public sealed partial class Desk<T>
     }
 
     /// <summary>Starts the creation of an entity with the first line of its time line. <see cref="Commit"/> commits it.</summary>
-    /// <param name="thing">The thing; added to the context when it is not yet.</param>
+    /// <param name="entity">The thing; added to the context when it is not yet.</param>
     /// <param name="name">Name of the act, e.g. <c>issue</c>.</param>
     /// <param name="title">Chinese line.</param>
     /// <param name="ct">Cancels.</param>
-    public Work Begin(T thing, string name, string title, CancellationToken ct)
+    public Work Begin(T entity, string name, string title, CancellationToken ct)
     {
-        if (db.Entry(thing).State == EntityState.Detached)
-            db.Add(thing);
-        db.StandFor(thing);
-        return WorkOn(thing, name, title, ct);
+        if (db.Entry(entity).State == EntityState.Detached)
+            db.Add(entity);
+        db.StandFor(entity);
+        return WorkOn(entity, name, title, ct);
     }
 
     /// <summary>Starts a change that leaves the state as it is and has its own line in the time line. <see cref="Commit"/> commits it.</summary>
-    public Work BeginChange(T thing, string name, string title, CancellationToken ct) => WorkOn(thing, name, title, ct);
+    public Work BeginChange(T entity, string name, string title, CancellationToken ct) => WorkOn(entity, name, title, ct);
 
     /// <summary>Commits what <see cref="Begin"/> or <see cref="BeginChange"/> started.</summary>
-    public async Task Commit(T thing, Work work)
+    public async Task Commit(T entity, Work work)
     {
         ArgumentNullException.ThrowIfNull(work);
-        var state = life.StateOf(thing);
-        Note(thing, work, db.Entry(thing).State == EntityState.Added ? null : state, state);
+        var state = life.StateOf(entity);
+        Note(entity, work, db.Entry(entity).State == EntityState.Added ? null : state, state);
         await Save(work);
     }
 
     /// <summary>What the caller may do with the thing now. What he may not do, or the state does not allow, is not offered.</summary>
-    public Task<IReadOnlyList<NextAct>> Next(T thing, CancellationToken ct) => Next(thing, null, ct);
+    public Task<IReadOnlyList<NextAct>> Next(T entity, CancellationToken ct) => Next(entity, null, ct);
 
     /// <summary>What the caller may do next with a part of the thing.</summary>
-    public async Task<IReadOnlyList<NextAct>> Next(T thing, object? part, CancellationToken ct)
+    public async Task<IReadOnlyList<NextAct>> Next(T entity, object? part, CancellationToken ct)
     {
         var next = new List<NextAct>();
-        if (thing is IWithdrawable && db.OpenedId == thing.Id && await db.Withdrawals.AnyAsync(mark => mark.Id == thing.Id, ct))
+        if (entity is IWithdrawable && db.OpenedId == entity.Id && await db.Withdrawals.AnyAsync(mark => mark.Id == entity.Id, ct))
             return next;
         var looking = db.Caller;
-        db.StandFor(thing);
+        db.StandFor(entity);
         db.Caller = db.Caller.InAllPosts();
         try
         {
             foreach (
-                var row in life.Acts.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.Opens(thing) && !OnlyWatches(row, thing))
+                var row in life.Acts.Where(row => row.OfPart == (part is not null) && row.Suits(db.Caller) && row.Opens(entity) && !OnlyWatches(row, entity))
             )
             {
-                var (_, useful, blocked) = await BestPost(row, thing, part, ct);
+                var (_, useful, blocked) = await BestPost(row, entity, part, ct);
                 if (useful && blocked?.OfPerson != true)
                     next.Add(
                         new(Camel(row.Name), row.Word, blocked?.Message, row.Asks)
                         {
                             Previews = row.Previews,
-                            PreviewPath = PreviewPath(row, thing),
+                            PreviewPath = PreviewPath(row, entity),
                             MendPath = blocked?.Path,
                         }
                     );
@@ -195,23 +195,23 @@ public sealed partial class Desk<T>
     /// <summary>The same on a part of the thing; null where there is no such part, which the act then says.</summary>
     public async Task<Answer> Ask<TAct, TAsk>(string id, object? part, TAsk ask, CancellationToken ct)
         where TAct : ActOn<T, TAsk>
-        where TAsk : notnull => await Find(id, ct) is { } thing ? await Ask(life.Row(typeof(TAct), thing), thing, part, ask, ct) : new(Problems.NotFound());
+        where TAsk : notnull => await Find(id, ct) is { } entity ? await Ask(life.Row(typeof(TAct), entity), entity, part, ask, ct) : new(Problems.NotFound());
 
     internal async Task<Answer> Ask(ActRow<T> row, string id, IAsk ask, CancellationToken ct) =>
-        await Find(id, ct) is { } thing ? await Ask(row, thing, null, ask, ct) : new(Problems.NotFound());
+        await Find(id, ct) is { } entity ? await Ask(row, entity, null, ask, ct) : new(Problems.NotFound());
 
-    private async Task<Answer> Ask(ActRow<T> row, T thing, object? part, object ask, CancellationToken ct)
+    private async Task<Answer> Ask(ActRow<T> row, T entity, object? part, object ask, CancellationToken ct)
     {
-        db.StandFor(thing);
-        var shown = db.IsSigning ? thing.Version : (ask as IAsk)?.Version ?? thing.Version;
-        if (!row.Opens(thing))
-            return new((await Closed(row, thing, ct)).ToProblem());
-        if (thing.Version != shown)
+        db.StandFor(entity);
+        var shown = db.IsSigning ? entity.Version : (ask as IAsk)?.Version ?? entity.Version;
+        if (!row.Opens(entity))
+            return new((await Closed(row, entity, ct)).ToProblem());
+        if (entity.Version != shown)
             return new(Problems.ChangedByOther());
-        db.Expect(thing, shown);
-        await TakePost(row, thing, part, ct);
-        var (work, refused) = await Carry(row, thing, part, ask, ct);
-        return refused is null ? new(thing, work) : new(refused.ToProblem());
+        db.Expect(entity, shown);
+        await TakePost(row, entity, part, ct);
+        var (work, refused) = await Carry(row, entity, part, ask, ct);
+        return refused is null ? new(entity, work) : new(refused.ToProblem());
     }
 
     /// <summary>The papers that an act would issue now. It runs whole, and everything it changed is forgotten: no number is taken.</summary>
@@ -229,13 +229,13 @@ public sealed partial class Desk<T>
     )
     {
         var rows = life.Acts.Where(row => row.Previews && Camel(row.Name) == act && row.Suits(db.Caller.InAllPosts())).ToList();
-        if (await Find(id, ct) is not { } thing || (rows.Find(row => row.Opens(thing)) ?? rows.FirstOrDefault()) is not { } row)
+        if (await Find(id, ct) is not { } entity || (rows.Find(row => row.Opens(entity)) ?? rows.FirstOrDefault()) is not { } row)
             return Problems.NotFound();
-        await TakePost(row, thing, null, ct);
-        var work = WorkOn(thing, row.Name, row.Word, ct);
+        await TakePost(row, entity, null, ct);
+        var work = WorkOn(entity, row.Name, row.Word, ct);
         try
         {
-            return await Try(row, thing, row.Read(body, json), work) is { } why
+            return await Try(row, entity, row.Read(body, json), work) is { } why
                 ? why.ToProblem()
                 : TypedResults.Ok<IReadOnlyList<ReadPaper.PaperSheet>>([
                     .. work.Papers.Select(paper =>
@@ -255,12 +255,12 @@ public sealed partial class Desk<T>
     }
 
     /// <summary>Moves a thing as part of another's act; the other's commit writes it.</summary>
-    internal async Task<Refusal?> Join<TAct, TAsk>(Work with, T thing, TAsk ask, object? part = null)
+    internal async Task<Refusal?> Join<TAct, TAsk>(Work with, T entity, TAsk ask, object? part = null)
         where TAct : ActOn<T, TAsk>
     {
-        var row = life.Row(typeof(TAct), thing);
-        var work = WorkOn(thing, row.Name, row.Word, with.Cancellation, part);
-        if (await Try(row, thing, ask!, work) is { } why)
+        var row = life.Row(typeof(TAct), entity);
+        var work = WorkOn(entity, row.Name, row.Word, with.Cancellation, part);
+        if (await Try(row, entity, ask!, work) is { } why)
             return why;
         with.Topics.UnionWith(work.Topics);
         with.Act.Adopt(work.Act);
@@ -269,9 +269,9 @@ public sealed partial class Desk<T>
     }
 
     /// <summary>Writes the line of a change that <see cref="BeginChange"/> started, as part of another's act.</summary>
-    internal void Beside(Work with, T thing, Work work)
+    internal void Beside(Work with, T entity, Work work)
     {
-        Note(thing, work, life.StateOf(thing), life.StateOf(thing));
+        Note(entity, work, life.StateOf(entity), life.StateOf(entity));
         with.Topics.UnionWith(work.Topics);
         with.Act.Adopt(work.Act);
     }
@@ -283,27 +283,27 @@ public sealed partial class Desk<T>
     internal ModuleDb Db => db;
 
     /// <summary>Creates an entity within a commit that other code makes outside any act, such as a job that finds several at once.</summary>
-    /// <param name="thing">In its first state; added to the context when it is not yet.</param>
+    /// <param name="entity">In its first state; added to the context when it is not yet.</param>
     /// <param name="name">Name of the act it begins by.</param>
     /// <param name="title">Chinese line.</param>
     /// <param name="detail">What else its evidence entry is to keep.</param>
     /// <param name="reason">Why.</param>
     /// <returns>Topics of live signals to raise after the commit.</returns>
-    public IReadOnlySet<string> AddNew(T thing, string name, string title, object? detail = null, string? reason = null)
+    public IReadOnlySet<string> AddNew(T entity, string name, string title, object? detail = null, string? reason = null)
     {
-        if (db.Entry(thing).State == EntityState.Detached)
-            db.Add(thing);
-        var work = WorkOn(thing, name, title, default).Because(reason);
+        if (db.Entry(entity).State == EntityState.Detached)
+            db.Add(entity);
+        var work = WorkOn(entity, name, title, default).Because(reason);
         if (detail is not null)
             work.Keep(detail);
-        Note(thing, work, null, life.StateOf(thing));
+        Note(entity, work, null, life.StateOf(entity));
         return work.Topics;
     }
 
-    private async Task<(Work Work, Refusal? Refused)> Carry(ActRow<T> row, T thing, object? part, object ask, CancellationToken ct)
+    private async Task<(Work Work, Refusal? Refused)> Carry(ActRow<T> row, T entity, object? part, object ask, CancellationToken ct)
     {
-        var work = WorkOn(thing, row.Name, row.Word, ct, part);
-        if (await Try(row, thing, ask, work) is { } why)
+        var work = WorkOn(entity, row.Name, row.Word, ct, part);
+        if (await Try(row, entity, ask, work) is { } why)
         {
             await db.Forget();
             if (why.OfPerson)
@@ -314,11 +314,11 @@ public sealed partial class Desk<T>
         return (work, null);
     }
 
-    private async Task<Refusal?> Try(ActRow<T> row, T thing, object ask, Work work)
+    private async Task<Refusal?> Try(ActRow<T> row, T entity, object ask, Work work)
     {
-        if (!row.Opens(thing))
-            return await Closed(row, thing, work.Cancellation);
-        if (OnlyWatches(row, thing))
+        if (!row.Opens(entity))
+            return await Closed(row, entity, work.Cancellation);
+        if (OnlyWatches(row, entity))
             return Watches(row);
         if (ask is IReasoned { Reason: var reason })
         {
@@ -326,38 +326,38 @@ public sealed partial class Desk<T>
                 return Refusal.OfField("reason-missing", "reason", $"请写明{row.Word}的理由，理由会留在经过里。");
             work.Because(reason);
         }
-        if (await row.Not(services, thing, work) is { } blocked)
+        if (await row.Not(services, entity, work) is { } blocked)
             return blocked;
         if (AskedFields.Fault(ask, work.Today) is { } unfit)
             return unfit;
-        var was = life.StateOf(thing);
-        if (await row.Do(services, thing, ask, work) is { } refused)
+        var was = life.StateOf(entity);
+        if (await row.Do(services, entity, ask, work) is { } refused)
             return refused;
         if (services.GetService<IAfterEachAct<T>>() is { } after)
-            await after.Run(thing, work);
-        row.Lead(thing, was);
-        Note(thing, work, was, life.StateOf(thing));
+            await after.Run(entity, work);
+        row.Lead(entity, was);
+        Note(entity, work, was, life.StateOf(entity));
         return null;
     }
 
-    private string? PreviewPath(ActRow<T> row, T thing) =>
-        row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAct.PathOf(life.Type, thing.Id, Camel(row.Name)) : null;
+    private string? PreviewPath(ActRow<T> row, T entity) =>
+        row.Previews && db.Caller.May(ReadPaper.Reads) ? PreviewAct.PathOf(life.Type, entity.Id, Camel(row.Name)) : null;
 
     private Refusal Watches(ActRow<T> row) => Refusal.OfCaller("guest-watches", $"这个{life.Word}由其他单位主办，您可以查看，不能{row.Word}。");
 
-    private bool OnlyWatches(ActRow<T> row, T thing) =>
-        thing is IShared && !row.ForGuests && !thing.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
+    private bool OnlyWatches(ActRow<T> row, T entity) =>
+        entity is IShared && !row.ForGuests && !entity.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
 
-    private async Task<Refusal> Closed(ActRow<T> row, T thing, CancellationToken ct) =>
-        row.Closed(services, thing)
-        ?? life.Closed(row, thing, [.. (await Next(thing, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
+    private async Task<Refusal> Closed(ActRow<T> row, T entity, CancellationToken ct) =>
+        row.Closed(services, entity)
+        ?? life.Closed(row, entity, [.. (await Next(entity, ct)).Where(next => next.Blocked is null).Select(next => next.Word).Distinct()]);
 
-    private void Note(T thing, Work work, object? from, object to)
+    private void Note(T entity, Work work, object? from, object to)
     {
         if (!to.Equals(from))
-            life.Entered?.Invoke(services, thing, work.Now);
+            life.Entered?.Invoke(services, entity, work.Now);
         var line = work.Act.Title;
-        var standing = thing.Standing();
+        var standing = entity.Standing();
         work.Say($"{standing.TrailTitle ?? standing.Title} {line}");
         db.Note(work.Act, from, to, work.Sha256, work.Path, work.Detail, line, declared: true);
     }
@@ -368,21 +368,21 @@ public sealed partial class Desk<T>
         live.RaiseFor(db, work.Topics);
     }
 
-    private Work WorkOn(T thing, string name, string title, CancellationToken ct, object? part = null) =>
-        new(db, services, thing, new Act($"{life.Trail}.{name}", life.Type, thing.Id, title), ct) { Topics = { life.Topic }, Part = part };
+    private Work WorkOn(T entity, string name, string title, CancellationToken ct, object? part = null) =>
+        new(db, services, entity, new Act($"{life.Trail}.{name}", life.Type, entity.Id, title), ct) { Topics = { life.Topic }, Part = part };
 
     /// <summary>The things of the caller's area, to be read.</summary>
     internal IQueryable<T> All => db.Set<T>().AsNoTracking();
 
-    internal async Task<IReadOnlyList<PaperLink>> Papers(T thing, CancellationToken ct) =>
-        db.Caller.May(ReadPaper.Reads) ? await db.Papers(thing.Id, ct) : [];
+    internal async Task<IReadOnlyList<PaperLink>> Papers(T entity, CancellationToken ct) =>
+        db.Caller.May(ReadPaper.Reads) ? await db.Papers(entity.Id, ct) : [];
 
-    internal async Task<List<StepView>> Steps(T thing, CancellationToken ct)
+    internal async Task<List<StepView>> Steps(T entity, CancellationToken ct)
     {
-        var steps = await db.KnownSteps().Of([thing.Id, .. (thing as IAccompanied)?.Companions() ?? []]).ToListAsync(ct);
+        var steps = await db.KnownSteps().Of([entity.Id, .. (entity as IAccompanied)?.Companions() ?? []]).ToListAsync(ct);
         // An act that moves both at once is told once.
-        var own = steps.Where(step => step.ObjectId == thing.Id).Select(step => step.Title).ToHashSet();
-        return steps.FindAll(step => step.ObjectId == thing.Id || !own.Contains(step.Title));
+        var own = steps.Where(step => step.ObjectId == entity.Id).Select(step => step.Title).ToHashSet();
+        return steps.FindAll(step => step.ObjectId == entity.Id || !own.Contains(step.Title));
     }
 
     // One of his posts may know of a planned visit of which another does not.
@@ -392,7 +392,7 @@ public sealed partial class Desk<T>
         db.Caller = post.InAllPosts();
         try
         {
-            return await db.Set<T>().FirstOrDefaultAsync(thing => thing.Id == id, ct);
+            return await db.Set<T>().FirstOrDefaultAsync(entity => entity.Id == id, ct);
         }
         finally
         {
@@ -409,7 +409,7 @@ public sealed partial class Desk<T>
         private readonly ProblemHttpResult? problem;
         private readonly (T Thing, Work Work) done;
 
-        internal Answer(T thing, Work work) => done = (thing, work);
+        internal Answer(T entity, Work work) => done = (entity, work);
 
         internal Answer(ProblemHttpResult problem) => this.problem = problem;
 

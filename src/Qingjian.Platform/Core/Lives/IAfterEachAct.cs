@@ -5,5 +5,5 @@ namespace Qingjian.Platform.Lives;
 public interface IAfterEachAct<in T>
 {
     /// <summary>May change the thing and the words of the line.</summary>
-    Task Run(T thing, Work work);
+    Task Run(T entity, Work work);
 }

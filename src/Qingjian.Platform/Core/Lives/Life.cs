@@ -94,26 +94,26 @@ public abstract class Life<T> : ILife
     // A sentence on why an act of these states is not for now.
     private protected Func<T, IEnumerable<object>, string>? Order { get; set; }
 
-    internal abstract string WordOf(T thing);
-    internal abstract object StateOf(T thing);
+    internal abstract string WordOf(T entity);
+    internal abstract object StateOf(T entity);
 
     // The row of an act class that is open now; else the first, whose refusal then says why not.
-    internal ActRow<T> Row(Type act, T thing)
+    internal ActRow<T> Row(Type act, T entity)
     {
         var rows = Acts.Where(row => row.Act == act).ToList();
-        return rows.Find(row => row.Opens(thing))
+        return rows.Find(row => row.Opens(entity))
             ?? rows.FirstOrDefault()
             ?? throw new InvalidOperationException($"{act.Name} is not declared in the life of {Type}.");
     }
 
     // Why the state does not allow it, with the words of what the caller may do instead.
-    internal Refusal Closed(ActRow<T> row, T thing, IReadOnlyList<string> open) =>
+    internal Refusal Closed(ActRow<T> row, T entity, IReadOnlyList<string> open) =>
         Vocabulary.Refusal.Of(
             row.Refusal ?? Refusal,
-            $"{Word}现在是“{WordOf(thing)}”，"
-                + (Acts.Exists(each => each.Opens(thing)) ? "" : "不再变动，")
+            $"{Word}现在是“{WordOf(entity)}”，"
+                + (Acts.Exists(each => each.Opens(entity)) ? "" : "不再变动，")
                 + $"不能{row.Word}{(row.Article is null ? "" : $"（{row.Article}）")}。"
-                + Order?.Invoke(thing, row.Starts)
+                + Order?.Invoke(entity, row.Starts)
                 + (open.Count == 0 ? "" : $"您现在可以：{string.Join("、", open)}。")
         );
 }
@@ -245,7 +245,7 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="why">Is given the thing and the states that allow the act.</param>
     public Life<T, TState> InOrder(Func<T, IReadOnlyList<TState>, string> why)
     {
-        Order = (thing, starts) => why(thing, [.. starts.Cast<TState>()]);
+        Order = (entity, starts) => why(entity, [.. starts.Cast<TState>()]);
         return this;
     }
 
@@ -255,11 +255,11 @@ public sealed class Life<T, TState> : Life<T>
     public Life<T, TState> Entering<TService>(Action<TService, T, DateTimeOffset> start)
         where TService : notnull
     {
-        Entered = (services, thing, now) => start(services.GetRequiredService<TService>(), thing, now);
+        Entered = (services, entity, now) => start(services.GetRequiredService<TService>(), entity, now);
         return this;
     }
 
-    internal override string WordOf(T thing) => thing.State.InChinese();
+    internal override string WordOf(T entity) => entity.State.InChinese();
 
-    internal override object StateOf(T thing) => thing.State;
+    internal override object StateOf(T entity) => entity.State;
 }

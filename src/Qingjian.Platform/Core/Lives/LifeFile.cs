@@ -21,17 +21,17 @@ public sealed record LifeFile<TRow>(TRow Thing, long Version, IReadOnlyList<Step
             .MapGet(
                 "/{id}",
                 async Task<Results<Ok<LifeFile<TRow>>, ProblemHttpResult>> (string id, Desk<T> desk, CallerContext caller, CancellationToken ct) =>
-                    await desk.All.FirstOrDefaultAsync(thing => thing.Id == id, ct) is { } thing
+                    await desk.All.FirstOrDefaultAsync(entity => entity.Id == id, ct) is { } entity
                         ? TypedResults.Ok(
                             new LifeFile<TRow>(
-                                caller.Shown(view(thing)),
-                                thing.Version,
-                                await desk.Steps(thing, ct),
-                                await desk.Next(thing, ct),
-                                await desk.Papers(thing, ct)
+                                caller.Shown(view(entity)),
+                                entity.Version,
+                                await desk.Steps(entity, ct),
+                                await desk.Next(entity, ct),
+                                await desk.Papers(entity, ct)
                             )
                             {
-                                Running = runs?.Invoke(thing) ?? thing.Standing().Turns.Any(turn => turn.Due is not null),
+                                Running = runs?.Invoke(entity) ?? entity.Standing().Turns.Any(turn => turn.Due is not null),
                             }
                         )
                         : Problems.NotFound()

@@ -55,17 +55,17 @@ internal static class LifeLines
         );
 
     /// <summary>The rows that say whose turn it is, added, changed or marked for deletion; to be saved with the commit.</summary>
-    public static async Task<IReadOnlyList<TurnRow>> Turns(ModuleDb db, IReadOnlyList<ILiving> things, DateTimeOffset now, CancellationToken ct)
+    public static async Task<IReadOnlyList<TurnRow>> Turns(ModuleDb db, IReadOnlyList<ILiving> entities, DateTimeOffset now, CancellationToken ct)
     {
-        if (things.Count == 0)
+        if (entities.Count == 0)
             return [];
-        var ids = things.Select(thing => thing.Id).ToList();
+        var ids = entities.Select(entity => entity.Id).ToList();
         var known = (await db.Set<TurnRow>().IgnoreQueryFilters().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct)).ToDictionary(row =>
             (row.ObjectType, row.ObjectId, row.Ordinal)
         );
         var all = new List<TurnRow>(known.Values);
         var withdrawn = db.ChangeTracker.Entries<Withdrawal>().Select(mark => mark.Entity.Id).ToHashSet();
-        foreach (var row in things.Where(thing => db.Entry(thing).State != EntityState.Deleted).SelectMany(thing => TurnRow.Of(thing, now)))
+        foreach (var row in entities.Where(entity => db.Entry(entity).State != EntityState.Deleted).SelectMany(entity => TurnRow.Of(entity, now)))
         {
             // What is withdrawn waits for nobody, and stands in the file of no enterprise.
             if (withdrawn.Contains(row.ObjectId))

@@ -76,7 +76,7 @@ public static class LivesModule
         group.MapRegister(life, register);
         // Compiled when the first is opened: the start would pay for every kind.
         var view = new Lazy<Func<T, TRow>>(register.View.Compile);
-        group.MapFile(register.Reads, (T thing) => view.Value(thing), thing => register.Runs(view.Value(thing)));
+        group.MapFile(register.Reads, (T entity) => view.Value(entity), entity => register.Runs(view.Value(entity)));
         group.MapLife(life);
     }
 
@@ -87,8 +87,8 @@ public static class LivesModule
     {
         ArgumentNullException.ThrowIfNull(life);
         ArgumentNullException.ThrowIfNull(register);
-        var thing = Expression.Parameter(typeof(T));
-        var tabs = register.Tabs ?? new Tabs<T, TState>(Expression.Lambda<Func<T, TState>>(Expression.Property(thing, nameof(ILiving<>.State)), thing));
+        var entity = Expression.Parameter(typeof(T));
+        var tabs = register.Tabs ?? new Tabs<T, TState>(Expression.Lambda<Func<T, TState>>(Expression.Property(entity, nameof(ILiving<>.State)), entity));
         var from = register.From ?? (static (Desk<T> desk) => desk.All);
         register
             .Map<NoFilter>(group, "/", from, tabs, register.Topic ?? life.Topic, ($"{life.Trail}.export", life.Type, "list"))

@@ -15,7 +15,7 @@ public static class ManyRules
         where TState : struct, Enum
     {
         ArgumentNullException.ThrowIfNull(life);
-        life.Acts[^1].Singly = thing => holds is null || holds(thing) ? why : null;
+        life.Acts[^1].Singly = entity => holds is null || holds(entity) ? why : null;
         return life;
     }
 
@@ -124,48 +124,48 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
         var (desk, caller) = (scope.GetRequiredService<Desk<T>>(), scope.GetRequiredService<CallerContext>().Current);
         var his = All().FindAll(each => each.Chain ? each.Rows.TrueForAll(row => row.Suits(caller)) : each.Rows.Exists(row => row.Suits(caller)));
         his.RemoveAll(each => only is not null && each.Name != only);
-        var things = his.Count == 0 ? [] : await Found(desk, ids, ct);
+        var entities = his.Count == 0 ? [] : await Found(desk, ids, ct);
         var acts = new List<ActOnMany>();
         foreach (var (name, word, rows, chain) in his)
         {
             var (barred, open) = (new Dictionary<string, Refusal?>(), false);
-            foreach (var thing in things)
+            foreach (var entity in entities)
             {
-                var row = rows.Find(each => each.Opens(thing) && each.Suits(caller));
-                var (useful, why) = row is null ? (false, null) : await desk.Barred(row, thing, ct);
-                barred[thing.Id] = useful ? why ?? Singly(chain ? rows.SkipWhile(each => each != row) : [row!], thing) : Closed(thing, word);
+                var row = rows.Find(each => each.Opens(entity) && each.Suits(caller));
+                var (useful, why) = row is null ? (false, null) : await desk.Barred(row, entity, ct);
+                barred[entity.Id] = useful ? why ?? Singly(chain ? rows.SkipWhile(each => each != row) : [row!], entity) : Closed(entity, word);
                 open |= useful;
             }
             var first = rows.Find(row => row.Suits(caller))!;
             if (open)
                 acts.Add(new(name, word, first, first.Request, IsUsual(first), rows.Exists(row => row.Reviews), barred));
         }
-        return (things.ToDictionary(thing => thing.Id, thing => thing.Version), acts);
+        return (entities.ToDictionary(entity => entity.Id, entity => entity.Version), acts);
     }
 
     public async Task<NextOfMany> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct)
     {
         var (_, word, rows, chain) = All().Find(each => each.Name == act);
         var caller = scope.GetRequiredService<CallerContext>().Current;
-        if (await Found(scope.GetRequiredService<Desk<T>>(), [id], ct) is not [var thing])
+        if (await Found(scope.GetRequiredService<Desk<T>>(), [id], ct) is not [var entity])
             return new(null, word, 0, 0, Missing);
-        var rest = rows.TakeLast(left).SkipWhile(row => !row.Opens(thing) || !(chain || row.Suits(caller))).Take(chain ? left : 1).ToList();
-        var why = rest.Count == 0 ? Closed(thing, word) : Singly(rest, thing);
-        return why is null ? new(rest[0], rest[0].Word, thing.Version, rest.Count - 1, null) : new(null, word, thing.Version, 0, why);
+        var rest = rows.TakeLast(left).SkipWhile(row => !row.Opens(entity) || !(chain || row.Suits(caller))).Take(chain ? left : 1).ToList();
+        var why = rest.Count == 0 ? Closed(entity, word) : Singly(rest, entity);
+        return why is null ? new(rest[0], rest[0].Word, entity.Version, rest.Count - 1, null) : new(null, word, entity.Version, 0, why);
     }
 
     // An enterprise may not have been told of its case yet. It finds only what it has acted on, or can act on now.
     private async Task<List<T>> Found(Desk<T> desk, List<string> ids, CancellationToken ct)
     {
-        var (caller, things) = (desk.Db.Caller, await desk.All.Where(thing => ids.Contains(thing.Id)).ToListAsync(ct));
+        var (caller, entities) = (desk.Db.Caller, await desk.All.Where(entity => ids.Contains(entity.Id)).ToListAsync(ct));
         if (caller.EnterpriseId is null)
-            return things;
-        var known = await desk.Db.OwnThings().Select(thing => thing.Id).Where(id => ids.Contains(id)).ToHashSetAsync(ct);
-        foreach (var thing in things)
-        foreach (var row in life.Acts.Where(row => !row.OfPart && row.Suits(caller) && row.Opens(thing)))
-            if (!known.Contains(thing.Id) && await desk.Barred(row, thing, ct) is (true, null))
-                known.Add(thing.Id);
-        return things.FindAll(thing => known.Contains(thing.Id));
+            return entities;
+        var known = await desk.Db.OwnEntities().Select(entity => entity.Id).Where(id => ids.Contains(id)).ToHashSetAsync(ct);
+        foreach (var entity in entities)
+        foreach (var row in life.Acts.Where(row => !row.OfPart && row.Suits(caller) && row.Opens(entity)))
+            if (!known.Contains(entity.Id) && await desk.Barred(row, entity, ct) is (true, null))
+                known.Add(entity.Id);
+        return entities.FindAll(entity => known.Contains(entity.Id));
     }
 
     private static bool IsUsual(ActRow<T> row) => row.MovesOn && !typeof(IReasoned).IsAssignableFrom(row.Request);
@@ -180,10 +180,10 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
                 .Select(rows => (rows.Key, rows.First().Word, rows.ToList(), false)),
         ];
 
-    private Refusal Closed(T thing, string word) => Refusal.Of(life.Refusal, $"现在是“{life.WordOf(thing)}”，不能{word}。");
+    private Refusal Closed(T entity, string word) => Refusal.Of(life.Refusal, $"现在是“{life.WordOf(entity)}”，不能{word}。");
 
-    private Refusal? Singly(IEnumerable<ActRow<T>> rows, T thing) =>
-        rows.Select(row => row is { Singly: { } own, IsPosted: true } ? own(thing) : Always(row)).FirstOrDefault(why => why is not null) is { } said
+    private Refusal? Singly(IEnumerable<ActRow<T>> rows, T entity) =>
+        rows.Select(row => row is { Singly: { } own, IsPosted: true } ? own(entity) : Always(row)).FirstOrDefault(why => why is not null) is { } said
             ? Refusal.Of("taken-singly", said)
             : null;
 

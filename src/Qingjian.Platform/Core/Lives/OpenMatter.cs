@@ -72,12 +72,12 @@ public static class OpenMatters
                     }),
             ];
         // Of things with a line before and a line after the moment, that moment lies in between.
-        var things = rows.Where(row => row.Ordinal == 0).ToDictionary(row => row.ObjectId);
-        var ids = things.Keys.ToList();
+        var entities = rows.Where(row => row.Ordinal == 0).ToDictionary(row => row.ObjectId);
+        var ids = entities.Keys.ToList();
         var steps = (await db.Set<Step>().Where(step => ids.Contains(step.ObjectId)).ToListAsync(ct)).ToLookup(step => step.ObjectId);
         return
         [
-            .. things
+            .. entities
                 .Values.Select(row => (Row: row, Last: steps[row.ObjectId].Where(step => step.At <= moment).MaxBy(step => step.Position)))
                 .Where(each => each.Last is not null && (waiting.ContainsKey(each.Row.ObjectId) || steps[each.Row.ObjectId].Any(step => step.At > moment)))
                 .OrderBy(each => each.Last!.At)

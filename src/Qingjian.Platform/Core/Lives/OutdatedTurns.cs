@@ -13,26 +13,26 @@ public static class OutdatedTurns
         where T : class, ILiving
     {
         ArgumentNullException.ThrowIfNull(db);
-        foreach (var ids in (await db.Set<T>().Where(runs).Select(thing => thing.Id).ToListAsync(ct)).Chunk(AtOnce))
+        foreach (var ids in (await db.Set<T>().Where(runs).Select(entity => entity.Id).ToListAsync(ct)).Chunk(AtOnce))
         {
-            var things = await db.Set<T>().AsNoTracking().Where(thing => ids.Contains(thing.Id)).ToListAsync(ct);
+            var entities = await db.Set<T>().AsNoTracking().Where(entity => ids.Contains(entity.Id)).ToListAsync(ct);
             var rows = await db.Set<TurnRow>().IgnoreQueryFilters().AsNoTracking().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct);
             var stored = rows.ToLookup(row => row.ObjectId);
-            foreach (var thing in things.Where(each => !Told(stored[each.Id]).SetEquals(Told(TurnRow.Of(each, db.Now)))))
-                await Write(db, thing, stored[thing.Id].FirstOrDefault(row => row.Ordinal == 0)?.Since ?? db.Now, ct);
+            foreach (var entity in entities.Where(each => !Told(stored[each.Id]).SetEquals(Told(TurnRow.Of(each, db.Now)))))
+                await Write(db, entity, stored[entity.Id].FirstOrDefault(row => row.Ordinal == 0)?.Since ?? db.Now, ct);
         }
     }
 
     private static HashSet<(InboxBox, string, long?)> Told(IEnumerable<TurnRow> rows) =>
         [.. rows.Select(row => (row.Box, row.Step, row.DueAt?.ToUnixTimeMilliseconds()))];
 
-    private static async Task Write<T>(ModuleDb db, T thing, DateTimeOffset lastMoved, CancellationToken ct)
+    private static async Task Write<T>(ModuleDb db, T entity, DateTimeOffset lastMoved, CancellationToken ct)
         where T : class, ILiving
     {
         await db.Forget();
         // The version is written back unchanged, which fails if somebody has acted since it was read.
-        db.Attach(thing).Property(each => each.Version).IsModified = true;
-        foreach (var row in await LifeLines.Turns(db, [thing], lastMoved, ct))
+        db.Attach(entity).Property(each => each.Version).IsModified = true;
+        foreach (var row in await LifeLines.Turns(db, [entity], lastMoved, ct))
             if (db.Entry(row).State == EntityState.Detached)
                 db.Add(row);
         try

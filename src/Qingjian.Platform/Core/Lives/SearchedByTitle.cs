@@ -10,8 +10,8 @@ internal static class SearchedByTitle
         new(() =>
             new(typeof(T), OtherNumbers: false, Among<T>, [], async (ids, services, ct) =>
                 await All<T>(services)
-                    .Where(thing => ids.Contains(thing.Id))
-                    .Select(thing => new DescribedRow(thing.Id, Array.Empty<string>(), Array.Empty<ListedFact>()))
+                    .Where(entity => ids.Contains(entity.Id))
+                    .Select(entity => new DescribedRow(entity.Id, Array.Empty<string>(), Array.Empty<ListedFact>()))
                     .ToListAsync(ct)
             )
         );
@@ -21,5 +21,5 @@ internal static class SearchedByTitle
 
     private static async Task<List<string>> Among<T>(IReadOnlyList<string> ids, string? word, IServiceProvider services, CancellationToken ct)
         where T : class, ILiving =>
-        word is null ? await All<T>(services).Where(thing => ids.Contains(thing.Id)).Select(thing => thing.Id).ToListAsync(ct) : [];
+        word is null ? await All<T>(services).Where(entity => ids.Contains(entity.Id)).Select(entity => entity.Id).ToListAsync(ct) : [];
 }

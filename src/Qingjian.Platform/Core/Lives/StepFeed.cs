@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Lives;
 /// <param name="Division">Where the thing lies.</param>
 /// <param name="FromState">State before; null where it began.</param>
 /// <param name="ToState">State after.</param>
-public sealed record ThingMoved(string Kind, string Id, string Act, DateTimeOffset At, string Division, string? FromState, string? ToState)
+public sealed record EntityMoved(string Kind, string Id, string Act, DateTimeOffset At, string Division, string? FromState, string? ToState)
 {
     /// <summary>Id of the step: the same however often it is read.</summary>
     public string StepId { get; init; } = "";
@@ -35,7 +35,7 @@ public sealed class StepFeed
     /// <param name="until">Exclusive.</param>
     /// <param name="types">Kinds of thing that he may read.</param>
     /// <param name="ct">Cancels.</param>
-    public Task<List<ThingMoved>> Between(long from, long until, IReadOnlyCollection<string> types, CancellationToken ct)
+    public Task<List<EntityMoved>> Between(long from, long until, IReadOnlyCollection<string> types, CancellationToken ct)
     {
         var (area, first) = (db.Caller.Division, from);
         return (
@@ -43,13 +43,13 @@ public sealed class StepFeed
             where entry.LogIndex >= first && entry.LogIndex < until
             from step in db.Set<Step>().Where(each => each.ObjectId == entry.ObjectId && each.EntryId == entry.Id)
             where types.Contains(step.ObjectType)
-            from thing in db.Set<TurnRow>().Where(each => each.ObjectType == step.ObjectType && each.ObjectId == step.ObjectId && each.Ordinal == 0)
-            where thing.Division.StartsWith(area)
+            from entity in db.Set<TurnRow>().Where(each => each.ObjectType == step.ObjectType && each.ObjectId == step.ObjectId && each.Ordinal == 0)
+            where entity.Division.StartsWith(area)
             orderby entry.LogIndex, step.Position
-            select new ThingMoved(step.ObjectType, step.ObjectId, step.Kind, step.At, thing.Division, step.FromState, step.ToState)
+            select new EntityMoved(step.ObjectType, step.ObjectId, step.Kind, step.At, entity.Division, step.FromState, step.ToState)
             {
                 StepId = step.Id,
-                Path = thing.Path,
+                Path = entity.Path,
             }
         ).ToListAsync(ct);
     }

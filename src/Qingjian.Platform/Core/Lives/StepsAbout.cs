@@ -31,12 +31,12 @@ public static class StepsAbout
         ArgumentNullException.ThrowIfNull(db);
         var area = db.Caller.Division;
         return (
-            from thing in db.Set<TurnRow>()
-            where thing.EnterpriseId == enterpriseId && thing.Ordinal == 0 && types.Contains(thing.ObjectType) && thing.Division.StartsWith(area)
-            join step in db.KnownSteps() on thing.ObjectId equals step.ObjectId
+            from entity in db.Set<TurnRow>()
+            where entity.EnterpriseId == enterpriseId && entity.Ordinal == 0 && types.Contains(entity.ObjectType) && entity.Division.StartsWith(area)
+            join step in db.KnownSteps() on entity.ObjectId equals step.ObjectId
             where until == null || step.At <= until
             orderby step.Position descending
-            select new StepAbout(step, thing.Kind, thing.Title, thing.Path)
+            select new StepAbout(step, entity.Kind, entity.Title, entity.Path)
         )
             .AsNoTracking()
             .Take(most)

@@ -132,10 +132,10 @@ internal sealed class TurnRow : ITellsOfTask
     /// <summary>What it is about, and then where it came from.</summary>
     public string?[] Texts() => [Title, Matter, FromWhom, Tag, Kind];
 
-    public static IEnumerable<TurnRow> Of(ILiving thing, DateTimeOffset now)
+    public static IEnumerable<TurnRow> Of(ILiving entity, DateTimeOffset now)
     {
-        var standing = thing.Standing();
-        var enterprise = standing.EnterpriseId ?? (thing as IOfEnterprise)?.EnterpriseId;
+        var standing = entity.Standing();
+        var enterprise = standing.EnterpriseId ?? (entity as IOfEnterprise)?.EnterpriseId;
         yield return Row(0, new Turn("", now) { Box = InboxBox.Done });
         var ordinal = 0;
         foreach (var turn in standing.Turns)
@@ -149,9 +149,9 @@ internal sealed class TurnRow : ITellsOfTask
             new()
             {
                 ObjectType = standing.ObjectType,
-                ObjectId = thing.Id,
+                ObjectId = entity.Id,
                 Ordinal = at,
-                Division = turn.In ?? thing.Division,
+                Division = turn.In ?? entity.Division,
                 EnterpriseId = enterprise,
                 Kind = standing.Kind,
                 Title = standing.Title,

@@ -23,12 +23,12 @@ internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProv
         where T : class, ILiving
     {
         await Headlines<T>(db, ct);
-        while (await SomeThing<T>(db, "NOT EXISTS (SELECT 1 FROM platform_turn turn WHERE turn.object_id = thing.id)", ct))
+        while (await SomeEntity<T>(db, "NOT EXISTS (SELECT 1 FROM platform_turn turn WHERE turn.object_id = thing.id)", ct))
         {
             var some = await db.Set<T>()
                 .AsNoTracking()
-                .Where(thing => !db.Set<TurnRow>().Any(row => row.ObjectId == thing.Id))
-                .OrderBy(thing => thing.Id)
+                .Where(entity => !db.Set<TurnRow>().Any(row => row.ObjectId == entity.Id))
+                .OrderBy(entity => entity.Id)
                 .Take(AtOnce)
                 .ToListAsync(ct);
             // A row that the context does not show would be lacked for ever.
@@ -47,15 +47,15 @@ internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProv
             CultureInfo.InvariantCulture,
             $"thing.id IN (SELECT object_id FROM platform_turn WHERE matter IS NULL AND (box <> 'Done' OR since > {since.ToUnixTimeMilliseconds()}))"
         );
-        while (await SomeThing<T>(db, lacks, ct))
+        while (await SomeEntity<T>(db, lacks, ct))
         {
             var lacking = db.Set<TurnRow>().Where(row => row.Matter == null && (row.Box != InboxBox.Done || row.Since > since)).Select(row => row.ObjectId);
             var some = await db.Set<T>()
                 .AsNoTracking()
-                .Where(thing => lacking.Contains(thing.Id))
-                .OrderBy(thing => thing.Id)
+                .Where(entity => lacking.Contains(entity.Id))
+                .OrderBy(entity => entity.Id)
                 .Take(AtOnce)
-                .ToDictionaryAsync(thing => thing.Id, thing => thing.Standing(), ct);
+                .ToDictionaryAsync(entity => entity.Id, entity => entity.Standing(), ct);
             if (some.Count == 0)
                 return;
             var ids = some.Keys.ToList();
@@ -67,7 +67,7 @@ internal sealed class WriteMissingTurns(IEnumerable<TurnsOf> kinds, IServiceProv
     }
 
     // Asked in plain words: to translate the question for each kind of thing would take seconds.
-    private static async Task<bool> SomeThing<T>(ModuleDb db, string condition, CancellationToken ct)
+    private static async Task<bool> SomeEntity<T>(ModuleDb db, string condition, CancellationToken ct)
     {
         var table = db.Model.FindEntityType(typeof(T))!.GetTableName();
         await db.Database.OpenConnectionAsync(ct);

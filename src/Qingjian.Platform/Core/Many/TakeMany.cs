@@ -14,9 +14,9 @@ internal static class TakeMany
     /// <param name="Act">Name of the act or chain, as the check gives it.</param>
     /// <param name="Things">Each with the version that was shown.</param>
     /// <param name="Body">The body of the single route without its version; the same for all.</param>
-    internal sealed record Request(string Type, string Act, IReadOnlyList<Thing> Things, IReadOnlyDictionary<string, JsonElement>? Body = null);
+    internal sealed record Request(string Type, string Act, IReadOnlyList<Target> Things, IReadOnlyDictionary<string, JsonElement>? Body = null);
 
-    internal sealed record Thing(string Id, long Version);
+    internal sealed record Target(string Id, long Version);
 
     /// <param name="Done">Ids of those to which it was done.</param>
     /// <param name="Kept">Ids of those whose statement now waits for the signature of the enterprise.</param>
@@ -37,46 +37,46 @@ internal static class TakeMany
             return await Requiring.Deny(http, caller.Current, $"无权批量办理 {request.Type}.{request.Act}");
         var answer = new Answer([], [], [], []);
         var warned = await http.RequestServices.Warned(request.Type, [.. request.Things.Select(each => each.Id)], ct);
-        foreach (var thing in request.Things.DistinctBy(each => each.Id))
+        foreach (var entity in request.Things.DistinctBy(each => each.Id))
         {
             if (answer.Untried.Count > 0)
             {
-                answer.Untried.Add(thing.Id);
+                answer.Untried.Add(entity.Id);
                 continue;
             }
-            var (status, why) = warned.TryGetValue((thing.Id, request.Act), out var warning)
+            var (status, why) = warned.TryGetValue((entity.Id, request.Act), out var warning)
                 ? (StatusCodes.Status422UnprocessableEntity, warning)
-                : await One(kind, request, thing, http, ct);
+                : await One(kind, request, entity, http, ct);
             if (why is null)
-                (status == StatusCodes.Status202Accepted ? answer.Kept : answer.Done).Add(thing.Id);
+                (status == StatusCodes.Status202Accepted ? answer.Kept : answer.Done).Add(entity.Id);
             else if (status is not (StatusCodes.Status400BadRequest or StatusCodes.Status401Unauthorized or StatusCodes.Status428PreconditionRequired))
-                answer.Refused.Add(NotDone.Of(thing.Id, why));
+                answer.Refused.Add(NotDone.Of(entity.Id, why));
             // These are about the call, not the thing.
             else if (answer.Done.Count + answer.Kept.Count == 0)
                 return why.ToProblem(status);
             else
-                answer.Untried.Add(thing.Id);
+                answer.Untried.Add(entity.Id);
         }
         return TypedResults.Ok(answer);
     }
 
-    private static async Task<(int Status, Refusal? Why)> One(IManyActs kind, Request request, Thing thing, HttpContext http, CancellationToken ct)
+    private static async Task<(int Status, Refusal? Why)> One(IManyActs kind, Request request, Target entity, HttpContext http, CancellationToken ct)
     {
         var services = http.RequestServices;
         var (routes, caller) = (services.GetRequiredService<ActRoutes>(), services.GetRequiredService<CallerContext>().Current);
         var (done, left) = ("", int.MaxValue);
         while (true)
         {
-            var next = await kind.Next(services, thing.Id, request.Act, left, ct);
+            var next = await kind.Next(services, entity.Id, request.Act, left, ct);
             if (next.Row is null || routes.Of(next.Row, caller) is not { } route)
                 return Partly(next.Why ?? Refusal.Of("taken-singly", $"“{next.Word}”须打开后逐件办理。"));
             var body = (request.Body ?? new Dictionary<string, JsonElement>())
                 .Where(field => !field.Key.Equals("version", StringComparison.OrdinalIgnoreCase))
                 .ToDictionary(field => field.Key, object (field) => field.Value);
-            body["version"] = done.Length == 0 ? thing.Version : next.Version;
+            body["version"] = done.Length == 0 ? entity.Version : next.Version;
             var (status, problem) = await services
                 .GetRequiredService<InnerCalls>()
-                .Post(http, route.Replace("{id}", thing.Id, StringComparison.Ordinal), JsonSerializer.SerializeToUtf8Bytes(body));
+                .Post(http, route.Replace("{id}", entity.Id, StringComparison.Ordinal), JsonSerializer.SerializeToUtf8Bytes(body));
             if (problem is not null)
                 return Partly(new(problem.Code, problem.Title, problem.Errors) { Path = problem.Path }, status);
             if (next.Left == 0 || status == StatusCodes.Status202Accepted)

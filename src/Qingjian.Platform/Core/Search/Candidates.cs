@@ -23,16 +23,16 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
         return (await Having([typeof(T).Name], words, MostOfAKind, ct)).ConvertAll(each => each.Id);
     }
 
-    /// <param name="things">Names of the classes that he may read.</param>
+    /// <param name="entities">Names of the classes that he may read.</param>
     /// <param name="words">Each must stand somewhere, in one of its readings.</param>
     /// <param name="most">How many are wanted.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<List<Candidate>> Having(IReadOnlyList<string> things, IEnumerable<IReadOnlyList<string>> words, int most, CancellationToken ct)
+    public async Task<List<Candidate>> Having(IReadOnlyList<string> entities, IEnumerable<IReadOnlyList<string>> words, int most, CancellationToken ct)
     {
         var (values, asked) = (new List<object>(), words.ToList());
         static string Pattern(string text) => $"%{string.Join('%', text.Split(' ').Select(Listing.Pattern))}%";
         var likes = asked.Select(readings => $"({string.Join(" OR ", readings.Select(text => $@"s.words LIKE {Value(values, Pattern(text))} ESCAPE '\'"))})");
-        var where = string.Join(" AND ", [.. likes, .. Reach(things, values)]);
+        var where = string.Join(" AND ", [.. likes, .. Reach(entities, values)]);
         // Whichever reading a row fits, it has the pairs that all of them share.
         var pairs = asked.SelectMany(readings => readings.Select(ListFilters.PairsOf).Aggregate(Enumerable.Intersect)).Distinct().ToList();
         if (pairs.Count == 0)
@@ -67,21 +67,21 @@ internal sealed class Candidates(HouseStore house, PlatformDb db, IEnterpriseNam
     }
 
     /// <summary>The things of the enterprises that a word finds by a new name, which their older matters do not bear.</summary>
-    public async Task<List<Candidate>> OfRenamed(IReadOnlyList<string> things, string word, int most, CancellationToken ct)
+    public async Task<List<Candidate>> OfRenamed(IReadOnlyList<string> entities, string word, int most, CancellationToken ct)
     {
         if (await names.RenamedTo(word, ct) is not { Count: > 0 } firms)
             return [];
         var values = new List<object>();
-        var where = string.Join(" AND ", [OfFirms(firms.Take(most), values), .. Reach(things, values)]);
+        var where = string.Join(" AND ", [OfFirms(firms.Take(most), values), .. Reach(entities, values)]);
         return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", most, values, ct);
     }
 
     // Else the things of other counties and other firms would take the places of his own.
-    private IEnumerable<string> Reach(IReadOnlyList<string> things, List<object> values)
+    private IEnumerable<string> Reach(IReadOnlyList<string> entities, List<object> values)
     {
         var me = db.Caller;
         yield return InArea(values);
-        yield return $"s.thing IN ({string.Join(", ", things.Select(thing => $"'{thing}'"))})";
+        yield return $"s.thing IN ({string.Join(", ", entities.Select(thing => $"'{thing}'"))})";
         const string ofNoFirm = "NOT EXISTS (SELECT 1 FROM platform_turn t WHERE t.object_id = s.thing_id AND t.enterprise_id IS NOT NULL)";
         if (me.EnterpriseId is { } own)
             yield return $"({OfFirms(me.Enterprises.Append(own), values)} OR {ofNoFirm})";

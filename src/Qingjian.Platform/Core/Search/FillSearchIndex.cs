@@ -17,7 +17,7 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
     {
         List<Table> tables =
         [
-            .. scope.GetServices<LifeStore>().Select(life => TableOf(life.Thing, life.Db, "turn.since", true)),
+            .. scope.GetServices<LifeStore>().Select(life => TableOf(life.EntityType, life.Db, "turn.since", true)),
             .. scope.GetServices<SearchedTable>().Select(other => TableOf(other.Thing, other.Db, $"thing.{other.At}", false)),
         ];
         var lacking = new List<(Table Table, string Id, long At)>();
@@ -48,16 +48,16 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
         }
         return true;
 
-        Table TableOf(Type thing, Func<IServiceProvider, ModuleDb> context, string at, bool hasTitle)
+        Table TableOf(Type entity, Func<IServiceProvider, ModuleDb> context, string at, bool hasTitle)
         {
-            var type = context(scope).Model.FindEntityType(thing)!;
+            var type = context(scope).Model.FindEntityType(entity)!;
             return new(type, $"{type.GetTableName()} thing {(hasTitle ? Titled : "")}", at, hasTitle);
         }
     }
 
     private Task<List<SearchRow>> Read(Table table, object[] ids, CancellationToken ct)
     {
-        var thing = table.Type.ClrType;
+        var entity = table.Type.ClrType;
         string[] columns =
         [
             "thing.id",
@@ -69,8 +69,8 @@ internal sealed class FillSearchIndex(HouseStore house, IServiceProvider scope) 
         return house.Rows(
             $"SELECT {string.Join(", ", columns)} FROM {table.From} WHERE thing.id IN ({string.Join(", ", ids.Select((_, at) => $"@p{at}"))})",
             row =>
-                new SearchRow { Thing = thing.Name, ThingId = row.GetString(0) }.Saying(
-                    thing,
+                new SearchRow { Thing = entity.Name, ThingId = row.GetString(0) }.Saying(
+                    entity,
                     row.TextOrNull(1) ?? "",
                     row.TextOrNull(2) ?? "",
                     Enumerable.Range(3, columns.Length - 3).Select(row.TextOrNull)

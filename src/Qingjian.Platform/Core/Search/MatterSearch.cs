@@ -50,8 +50,8 @@ internal sealed class MatterSearch(
             found.UnionWith(await Confirmed(readable[some.Key], [.. some], words, turns, ct));
 
         var fit = candidates.GroupBy(each => each.Id).ToDictionary(same => same.Key, same => Fit(same.SelectMany(each => each.Words.Split('\n')), ending));
-        var things = turns.Where(rows => found.Contains(rows.Key) && readable.Values.Any(kind => kind.Life?.Type == rows.First().ObjectType)).ToList();
-        var first = things
+        var entities = turns.Where(rows => found.Contains(rows.Key) && readable.Values.Any(kind => kind.Life?.Type == rows.First().ObjectType)).ToList();
+        var first = entities
             .OrderByDescending(rows => fit[rows.Key])
             .ThenByDescending(rows => rows.Any(row => row.Box == InboxBox.Todo))
             .ThenByDescending(rows => rows.FirstOrDefault(row => row.Ordinal == 0)?.Since)
@@ -59,7 +59,7 @@ internal sealed class MatterSearch(
             .Take(most);
         var papers = await Papers([.. byKind[nameof(Paper)]], ct);
         // A word such as 举报 stands in many rows where no list searches it, and those must not crowd out the older hits.
-        if (cut && looked == MostCounted && things.Count + papers.Count < MostCounted / 10)
+        if (cut && looked == MostCounted && entities.Count + papers.Count < MostCounted / 10)
             return await Find(text, most, 10 * MostCounted, ct);
         var numbered = byKind.Where(some => readable.GetValueOrDefault(some.Key)?.List.OtherNumbers == true).SelectMany(some => some).ToHashSet();
         List<MatterHit> hits =
@@ -71,8 +71,8 @@ internal sealed class MatterSearch(
                 .Take(most)
                 .Select(each => each.Hit with { ByNumber = each.Fit > 0 }),
         ];
-        var counted = things.CountBy(rows => readable.Values.First(kind => kind.Life?.Type == rows.First().ObjectType).Life!.Word);
-        var (total, related) = (things.Count + papers.Count, await Related(hits, ending, ct));
+        var counted = entities.CountBy(rows => readable.Values.First(kind => kind.Life?.Type == rows.First().ObjectType).Life!.Word);
+        var (total, related) = (entities.Count + papers.Count, await Related(hits, ending, ct));
         return new(
             hits,
             hits.Count < most ? hits.Count : total,
@@ -86,15 +86,15 @@ internal sealed class MatterSearch(
         };
     }
 
-    private async Task<(List<Candidate> All, bool Cut)> CandidatesFor(string[] words, string? ending, List<string> things, int looked, CancellationToken ct)
+    private async Task<(List<Candidate> All, bool Cut)> CandidatesFor(string[] words, string? ending, List<string> entities, int looked, CancellationToken ct)
     {
-        var all = await index.Having(things, words.Select(word => SearchedText.Readings(word.ToLowerInvariant())), looked, ct);
+        var all = await index.Having(entities, words.Select(word => SearchedText.Readings(word.ToLowerInvariant())), looked, ct);
         var cut = all.Count == looked;
         // The thing whose number ends so may be older than all of these.
         if (cut && ending is not null)
             all.AddRange(
                 await index.Having(
-                    things,
+                    entities,
                     [
                         [$"{ending}\n", $"{ending}号\n"],
                     ],
@@ -103,7 +103,7 @@ internal sealed class MatterSearch(
                 )
             );
         foreach (var word in words)
-            all.AddRange(await index.OfRenamed(things.FindAll(thing => thing != nameof(Paper)), word, MostCounted, ct));
+            all.AddRange(await index.OfRenamed(entities.FindAll(thing => thing != nameof(Paper)), word, MostCounted, ct));
         return ([.. all.Distinct()], cut);
     }
 
@@ -164,19 +164,19 @@ internal sealed class MatterSearch(
             ids.UnionWith(await relation.Of(start, ct));
         if (!meant.TrueForAll(hit => ids.Contains(hit.OwnerId ?? hit.Id)))
             return [];
-        var things = await Hits((await Turns([.. ids], ct)).OrderBy(rows => rows.Key, StringComparer.Ordinal).Take(MostRelated), ct);
-        var owners = things.ConvertAll(thing => thing.Id);
+        var entities = await Hits((await Turns([.. ids], ct)).OrderBy(rows => rows.Key, StringComparer.Ordinal).Take(MostRelated), ct);
+        var owners = entities.ConvertAll(entity => entity.Id);
         var papers = await PaperHits(NumberedPapers().Where(paper => paper.ForParty && owners.Contains(paper.OwnerId)), MostRelated, ct);
-        return [.. things.Concat(papers).Where(each => !meant.Exists(hit => hit.Id == each.Id))];
+        return [.. entities.Concat(papers).Where(each => !meant.Exists(hit => hit.Id == each.Id))];
     }
 
     private async Task<ILookup<string, TurnRow>> Turns(List<string> ids, CancellationToken ct) =>
         (ids.Count == 0 ? [] : await db.Set<TurnRow>().AsNoTracking().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct)).ToLookup(row => row.ObjectId);
 
     // In their order, without those that no list shows the caller.
-    private async Task<List<MatterHit>> Hits(IEnumerable<IGrouping<string, TurnRow>> things, CancellationToken ct)
+    private async Task<List<MatterHit>> Hits(IEnumerable<IGrouping<string, TurnRow>> entities, CancellationToken ct)
     {
-        var (all, hits) = (things.Where(rows => rows.Any(row => row.Ordinal == 0)).ToList(), new Dictionary<string, MatterHit>());
+        var (all, hits) = (entities.Where(rows => rows.Any(row => row.Ordinal == 0)).ToList(), new Dictionary<string, MatterHit>());
         foreach (var kind in kinds.For(db.Caller))
         {
             var some = all.Where(rows => rows.First().ObjectType == kind.Life?.Type).ToDictionary(rows => rows.Key);
@@ -188,15 +188,15 @@ internal sealed class MatterSearch(
 
     private MatterHit Hit(SearchedKind kind, DescribedRow row, IGrouping<string, TurnRow> turns)
     {
-        var thing = turns.First(turn => turn.Ordinal == 0);
+        var entity = turns.First(turn => turn.Ordinal == 0);
         var his = turns.Where(turn => turn.Ordinal != 0 && turn.IsFor(db.Caller)).MinBy(turn => turn.Ordinal);
         var next = turns.Where(turn => turn.Box == InboxBox.Todo && (Official || turn.IsFor(db.Caller))).MinBy(turn => turn.Ordinal);
-        var title = Official ? thing.Title : string.Join(' ', row.Facts.Take(3).Select(fact => fact.Text));
-        return new(row.Id, kind.Life!.Word, title, row.Numbers, thing.State, (Official ? null : his?.Path) ?? thing.Path, row.Facts)
+        var title = Official ? entity.Title : string.Join(' ', row.Facts.Take(3).Select(fact => fact.Text));
+        return new(row.Id, kind.Life!.Word, title, row.Numbers, entity.State, (Official ? null : his?.Path) ?? entity.Path, row.Facts)
         {
-            Matter = Official ? thing.MatterFor(db.Caller) : null,
+            Matter = Official ? entity.MatterFor(db.Caller) : null,
             DueAt = next?.DueAt,
-            EnterpriseId = Official && db.Caller.May(Duty.ReadSources) ? thing.EnterpriseId : null,
+            EnterpriseId = Official && db.Caller.May(Duty.ReadSources) ? entity.EnterpriseId : null,
             FilePath = kind.HasFile ? $"{kind.Path}/{row.Id}" : null,
         };
     }

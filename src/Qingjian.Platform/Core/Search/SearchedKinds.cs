@@ -43,7 +43,7 @@ internal sealed class SearchedKinds(EndpointDataSource endpoints, IEnumerable<Li
             let list = read.Metadata.GetMetadata<Searchable>()?.Make()
             let path = read.Path.Replace("/{id}", "", StringComparison.Ordinal)
             where list is not null && !path.Contains('{', StringComparison.Ordinal) && (path == read.Path || read.Path == $"{path}/{{id}}")
-            let life = lives.FirstOrDefault(life => life.Thing == list.Thing)
+            let life = lives.FirstOrDefault(life => life.EntityType == list.Thing)
             where life is not null || list.OtherNumbers
             let hasFile = known.Contains(($"{path}/{{id}}", read.Duty))
             orderby hasFile descending, read.Path.Length

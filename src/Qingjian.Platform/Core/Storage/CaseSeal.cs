@@ -39,7 +39,7 @@ public sealed class CaseSeal
             from link in LinksOf(entry.Metadata).Select(name => entry.Property(name))
             where link.CurrentValue is not null
             let joins = entry.State == EntityState.Added || link.IsModified
-            from id in ((entry.Entity as IHoldsFiles)?.Files() ?? []).Concat(joins && entry.Entity is ILiving thing ? [thing.Id] : [])
+            from id in ((entry.Entity as IHoldsFiles)?.Files() ?? []).Concat(joins && entry.Entity is ILiving entity ? [entity.Id] : [])
             select (To: (string)link.CurrentValue!, Id: id)
         )
             .Concat(acts.SelectMany(act => act.Files))

@@ -167,8 +167,8 @@ public abstract partial class ModuleDb
     internal Change? TakeChange() => Interlocked.Exchange(ref change, null) is { IsKnown: true } known ? known : null;
 
     /// <summary>Writes whose turn it is for things stored before turns were kept; no act, so no record.</summary>
-    internal async Task WriteTurns(IReadOnlyList<ILiving> things, CancellationToken ct) =>
-        await Append([.. await LifeLines.Turns(this, things, Now, ct)], ct);
+    internal async Task WriteTurns(IReadOnlyList<ILiving> entities, CancellationToken ct) =>
+        await Append([.. await LifeLines.Turns(this, entities, Now, ct)], ct);
 
     private EvidenceRow EntryOf(EvidenceItem item, string objectType, string objectId, DateTimeOffset now, (string, string?)? area = null)
     {

@@ -31,7 +31,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     internal Lives.Doer? Doer { get; set; }
 
     /// <summary>Whoever looks at several enterprises acts on a thing of one of them in his post there.</summary>
-    internal void StandFor(object thing) => Caller = Caller.For((thing as IOfEnterprise)?.EnterpriseId);
+    internal void StandFor(object entity) => Caller = Caller.For((entity as IOfEnterprise)?.EnterpriseId);
 
     /// <summary>Whoever works in several posts goes on in the one that allows something. It is for a route whose duty depends on what it is sent.</summary>
     public void StandInPostThat(Func<Caller, bool> may) => Caller = Caller.InPostThat(may);

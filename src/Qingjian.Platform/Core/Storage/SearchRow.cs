@@ -57,12 +57,12 @@ internal sealed class SearchRow
                 ]
         );
 
-    public SearchRow Saying(Type thing, string division, string guests, IEnumerable<string?> texts)
+    public SearchRow Saying(Type entity, string division, string guests, IEnumerable<string?> texts)
     {
         // The short ones first, which are its numbers and names.
         var lines = texts.Where(text => !string.IsNullOrEmpty(text)).Distinct().OrderBy(text => text!.Length).Select(text => $"{text}\n");
         var words = string.Concat(lines).ToLowerInvariant();
-        (Area, Words) = (guests.Length > 0 || thing.IsAssignableTo(typeof(IOfHouse)) ? "" : division, words[..Math.Min(words.Length, Longest)]);
+        (Area, Words) = (guests.Length > 0 || entity.IsAssignableTo(typeof(IOfHouse)) ? "" : division, words[..Math.Min(words.Length, Longest)]);
         return this;
     }
 
@@ -99,7 +99,7 @@ internal sealed class SearchRow
 
         static string IdOf(EntityEntry entry) => (entry.Entity as ILiving)?.Id ?? ((ISearched)entry.Entity).Id;
 
-        IEnumerable<TurnRow> Titles(EntityEntry entry) => entry.Entity is ILiving thing ? titled[thing.Id] : [];
+        IEnumerable<TurnRow> Titles(EntityEntry entry) => entry.Entity is ILiving entity ? titled[entity.Id] : [];
 
         bool Differs(EntityEntry entry) =>
             entry.State != EntityState.Modified

@@ -14,38 +14,38 @@ internal static class LaterWork
     public static async Task Hold(ModuleDb db, ChangeTrace trace, IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         var changed = records.Where(each => !each.Change.IsStill(each.Entry)).ToHashSet();
-        var things = records.Where(each => each.Entry.Entity is ILiving).Select(each => each.As<ILiving>().Id).ToList();
-        var lines = await Lines(db, trace, things, [.. changed.SelectMany(each => RowDigests.Ids(each.Entry)).Distinct()], ct);
+        var entities = records.Where(each => each.Entry.Entity is ILiving).Select(each => each.As<ILiving>().Id).ToList();
+        var lines = await Lines(db, trace, entities, [.. changed.SelectMany(each => RowDigests.Ids(each.Entry)).Distinct()], ct);
         var issued =
-            things.Count == 0
+            entities.Count == 0
                 ? []
-                : await db.Set<Paper>().IgnoreQueryFilters().Where(paper => things.Contains(paper.OwnerId)).Select(paper => paper.OwnerId).ToListAsync(ct);
+                : await db.Set<Paper>().IgnoreQueryFilters().Where(paper => entities.Contains(paper.OwnerId)).Select(paper => paper.OwnerId).ToListAsync(ct);
         foreach (var record in records)
         {
-            var (thing, isChanged) = (record.Entry.Entity as ILiving, changed.Contains(record));
+            var (entity, isChanged) = (record.Entry.Entity as ILiving, changed.Contains(record));
             // Of a thing that was there before, only what has changed counts: its time line also tells of imports that were taken back.
-            if (!isChanged && !(record.Made && thing is not null))
+            if (!isChanged && !(record.Made && entity is not null))
                 continue;
-            var later = (thing is null ? RowDigests.Ids(record.Entry) : [thing.Id]).SelectMany(id => lines[id]).OrderBy(line => line.At).ToList();
+            var later = (entity is null ? RowDigests.Ids(record.Entry) : [entity.Id]).SelectMany(id => lines[id]).OrderBy(line => line.At).ToList();
             if (later.FindLast(line => line.PersonId != Caller.System.PersonId) is { } last)
-                record.Reason ??= new(null, "", null, thing is null ? "导入以后改动过。" : "导入以后已经办理。", last.PersonName, last.At);
-            else if (record.Made && thing is not null && issued.Contains(thing.Id))
+                record.Reason ??= new(null, "", null, entity is null ? "导入以后改动过。" : "导入以后已经办理。", last.PersonName, last.At);
+            else if (record.Made && entity is not null && issued.Contains(entity.Id))
                 record.Stays("导入以后已经出具文书。");
             // What the program did by itself, such as ending what has expired, is nobody's work.
-            else if (isChanged && !(thing is not null && later.Count > 0 && record.Change.IsStillWritten(record.Entry)))
+            else if (isChanged && !(entity is not null && later.Count > 0 && record.Change.IsStillWritten(record.Entry)))
                 record.Stays("导入以后改动过，或者被后来的导入更改；后来的导入请先撤销。");
         }
     }
 
-    private static async Task<ILookup<string, Line>> Lines(ModuleDb db, ChangeTrace trace, List<string> things, List<string> changed, CancellationToken ct)
+    private static async Task<ILookup<string, Line>> Lines(ModuleDb db, ChangeTrace trace, List<string> entities, List<string> changed, CancellationToken ct)
     {
         var (since, own, lines) = (trace.At, trace.Kinds.Split(' '), new List<Line>());
         var (lastStep, lastAudit) = (trace.LastStep, trace.LastAudit);
-        if (things.Count > 0)
+        if (entities.Count > 0)
             lines.AddRange(
                 await db.Set<Step>()
                     .IgnoreQueryFilters()
-                    .Where(step => things.Contains(step.ObjectId) && (lastStep == null ? step.At >= since : step.Position > lastStep))
+                    .Where(step => entities.Contains(step.ObjectId) && (lastStep == null ? step.At >= since : step.Position > lastStep))
                     .Select(step => new Line(step.ObjectId, step.At, step.PersonId, step.PersonName, step.Kind))
                     .ToListAsync(ct)
             );

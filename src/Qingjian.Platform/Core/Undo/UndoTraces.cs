@@ -247,14 +247,14 @@ public sealed class UndoTraces
         foreach (var row in rows.Where(row => row.Reason is null))
         foreach (var record in row.Records.Where(each => each.Entry.Entity is ILiving))
         {
-            var (thing, state) = (record.As<ILiving>(), record.Entry.Property(nameof(ILiving<>.State)));
-            var type = thing.Standing().ObjectType;
+            var (entity, state) = (record.As<ILiving>(), record.Entry.Property(nameof(ILiving<>.State)));
+            var type = entity.Standing().ObjectType;
             Moved.Add(type);
             if (record.Made)
                 continue;
             var line = row.Traced.Label is { } label ? $"撤销导入，取消导入时登记的内容（{label}）" : "撤销导入，恢复导入前的内容";
             db.Note(
-                new(ActKind, type, thing.Id, line) { Reason = act.Reason },
+                new(ActKind, type, entity.Id, line) { Reason = act.Reason },
                 state.OriginalValue,
                 state.CurrentValue,
                 null,

@@ -68,14 +68,14 @@ internal sealed class PersonNames
                 end++;
             var (cost, cuts) = Read(start, end, without: null);
             foreach (var cut in cuts.Where(cut => cut.Token != Token.Word && !_text.AsSpan(cut.Start, cut.End - cut.Start).Contains('某')))
-                if (Say(cut, Math.Min(Read(start, end, without: cut).Cost - cost, IsThing(cut) ? Possible : double.PositiveInfinity)) is { } piece)
+                if (Say(cut, Math.Min(Read(start, end, without: cut).Cost - cost, IsEntity(cut) ? Possible : double.PositiveInfinity)) is { } piece)
                     yield return piece;
             start = end;
         }
     }
 
     // 村民杨树枯死 tells of trees, and 村民杨树反映 of a man. The first is left in the text and shown as doubtful.
-    private bool IsThing(Cut cut)
+    private bool IsEntity(Cut cut)
     {
         const string things = "树木苗草菜粱稻麦瓜果谷牛羊猪鸡鸭鱼群车船管道库房屋楼墙窗灶棚册卡服帽班",
             places = "地田园塘池井场棚舍区内里间边旁";

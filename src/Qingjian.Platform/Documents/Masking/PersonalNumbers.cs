@@ -32,7 +32,7 @@ internal static partial class PersonalNumbers
         foreach (Match found in pattern.Matches(text))
             yield return Of(found, kind);
         foreach (Match found in Identity().Matches(text))
-            if (IsIdentity(found.Value) || !IsOfThing(text, found))
+            if (IsIdentity(found.Value) || !IsOfEntity(text, found))
                 yield return Of(found, "身份证件号");
         foreach (var (pattern, kind) in Counted)
         foreach (Match found in pattern.Matches(text))
@@ -40,19 +40,19 @@ internal static partial class PersonalNumbers
                 yield return Of(found, kind);
         foreach (var (pattern, kind) in Shaped)
         foreach (Match found in pattern.Matches(text))
-            if (!IsOfThing(text, found))
+            if (!IsOfEntity(text, found))
                 yield return Of(found, kind);
         foreach (Match found in Passport().Matches(text))
-            if (!IsOfThing(text, found))
+            if (!IsOfEntity(text, found))
                 yield return Of(found, "证件号码", Border().IsMatch(text) ? null : "像护照或者通行证的号码，也可能是物品的编号");
         foreach (Match found in LongNumber().Matches(text))
-            if (!IsOfThing(text, found) && !IsCreditCode(found.Value))
+            if (!IsOfEntity(text, found) && !IsCreditCode(found.Value))
                 yield return Of(found, "号码", "没有说明是什么号码，可能是账号");
     }
 
     private static Piece Of(Match found, string kind, string? doubt = null) => new(found.Index, found.Index + found.Length, kind, doubt);
 
-    private static bool IsOfThing(string text, Match found)
+    private static bool IsOfEntity(string text, Match found)
     {
         var before = text[Math.Max(0, found.Index - 60)..found.Index];
         return Thing().IsMatch(before) && !Person().IsMatch(before) || !Called().IsMatch(before) && Unit().IsMatch(text[(found.Index + found.Length)..]);

@@ -18,9 +18,9 @@ internal static class SubmissionLife
     /// <summary>退回: the reason goes to whoever filled it in.</summary>
     internal sealed class SendBack : ActOn<Submission, Reasoned>
     {
-        public override Task<Refusal?> Do(Submission thing, Reasoned ask, Work work)
+        public override Task<Refusal?> Do(Submission entity, Reasoned ask, Work work)
         {
-            thing.DecidedAt = work.Now;
+            entity.DecidedAt = work.Now;
             return Task.FromResult<Refusal?>(null);
         }
     }

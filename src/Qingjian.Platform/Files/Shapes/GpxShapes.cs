@@ -8,24 +8,24 @@ internal static class GpxShapes
 {
     public static ShapeLayer Read(XElement root)
     {
-        var things = root.Elements().Where(each => each.Name.LocalName is "trk" or "rte" or "wpt").ToList();
-        return things.Count > ShapeReader.MostShapes
+        var entities = root.Elements().Where(each => each.Name.LocalName is "trk" or "rte" or "wpt").ToList();
+        return entities.Count > ShapeReader.MostShapes
             ? throw new ShapeException(ShapeReader.TooLarge)
-            : CoordinateSystem.Undeclared.ToDegrees(things.ConvertAll(thing => new Shape(Properties(thing), ClosingFactory.OrNone(() => GeometryOf(thing)))));
+            : CoordinateSystem.Undeclared.ToDegrees(entities.ConvertAll(entity => new Shape(Properties(entity), ClosingFactory.OrNone(() => GeometryOf(entity)))));
     }
 
     private static IEnumerable<XElement> Named(XElement outer, string name) => outer.Elements().Where(each => each.Name.LocalName == name);
 
-    private static Dictionary<string, string> Properties(XElement thing) => Named(thing, "name").Take(1).ToDictionary(_ => "name", name => name.Value.Trim());
+    private static Dictionary<string, string> Properties(XElement entity) => Named(entity, "name").Take(1).ToDictionary(_ => "name", name => name.Value.Trim());
 
     // Between two segments of a track the receiver was off.
-    private static Geometry GeometryOf(XElement thing) =>
-        thing.Name.LocalName switch
+    private static Geometry GeometryOf(XElement entity) =>
+        entity.Name.LocalName switch
         {
-            "wpt" => ClosingFactory.Instance.CreatePoint(Corner(thing)),
-            "rte" => Line(Named(thing, "rtept")),
+            "wpt" => ClosingFactory.Instance.CreatePoint(Corner(entity)),
+            "rte" => Line(Named(entity, "rtept")),
             _ => ClosingFactory.Instance.BuildGeometry(
-                Named(thing, "trkseg").Select(segment => Named(segment, "trkpt").ToList()).Where(points => points.Count > 1).Select(Line)
+                Named(entity, "trkseg").Select(segment => Named(segment, "trkpt").ToList()).Where(points => points.Count > 1).Select(Line)
             ),
         };
 

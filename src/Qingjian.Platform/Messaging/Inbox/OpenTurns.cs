@@ -126,7 +126,7 @@ internal sealed class OpenTurns(HouseStore house, IServiceScopeFactory scopes, T
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var open = db.Set<TurnRow>().AsNoTracking().Where(row => row.Box != InboxBox.Done);
         var rows = await (ids is null ? open : open.Where(row => ids.Contains(row.ObjectId))).ToListAsync();
-        if (ids is null || await ChangedThing.Secret(db, ids).AnyAsync())
+        if (ids is null || await ChangedEntity.Secret(db, ids).AnyAsync())
             lock (gate)
                 Secrets++;
         // The turns of one thing, and the things of one kind, have most of their texts in common.

@@ -171,13 +171,13 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
         };
     }
 
-    private async Task NameNextSteps(List<TurnRow> things, CancellationToken ct)
+    private async Task NameNextSteps(List<TurnRow> entities, CancellationToken ct)
     {
-        var ids = things.ConvertAll(row => row.ObjectId);
+        var ids = entities.ConvertAll(row => row.ObjectId);
         var turns = await db.Set<TurnRow>().AsNoTracking().Where(row => row.Box == InboxBox.Todo && ids.Contains(row.ObjectId)).ToListAsync(ct);
-        foreach (var thing in things)
-            if (turns.Where(turn => turn.ObjectId == thing.ObjectId).MinBy(turn => turn.Ordinal) is { } next)
-                (thing.Step, thing.DueAt) = (next.Step, next.DueAt);
+        foreach (var entity in entities)
+            if (turns.Where(turn => turn.ObjectId == entity.ObjectId).MinBy(turn => turn.Ordinal) is { } next)
+                (entity.Step, entity.DueAt) = (next.Step, next.DueAt);
     }
 
     /// <summary>Lines in each box of open turns; one without any may be left out.</summary>

@@ -27,7 +27,7 @@ internal sealed class TurnPiles
 {
     private const string Anybody = "";
 
-    private readonly Dictionary<string, TurnRow[]> things = [];
+    private readonly Dictionary<string, TurnRow[]> entities = [];
     private readonly Dictionary<Address, Pile> piles = [];
     private readonly Dictionary<string, HashSet<Pile>> ofPerson = [];
 
@@ -37,13 +37,13 @@ internal sealed class TurnPiles
     /// <param name="Earlier">The earlier turns of its thing in the same box; null for none.</param>
     private readonly record struct Line(TurnRow Row, Pile Pile, long From, long Until, long Due, Line[]? Earlier);
 
-    public IEnumerable<string> Ids => things.Keys;
+    public IEnumerable<string> Ids => entities.Keys;
 
     /// <summary>The order of every box of open work.</summary>
     public static IOrderedEnumerable<TurnRow> Sorted(IEnumerable<TurnRow> rows) =>
         rows.OrderBy(DueOf).ThenBy(row => row.Since.UtcTicks).ThenBy(row => row.ObjectId, StringComparer.Ordinal);
 
-    public TurnRow[] Of(string id) => things.GetValueOrDefault(id, []);
+    public TurnRow[] Of(string id) => entities.GetValueOrDefault(id, []);
 
     /// <summary>One answer for each pile that has fitting turns, without those of some hidden things.</summary>
     public List<FoundTurns> Find(TurnQuestion asked, HashSet<string> hidden)
@@ -76,7 +76,7 @@ internal sealed class TurnPiles
     /// <summary>Takes all open turns of a thing that has none here.</summary>
     public void Add(TurnRow[] turns)
     {
-        things.Add(turns[0].ObjectId, turns);
+        entities.Add(turns[0].ObjectId, turns);
         foreach (var row in turns)
         {
             if (!piles.TryGetValue(AddressOf(row), out var pile))
@@ -92,7 +92,7 @@ internal sealed class TurnPiles
 
     public void Remove(string id)
     {
-        things.Remove(id, out var turns);
+        entities.Remove(id, out var turns);
         foreach (var row in turns ?? [])
         {
             var pile = piles[AddressOf(row)];
@@ -117,7 +117,7 @@ internal sealed class TurnPiles
 
     private Line LineOf(TurnRow row)
     {
-        var earlier = Array.FindAll(things[row.ObjectId], other => other.ObjectType == row.ObjectType && other.Box == row.Box && other.Ordinal < row.Ordinal);
+        var earlier = Array.FindAll(entities[row.ObjectId], other => other.ObjectType == row.ObjectType && other.Box == row.Box && other.Ordinal < row.Ordinal);
         return Alone(row) with { Earlier = earlier.Length == 0 ? null : Array.ConvertAll(earlier, Alone) };
 
         Line Alone(TurnRow one) => new(one, piles[AddressOf(one)], one.ShowsFrom?.UtcTicks ?? 0, one.ShowsUntil?.UtcTicks ?? long.MaxValue, DueOf(one), null);

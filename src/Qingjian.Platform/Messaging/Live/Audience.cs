@@ -5,8 +5,8 @@ namespace Qingjian.Platform.Live;
 
 /// <summary>Who hears of one change, and who is told which things it touched. In doubt somebody hears of it, and is not told which.</summary>
 /// <param name="topics">All that were raised with it.</param>
-/// <param name="things">The things that it names.</param>
-internal sealed class Audience(IReadOnlyList<string> topics, Change change, IReadOnlyList<ChangedThing> things)
+/// <param name="entities">The things that it names.</param>
+internal sealed class Audience(IReadOnlyList<string> topics, Change change, IReadOnlyList<ChangedEntity> entities)
 {
     // A firm sees all its own things of these topics.
     private static readonly string[] OfFirm = ["orders", "marks", "reminders"];
@@ -29,9 +29,9 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
     ];
 
     private readonly string[] about = [.. topics.Except([LiveTopics.Inbox, LiveTopics.Turns])];
-    private readonly string[] areas = [.. change.Areas.Union(things.Select(thing => thing.Division))];
-    private readonly HashSet<string?> handlers = [.. things.SelectMany(thing => thing.Handlers)];
-    private readonly List<ChangedThing> named = [.. things.Where(thing => Named.Any(kind => kind.Type == thing.Type))];
+    private readonly string[] areas = [.. change.Areas.Union(entities.Select(entity => entity.Division))];
+    private readonly HashSet<string?> handlers = [.. entities.SelectMany(entity => entity.Handlers)];
+    private readonly List<ChangedEntity> named = [.. entities.Where(entity => Named.Any(kind => kind.Type == entity.Type))];
 
     public bool Hears(Caller post, string topic)
     {
@@ -50,12 +50,12 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
     public IEnumerable<string>? IdsFor(Caller reader, string topic) =>
         named.Count > 0
         && !change.Removes
-        && !things.Any(thing => thing.IsSecret)
+        && !entities.Any(entity => entity.IsSecret)
         && IsOfficial(reader)
         && Named.Any(kind => kind.Topic == topic)
         && Named.All(kind => reader.May(kind.Reads))
-        && named.TrueForAll(thing => thing.Division.StartsWith(reader.Division, StringComparison.Ordinal))
-            ? named.SelectMany(thing => new[] { thing.Id, thing.EnterpriseId }).OfType<string>()
+        && named.TrueForAll(entity => entity.Division.StartsWith(reader.Division, StringComparison.Ordinal))
+            ? named.SelectMany(entity => new[] { entity.Id, entity.EnterpriseId }).OfType<string>()
             : null;
 
     private static bool IsOfficial(Caller post) => post is { EnterpriseId: null, IsOutside: false, Granted: null } && post.May(Duty.ReadClues);

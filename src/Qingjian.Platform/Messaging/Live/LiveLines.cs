@@ -102,9 +102,9 @@ internal sealed class LiveLines(LiveSignals signals, IServiceScopeFactory scopes
         async Task TellConcerned(IServiceProvider services, CancellationToken limit)
         {
             await Check([.. lines.Keys.Where(line => line.Posts is null)], services, limit);
-            var things = await ChangedThing.Among(services.GetRequiredService<PlatformDb>(), [.. some.SelectMany(each => each.Change!.Ids).Distinct()], limit);
+            var entities = await ChangedEntity.Among(services.GetRequiredService<PlatformDb>(), [.. some.SelectMany(each => each.Change!.Ids).Distinct()], limit);
             foreach (var each in some)
-                Tell(TopicsOf(each), new(each.Topics, each.Change!, things.FindAll(thing => each.Change!.Ids.Contains(thing.Id))));
+                Tell(TopicsOf(each), new(each.Topics, each.Change!, entities.FindAll(entity => each.Change!.Ids.Contains(entity.Id))));
         }
     }
 

@@ -5,20 +5,20 @@ internal sealed class ScoreModelUnit(UnitGauges gauges) : ActOn<ModelUnitReview,
 {
     internal sealed record Request(long Version, IReadOnlyList<ModelUnitMark> Marks) : IAsk;
 
-    public override Task<Refusal?> Not(ModelUnitReview thing, Work work) => Task.FromResult(thing.Partial(work.Caller));
+    public override Task<Refusal?> Not(ModelUnitReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override async Task<Refusal?> Do(ModelUnitReview thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(ModelUnitReview entity, Request ask, Work work)
     {
-        if (!ModelUnitMark.For([.. thing.Lines.Select(line => line.Item)], ask.Marks, explained: true).Try(out var marks, out var why))
+        if (!ModelUnitMark.For([.. entity.Lines.Select(line => line.Item)], ask.Marks, explained: true).Try(out var marks, out var why))
             return why;
-        var read = await gauges.Of(thing.OrganisationId, work.Cancellation);
+        var read = await gauges.Of(entity.OrganisationId, work.Cancellation);
         // The form offers the figure as the reason for points taken off; it is none for more points than it suggests.
-        foreach (var (line, mark) in thing.Lines.Zip(marks))
+        foreach (var (line, mark) in entity.Lines.Zip(marks))
             if (read(line.Item) is { } reading && mark.Points > reading.Suggested && (mark.Note is "" || mark.Note == reading.Words))
                 return Refusal.OfField("model-unit-note", mark.Code, $"“{line.Item.Name}”的得分高于按数据算出的建议分，请写明理由。");
-        thing.Lines = [.. thing.Lines.Zip(marks, (line, mark) => line with { Points = mark.Points, Note = mark.Note, Seen = read(line.Item)?.Words })];
-        (thing.Points, thing.ReviewerName, thing.ActedAt) = (marks.Sum(mark => mark.Points), work.Caller.Name, work.Now);
-        work.Say($"评审得分{thing.Points}分").Keep(new { marks });
+        entity.Lines = [.. entity.Lines.Zip(marks, (line, mark) => line with { Points = mark.Points, Note = mark.Note, Seen = read(line.Item)?.Words })];
+        (entity.Points, entity.ReviewerName, entity.ActedAt) = (marks.Sum(mark => mark.Points), work.Caller.Name, work.Now);
+        work.Say($"评审得分{entity.Points}分").Keep(new { marks });
         return null;
     }
 }

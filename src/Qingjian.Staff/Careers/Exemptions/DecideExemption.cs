@@ -5,12 +5,12 @@ internal sealed class DecideExemption : ActOn<Exemption, DecideExemption.Request
 {
     internal sealed record Request(long Version, [Asks("结论")] ExemptionResult Result, [Asks("依据和理由", Most = 2000)] string Grounds) : IAsk;
 
-    public override Task<Refusal?> Not(Exemption thing, Work work) => Task.FromResult(thing.Involved(work.Caller));
+    public override Task<Refusal?> Not(Exemption entity, Work work) => Task.FromResult(entity.Involved(work.Caller));
 
-    public override Task<Refusal?> Do(Exemption thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Exemption entity, Request ask, Work work)
     {
-        thing.Grounds = Typed.Text(ask.Grounds);
-        thing.State = ask.Result switch
+        entity.Grounds = Typed.Text(ask.Grounds);
+        entity.State = ask.Result switch
         {
             ExemptionResult.Exempt => ExemptionState.Exempted,
             ExemptionResult.Lessen => ExemptionState.Lessened,

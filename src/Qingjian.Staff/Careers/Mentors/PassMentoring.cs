@@ -5,19 +5,19 @@ internal sealed class PassMentoring : ActOn<Mentoring, PassMentoring.Request>
 {
     internal sealed record Request(long Version, [Asks("考核意见", Most = 1000)] string Review) : IAsk;
 
-    public override Task<Refusal?> Not(Mentoring thing, Work work) =>
+    public override Task<Refusal?> Not(Mentoring entity, Work work) =>
         Task.FromResult(
-            thing.OwnPair(work.Caller)
+            entity.OwnPair(work.Caller)
                 ?? (
-                    thing.Goals.Count(goal => goal.ReachedOn is null) is > 0 and var open
+                    entity.Goals.Count(goal => goal.ReachedOn is null) is > 0 and var open
                         ? Refusal.Of("goals-open", $"还有{open}个目标没有达成，请延长带教或者解除结对。")
                         : null
                 )
         );
 
-    public override Task<Refusal?> Do(Mentoring thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Mentoring entity, Request ask, Work work)
     {
-        thing.Review = Typed.Text(ask.Review);
+        entity.Review = Typed.Text(ask.Review);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,13 +5,13 @@ internal sealed class ProlongMentoring : ActOn<Mentoring, ProlongMentoring.Reque
 {
     internal sealed record Request(long Version, [Asks("带教至")] DateOnly Until, [Asks("理由", Most = 500)] string Reason) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Not(Mentoring thing, Work work) => Task.FromResult(thing.OwnPair(work.Caller));
+    public override Task<Refusal?> Not(Mentoring entity, Work work) => Task.FromResult(entity.OwnPair(work.Caller));
 
-    public override Task<Refusal?> Do(Mentoring thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Mentoring entity, Request ask, Work work)
     {
-        if (ask.Until <= work.Today || BeijingTime.EndOf(ask.Until) < thing.DueAt)
+        if (ask.Until <= work.Today || BeijingTime.EndOf(ask.Until) < entity.DueAt)
             return Task.FromResult<Refusal?>(Refusal.OfField("mentoring-until", "until", "请选择今天以后、不早于原定期限的一天。"));
-        thing.DueAt = BeijingTime.EndOf(ask.Until);
+        entity.DueAt = BeijingTime.EndOf(ask.Until);
         work.Say($"延长带教至{BeijingTime.InChinese(ask.Until)}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,11 +5,11 @@ internal sealed class SumUpMentoring : ActOn<Mentoring, SumUpMentoring.Request>
 {
     internal sealed record Request(long Version, [Asks("带教总结", Most = 2000)] string Summary) : IAsk;
 
-    public override Task<Refusal?> Not(Mentoring thing, Work work) => Task.FromResult(thing.NotMentor(work.Caller));
+    public override Task<Refusal?> Not(Mentoring entity, Work work) => Task.FromResult(entity.NotMentor(work.Caller));
 
-    public override Task<Refusal?> Do(Mentoring thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Mentoring entity, Request ask, Work work)
     {
-        (thing.Summary, thing.SummedAt) = (Typed.Text(ask.Summary), work.Now);
+        (entity.Summary, entity.SummedAt) = (Typed.Text(ask.Summary), work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -10,12 +10,12 @@ internal sealed class CloseExam(StaffDb db) : ActOn<Exam, Reasoned>
             ? Refusal.Of("exam-writing", $"还有{writing}人正在答题，请等他们交卷或者时间用完。")
             : null;
 
-    public override Task<Refusal?> Not(Exam thing, Work work) => StillWriting(thing, db, work.Cancellation);
+    public override Task<Refusal?> Not(Exam entity, Work work) => StillWriting(entity, db, work.Cancellation);
 
-    public override Task<Refusal?> Do(Exam thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Exam entity, Reasoned ask, Work work)
     {
-        if (work.Now < thing.ClosesAt)
-            thing.ClosesAt = work.Now;
+        if (work.Now < entity.ClosesAt)
+            entity.ClosesAt = work.Now;
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -3,5 +3,5 @@ namespace Qingjian.Staff.Examining.Exams;
 /// <summary>Its time is over, and the last paper is in.</summary>
 internal sealed class EndExam(StaffDb db) : ActOn<Exam, Plain>
 {
-    public override Task<Refusal?> Do(Exam thing, Plain ask, Work work) => CloseExam.StillWriting(thing, db, work.Cancellation);
+    public override Task<Refusal?> Do(Exam entity, Plain ask, Work work) => CloseExam.StillWriting(entity, db, work.Cancellation);
 }

@@ -8,39 +8,39 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : ActOn<Exam, SetMakeUp
 {
     internal sealed record Request(long Version, [Asks("开考时间")] DateTimeOffset OpensAt, [Asks("截止时间")] DateTimeOffset ClosesAt) : IAsk;
 
-    public override Task<bool> Useful(Exam thing, Work work) => Task.FromResult(thing.MakeUpId is null);
+    public override Task<bool> Useful(Exam entity, Work work) => Task.FromResult(entity.MakeUpId is null);
 
-    public override async Task<Refusal?> Not(Exam thing, Work work) =>
-        thing.MakeUpId is not null ? Refusal.Of("exam-made-up", "已经安排过补考；还要再考的，请在那次补考结束后安排。")
-        : await db.Sittings.CountAsync(s => s.ExamId == thing.Id && s.State == SittingState.Marking, work.Cancellation) is > 0 and var waiting
+    public override async Task<Refusal?> Not(Exam entity, Work work) =>
+        entity.MakeUpId is not null ? Refusal.Of("exam-made-up", "已经安排过补考；还要再考的，请在那次补考结束后安排。")
+        : await db.Sittings.CountAsync(s => s.ExamId == entity.Id && s.State == SittingState.Marking, work.Cancellation) is > 0 and var waiting
             ? Refusal.Of("exam-unmarked", $"还有{waiting}份答卷没有阅完，请先阅卷。")
         : null;
 
-    public override async Task<Refusal?> Do(Exam thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Exam entity, Request ask, Work work)
     {
-        if ((Exam.UnfitTimes(ask.OpensAt, ask.ClosesAt, thing.Minutes, work.Now) ?? await banks.Short(thing.CourseId, thing.Parts, work.Cancellation)) is { } why)
+        if ((Exam.UnfitTimes(ask.OpensAt, ask.ClosesAt, entity.Minutes, work.Now) ?? await banks.Short(entity.CourseId, entity.Parts, work.Cancellation)) is { } why)
             return why;
-        var earlier = await db.Exams.Where(each => each.FirstId == thing.FirstId).Select(each => new { each.Id, each.Title }).ToListAsync(work.Cancellation);
-        var first = earlier.Single(each => each.Id == thing.FirstId).Title;
+        var earlier = await db.Exams.Where(each => each.FirstId == entity.FirstId).Select(each => new { each.Id, each.Title }).ToListAsync(work.Cancellation);
+        var first = earlier.Single(each => each.Id == entity.FirstId).Title;
         var next = new Exam
         {
             Id = NewId.Make(),
-            Division = thing.Division,
-            Guests = thing.Guests,
+            Division = entity.Division,
+            Guests = entity.Guests,
             Title = earlier.Count == 1 ? $"{first}（补考）" : $"{first}（第{earlier.Count}次补考）",
-            CourseId = thing.CourseId,
-            Award = thing.Award,
-            SessionId = thing.SessionId,
-            FirstId = thing.FirstId,
-            Parts = thing.Parts,
-            FullScore = thing.FullScore,
-            PassScore = thing.PassScore,
-            Minutes = thing.Minutes,
+            CourseId = entity.CourseId,
+            Award = entity.Award,
+            SessionId = entity.SessionId,
+            FirstId = entity.FirstId,
+            Parts = entity.Parts,
+            FullScore = entity.FullScore,
+            PassScore = entity.PassScore,
+            Minutes = entity.Minutes,
             OpensAt = ask.OpensAt,
             ClosesAt = ask.ClosesAt,
             SetById = work.Caller.PersonId,
         };
-        thing.MakeUpId = next.Id;
+        entity.MakeUpId = next.Id;
         work.Begins(next, "set", "发布补考").At($"/exams/{next.Id}");
         return null;
     }

@@ -10,13 +10,13 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : ActOn<Sitt
         [Asks("更正的理由", Most = 300, Hint = "考生看得到。由合格改为不合格的，证书随即作废，资格随即撤销。")] string Reason
     ) : IAsk, IReasoned;
 
-    public override Task<Refusal?> Not(Sitting thing, Work work) => markers.Not(thing, work);
+    public override Task<Refusal?> Not(Sitting entity, Work work) => markers.Not(entity, work);
 
-    public override async Task<Refusal?> Do(Sitting thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Sitting entity, Request ask, Work work)
     {
-        var (place, before) = (ask.Question - 1, thing.Score);
-        if (thing.Questions.ElementAtOrDefault(place) is not { } question)
-            return Refusal.OfField("sitting-question", "question", $"这份答卷共{thing.Length}题，请核对题号。");
+        var (place, before) = (ask.Question - 1, entity.Score);
+        if (entity.Questions.ElementAtOrDefault(place) is not { } question)
+            return Refusal.OfField("sitting-question", "question", $"这份答卷共{entity.Length}题，请核对题号。");
         if (!question.Allows(ask.Points) || ask.Points == question.Earned)
             return Refusal.OfField("sitting-corrected", "points", $"这一题满分{question.Points}分，现为{question.Earned}分，请填写另一个分数，以0.5分为单位。");
         var corrected = question with
@@ -24,9 +24,9 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : ActOn<Sitt
             Earned = ask.Points,
             Comment = $"{question.Comment}\n评分由{question.Earned}分更正为{ask.Points}分：{Typed.Text(ask.Reason)}".Trim(),
         };
-        thing.Questions = [.. thing.Questions.Select((each, at) => at == place ? corrected : each)];
-        await grading.Settle(thing, work);
-        work.Say($"更正评分，总分由{before}分改为{thing.Score}分")
+        entity.Questions = [.. entity.Questions.Select((each, at) => at == place ? corrected : each)];
+        await grading.Settle(entity, work);
+        work.Say($"更正评分，总分由{before}分改为{entity.Score}分")
             .Keep(
                 new
                 {

@@ -7,12 +7,12 @@ internal sealed class MarkSitting(Grading grading, Markers markers) : ActOn<Sitt
 
     internal sealed record Request(long Version, IReadOnlyList<Mark> Marks) : IAsk;
 
-    public override Task<Refusal?> Not(Sitting thing, Work work) => markers.Not(thing, work);
+    public override Task<Refusal?> Not(Sitting entity, Work work) => markers.Not(entity, work);
 
-    public override async Task<Refusal?> Do(Sitting thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Sitting entity, Request ask, Work work)
     {
-        var questions = thing.Questions.ToList();
-        foreach (var (place, question) in thing.Questions.Index().Where(each => each.Item.Earned is null))
+        var questions = entity.Questions.ToList();
+        foreach (var (place, question) in entity.Questions.Index().Where(each => each.Item.Earned is null))
         {
             var mark = ask.Marks.FirstOrDefault(each => each?.Place == place);
             if (mark is null || !question.Allows(mark.Points))
@@ -21,8 +21,8 @@ internal sealed class MarkSitting(Grading grading, Markers markers) : ActOn<Sitt
                 return Refusal.OfField("sitting-comment", $"comment{place}", $"第{place + 1}题的评语不超过500个字。");
             questions[place] = question with { Earned = mark.Points, Comment = Typed.Text(mark.Comment) };
         }
-        thing.Questions = questions;
-        await grading.Settle(thing, work);
+        entity.Questions = questions;
+        await grading.Settle(entity, work);
         return null;
     }
 }

@@ -8,11 +8,11 @@ internal sealed class AcceptInvitation : ActOn<ExpertInvitation, AcceptInvitatio
         [Asks("声明没有利害关系", Hint = "专家与当事人没有亲属、任职、投资关系，也没有为其提供过与此事有关的咨询、评价、运维或者代理服务。")] bool Impartial
     ) : IAsk;
 
-    public override Task<Refusal?> Not(ExpertInvitation thing, Work work) => Task.FromResult(thing.NotAnswering(work.Caller));
+    public override Task<Refusal?> Not(ExpertInvitation entity, Work work) => Task.FromResult(entity.NotAnswering(work.Caller));
 
-    public override Task<Refusal?> Do(ExpertInvitation thing, Request ask, Work work)
+    public override Task<Refusal?> Do(ExpertInvitation entity, Request ask, Work work)
     {
-        work.Say($"专家{thing.ExpertName}接受邀请，声明没有利害关系");
+        work.Say($"专家{entity.ExpertName}接受邀请，声明没有利害关系");
         return Task.FromResult(
             ask.Impartial ? null : Refusal.OfField("invitation-impartial", "impartial", "接受邀请须作出这项声明；有利害关系的，请申明回避。")
         );

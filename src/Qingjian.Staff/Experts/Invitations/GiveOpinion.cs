@@ -13,46 +13,46 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
         [Asks("附件", Optional = true, Hint = "外聘专家的意见须附本人签名的原件扫描件。")] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Not(ExpertInvitation thing, Work work)
+    public override async Task<Refusal?> Not(ExpertInvitation entity, Work work)
     {
-        if (thing.NotAnswering(work.Caller) is { } other)
+        if (entity.NotAnswering(work.Caller) is { } other)
             return other;
         foreach (var kind in matters)
-            if (await kind.IsArchived(thing.MatterId, work.Cancellation))
+            if (await kind.IsArchived(entity.MatterId, work.Cancellation))
                 return Refusal.Of("invitation-archived", "案卷已经归档，不能再增加材料。请邀请人撤回这次邀请。");
         return null;
     }
 
-    public override async Task<Refusal?> Do(ExpertInvitation thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(ExpertInvitation entity, Request ask, Work work)
     {
         if (!(await guideFiles.Take(ask.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
-        if (thing.PersonId is null && files.Count == 0)
+        if (entity.PersonId is null && files.Count == 0)
             return Refusal.OfField("opinion-unsigned", "fileIds", "代外聘专家录入意见，请上传其签名的意见原件。");
-        (thing.Opinion, thing.Enclosures, thing.GivenAt) = (Typed.Text(ask.Opinion), files, work.Now);
+        (entity.Opinion, entity.Enclosures, entity.GivenAt) = (Typed.Text(ask.Opinion), files, work.Now);
         foreach (var file in files)
             work.Act.Enter("evidence.add", file.Sha256, file.Size);
-        await Write(thing, work, thing.PersonId is null ? $"由{work.Caller.Name}按签名原件录入" : "专家本人登录系统提交");
-        work.Say($"专家{thing.ExpertName}出具意见");
+        await Write(entity, work, entity.PersonId is null ? $"由{work.Caller.Name}按签名原件录入" : "专家本人登录系统提交");
+        work.Say($"专家{entity.ExpertName}出具意见");
         return null;
     }
 
     /// <summary>Issues the opinion as it stands.</summary>
-    public static Task<Paper> Write(ExpertInvitation thing, Work work, string how, string? correctsId = null) =>
+    public static Task<Paper> Write(ExpertInvitation entity, Work work, string how, string? correctsId = null) =>
         work.Issue(
             "EXPERT-OPINION",
             head =>
                 [
                     new Form([
-                        new([new("案件或任务", thing.Matter)]),
-                        new([new("专家", thing.ExpertName), new("单位", thing.ExpertUnit)]),
-                        new([new("邀请人", thing.InviterName), new("邀请日期", PaperWords.Of(BeijingTime.DayOf(thing.InvitedAt)))]),
+                        new([new("案件或任务", entity.Matter)]),
+                        new([new("专家", entity.ExpertName), new("单位", entity.ExpertUnit)]),
+                        new([new("邀请人", entity.InviterName), new("邀请日期", PaperWords.Of(BeijingTime.DayOf(entity.InvitedAt)))]),
                         new([new("利害关系", "专家已声明与当事人没有利害关系")]),
                         new([new("提交方式", how)]),
                     ]),
-                    .. Section("一、咨询的问题", thing.Question),
-                    .. Section("二、专家意见", thing.Opinion!),
-                    .. thing.Enclosures.Select((file, at) => Passages.Body($"附件{at + 1}：{file.Name}")),
+                    .. Section("一、咨询的问题", entity.Question),
+                    .. Section("二、专家意见", entity.Opinion!),
+                    .. entity.Enclosures.Select((file, at) => Passages.Body($"附件{at + 1}：{file.Name}")),
                     head.Sign,
                 ],
             correctsId: correctsId

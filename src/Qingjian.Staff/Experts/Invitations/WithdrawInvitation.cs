@@ -2,11 +2,11 @@ namespace Qingjian.Staff.Experts.Invitations;
 
 internal sealed class WithdrawInvitation : ActOn<ExpertInvitation, Reasoned>
 {
-    public override Task<Refusal?> Not(ExpertInvitation thing, Work work) => Task.FromResult(thing.NotInviter(work.Caller));
+    public override Task<Refusal?> Not(ExpertInvitation entity, Work work) => Task.FromResult(entity.NotInviter(work.Caller));
 
-    public override Task<Refusal?> Do(ExpertInvitation thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(ExpertInvitation entity, Reasoned ask, Work work)
     {
-        work.Say($"撤回对专家{thing.ExpertName}的邀请");
+        work.Say($"撤回对专家{entity.ExpertName}的邀请");
         return Task.FromResult<Refusal?>(null);
     }
 }

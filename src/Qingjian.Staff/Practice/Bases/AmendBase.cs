@@ -9,14 +9,14 @@ internal sealed class AmendBase(StaffDb db) : ActOn<TrainingBase, AmendBase.Requ
         [Asks("可以练什么", Optional = true, Most = 500)] string? About = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(TrainingBase thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(TrainingBase entity, Request ask, Work work)
     {
         if (TrainingBase.Unfit(ask.Seats) is { } unfit)
             return unfit;
-        var coming = await BaseBooking.Holding(db, work.Now).Where(each => each.BaseId == thing.Id).ToListAsync(work.Cancellation);
+        var coming = await BaseBooking.Holding(db, work.Now).Where(each => each.BaseId == entity.Id).ToListAsync(work.Cancellation);
         if (BaseBooking.Busiest(coming, work.Now) is var taken && taken > ask.Seats)
             return Refusal.OfField("base-overbooked", "seats", $"有一个半天已经预约了{taken}人，请先取消一些预约，再减少容量。");
-        (thing.Address, thing.Seats, thing.About) = (Typed.Line(ask.Address), ask.Seats, Typed.Text(ask.About));
+        (entity.Address, entity.Seats, entity.About) = (Typed.Line(ask.Address), ask.Seats, Typed.Text(ask.About));
         return null;
     }
 }

@@ -5,13 +5,13 @@ internal sealed class AnswerSpot : ActOn<SceneRun, AnswerSpot.Request>
 {
     internal sealed record Request(long Version, int Place, int Option) : IAsk;
 
-    public override Task<Refusal?> Not(SceneRun thing, Work work) => Task.FromResult(thing.NotPlaying(work));
+    public override Task<Refusal?> Not(SceneRun entity, Work work) => Task.FromResult(entity.NotPlaying(work));
 
-    public override Task<Refusal?> Do(SceneRun thing, Request ask, Work work)
+    public override Task<Refusal?> Do(SceneRun entity, Request ask, Work work)
     {
-        if (thing.Spots.ElementAtOrDefault(ask.Place) is not { Found: true } played || ask.Option < 0 || ask.Option >= played.Spot.Options.Count)
+        if (entity.Spots.ElementAtOrDefault(ask.Place) is not { Found: true } played || ask.Option < 0 || ask.Option >= played.Spot.Options.Count)
             return Task.FromResult<Refusal?>(Refusal.Of("run-answer", "没有这道题或者这个选项，请刷新后再答。"));
-        thing.Put(ask.Place, played with { Given = ask.Option });
+        entity.Put(ask.Place, played with { Given = ask.Option });
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -10,10 +10,10 @@ internal sealed class AmendScene(ScenePictures pictures) : ActOn<Scene, AmendSce
         [Asks("添加照片", Optional = true)] IReadOnlyList<string>? FileIds = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(Scene thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(Scene entity, Request ask, Work work)
     {
-        (thing.Title, thing.Brief, thing.Minutes) = (Typed.Line(ask.Title), Typed.Text(ask.Brief), ask.Minutes);
+        (entity.Title, entity.Brief, entity.Minutes) = (Typed.Line(ask.Title), Typed.Text(ask.Brief), ask.Minutes);
         work.Say(ask.FileIds is { Count: > 0 } added ? $"添加{added.Count}张照片" : "修改");
-        return Scene.Unfit(ask.Minutes) ?? await pictures.Add(thing, ask.FileIds, work.Cancellation);
+        return Scene.Unfit(ask.Minutes) ?? await pictures.Add(entity, ask.FileIds, work.Cancellation);
     }
 }

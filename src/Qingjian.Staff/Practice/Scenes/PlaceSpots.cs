@@ -7,11 +7,11 @@ internal sealed class PlaceSpots : ActOn<Scene, PlaceSpots.Request>
 
     internal sealed record Request(long Version, IReadOnlyList<string> Pictures, IReadOnlyList<HotSpot> Spots) : IAsk;
 
-    public override Task<Refusal?> Do(Scene thing, Request ask, Work work)
+    public override Task<Refusal?> Do(Scene entity, Request ask, Work work)
     {
-        (thing.Pictures, thing.Spots) = ([.. thing.Pictures.Intersect(ask.Pictures)], [.. ask.Spots.OfType<HotSpot>().Select(spot => spot.Tidy())]);
-        work.Say($"保存{thing.Spots.Count}个热点");
-        return Task.FromResult(Fault(thing));
+        (entity.Pictures, entity.Spots) = ([.. entity.Pictures.Intersect(ask.Pictures)], [.. ask.Spots.OfType<HotSpot>().Select(spot => spot.Tidy())]);
+        work.Say($"保存{entity.Spots.Count}个热点");
+        return Task.FromResult(Fault(entity));
     }
 
     private static Refusal? Fault(Scene scene)

@@ -17,5 +17,5 @@ internal sealed class ChangeCourse(CourseForm form) : ActOn<Course, ChangeCourse
         [Asks("资料和视频", Optional = true, Hint = CourseForm.FilesHint)] IReadOnlyList<string>? FileIds = null
     ) : IAsk, ICourseFacts;
 
-    public override Task<Refusal?> Do(Course thing, Request ask, Work work) => form.Fill(thing, ask, work.Cancellation);
+    public override Task<Refusal?> Do(Course entity, Request ask, Work work) => form.Fill(entity, ask, work.Cancellation);
 }

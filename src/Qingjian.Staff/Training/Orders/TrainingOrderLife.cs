@@ -22,9 +22,9 @@ internal static class TrainingOrderLife
 
 internal sealed class ServeOrder : ActOn<TrainingOrder, TrainingSession>
 {
-    public override Task<Refusal?> Do(TrainingOrder thing, TrainingSession ask, Work work)
+    public override Task<Refusal?> Do(TrainingOrder entity, TrainingSession ask, Work work)
     {
-        thing.SessionId = ask.Id;
+        entity.SessionId = ask.Id;
         work.Say($"安排在{PaperWords.Of(ask.StartsAt)}开班").At($"/training-sessions/{ask.Id}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -32,9 +32,9 @@ internal sealed class ServeOrder : ActOn<TrainingOrder, TrainingSession>
 
 internal sealed class ReopenOrder : ActOn<TrainingOrder, TrainingSession>
 {
-    public override Task<Refusal?> Do(TrainingOrder thing, TrainingSession ask, Work work)
+    public override Task<Refusal?> Do(TrainingOrder entity, TrainingSession ask, Work work)
     {
-        thing.SessionId = null;
+        entity.SessionId = null;
         work.Say("培训班取消，重新等待安排").At($"/training-sessions/{ask.Id}");
         return Task.FromResult<Refusal?>(null);
     }

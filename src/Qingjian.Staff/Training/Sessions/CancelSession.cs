@@ -5,10 +5,10 @@ namespace Qingjian.Staff.Training.Sessions;
 /// <summary>取消培训班: its orders wait again.</summary>
 internal sealed class CancelSession(StaffDb db) : ActOn<TrainingSession, Reasoned>
 {
-    public override async Task<Refusal?> Do(TrainingSession thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(TrainingSession entity, Reasoned ask, Work work)
     {
-        foreach (var order in await db.TrainingOrders.Where(o => o.SessionId == thing.Id).ToListAsync(work.Cancellation))
-            if (await work.Along<TrainingOrder, ReopenOrder, TrainingSession>(order, thing) is { } why)
+        foreach (var order in await db.TrainingOrders.Where(o => o.SessionId == entity.Id).ToListAsync(work.Cancellation))
+            if (await work.Along<TrainingOrder, ReopenOrder, TrainingSession>(order, entity) is { } why)
                 return why;
         return null;
     }

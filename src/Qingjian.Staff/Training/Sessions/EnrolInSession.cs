@@ -3,27 +3,27 @@ namespace Qingjian.Staff.Training.Sessions;
 /// <summary>报名: everybody for himself, while there are seats and the session has not ended.</summary>
 internal sealed class EnrolInSession(StaffDb db, Units units) : ActOn<TrainingSession, Plain>
 {
-    public override async Task<Refusal?> Not(TrainingSession thing, Work work) =>
-        work.Caller.Is(thing.TrainerId) || !Centre.Serves(thing.Division, work.Caller)
+    public override async Task<Refusal?> Not(TrainingSession entity, Work work) =>
+        work.Caller.Is(entity.TrainerId) || !Centre.Serves(entity.Division, work.Caller)
             ? Refusal.OfCaller("training-not-for", "这个班面向本辖区的学员，讲师和辖区以外的人员不报名。")
-        : await Enrolment.Own(db, thing.Id, work.Cancellation) is not null ? Refusal.OfCaller("training-enrolled", "您已经报名了。")
-        : thing.EndsAt <= work.Now ? Refusal.Of("training-over", "这个班已经结束，请报名下一期。")
-        : thing.Enrolled >= thing.Seats ? Refusal.Of("training-full", $"{thing.Seats}个名额已经报满，请本单位负责人点单下一期。")
+        : await Enrolment.Own(db, entity.Id, work.Cancellation) is not null ? Refusal.OfCaller("training-enrolled", "您已经报名了。")
+        : entity.EndsAt <= work.Now ? Refusal.Of("training-over", "这个班已经结束，请报名下一期。")
+        : entity.Enrolled >= entity.Seats ? Refusal.Of("training-full", $"{entity.Seats}个名额已经报满，请本单位负责人点单下一期。")
         : null;
 
-    public override async Task<Refusal?> Do(TrainingSession thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(TrainingSession entity, Plain ask, Work work)
     {
         db.Add(
             new Enrolment
             {
-                SessionId = thing.Id,
+                SessionId = entity.Id,
                 PersonId = work.Caller.PersonId,
                 Name = work.Caller.Name,
                 Unit = await units.Own(work.Cancellation),
                 Area = work.Caller.DivisionCode,
             }
         );
-        thing.Enrolled++;
+        entity.Enrolled++;
         return null;
     }
 }

@@ -9,10 +9,10 @@ internal sealed class InviteTrainer(Trainers trainers) : ActOn<TrainingSession, 
         [Asks("外请讲师", Optional = true, Most = 60, Hint = Trainers.OutsideHint)] string? Outsider = null
     ) : IAsk;
 
-    public override async Task<Refusal?> Do(TrainingSession thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(TrainingSession entity, Request ask, Work work)
     {
-        var why = await trainers.Invite(thing, ask.TrainerId, ask.Outsider, work.Cancellation);
-        work.Say($"改请{thing.TrainerName}授课");
+        var why = await trainers.Invite(entity, ask.TrainerId, ask.Outsider, work.Cancellation);
+        work.Say($"改请{entity.TrainerName}授课");
         return why;
     }
 }

@@ -3,13 +3,13 @@ namespace Qingjian.Staff.Training.Sessions;
 /// <summary>取消报名: the seat is free again.</summary>
 internal sealed class LeaveSession(StaffDb db) : ActOn<TrainingSession, Plain>
 {
-    public override async Task<Refusal?> Not(TrainingSession thing, Work work) =>
-        await Enrolment.Own(db, thing.Id, work.Cancellation) is null ? Refusal.OfCaller("training-not-enrolled", "您没有报名这个班。") : null;
+    public override async Task<Refusal?> Not(TrainingSession entity, Work work) =>
+        await Enrolment.Own(db, entity.Id, work.Cancellation) is null ? Refusal.OfCaller("training-not-enrolled", "您没有报名这个班。") : null;
 
-    public override async Task<Refusal?> Do(TrainingSession thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(TrainingSession entity, Plain ask, Work work)
     {
-        db.Remove((await Enrolment.Own(db, thing.Id, work.Cancellation))!);
-        thing.Enrolled--;
+        db.Remove((await Enrolment.Own(db, entity.Id, work.Cancellation))!);
+        entity.Enrolled--;
         return null;
     }
 }

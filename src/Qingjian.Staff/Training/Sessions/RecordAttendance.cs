@@ -7,24 +7,24 @@ internal sealed class RecordAttendance(StaffDb db) : ActOn<TrainingSession, Reco
 {
     internal sealed record Request(long Version, IReadOnlyList<string> PresentIds) : IAsk;
 
-    public override Task<Refusal?> Not(TrainingSession thing, Work work) =>
+    public override Task<Refusal?> Not(TrainingSession entity, Work work) =>
         Task.FromResult(
-            !thing.IsLedBy(work.Caller) ? Refusal.OfCaller("training-roll", "出勤由讲师或开班单位登记。")
-            : work.Now < thing.StartsAt ? Refusal.Of("training-early", $"{PaperWords.Of(thing.StartsAt)}开班后才能登记出勤。")
+            !entity.IsLedBy(work.Caller) ? Refusal.OfCaller("training-roll", "出勤由讲师或开班单位登记。")
+            : work.Now < entity.StartsAt ? Refusal.Of("training-early", $"{PaperWords.Of(entity.StartsAt)}开班后才能登记出勤。")
             : null
         );
 
-    public override async Task<Refusal?> Do(TrainingSession thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(TrainingSession entity, Request ask, Work work)
     {
-        var (roll, present) = (await db.Enrolments.Where(each => each.SessionId == thing.Id).ToListAsync(work.Cancellation), ask.PresentIds.ToHashSet());
+        var (roll, present) = (await db.Enrolments.Where(each => each.SessionId == entity.Id).ToListAsync(work.Cancellation), ask.PresentIds.ToHashSet());
         if (present.Count == 0 || !present.IsSubsetOf(roll.Select(each => each.PersonId)))
             return Refusal.OfField("training-present", "presentIds", "请在已报名的学员中勾选到场的人；没有人到场的，请取消培训班。");
         foreach (var each in roll)
             each.Present = present.Contains(each.PersonId);
         // A trainer from a county moves the orders of other counties too.
-        var orders = db.TrainingOrders.IgnoreQueryFilters().Where(o => o.SessionId == thing.Id && o.State == TrainingOrderState.Planned);
+        var orders = db.TrainingOrders.IgnoreQueryFilters().Where(o => o.SessionId == entity.Id && o.State == TrainingOrderState.Planned);
         foreach (var order in await orders.ToListAsync(work.Cancellation))
-            if (await work.Along<TrainingOrder, Moves<TrainingOrder, TrainingSession>, TrainingSession>(order, thing) is { } why)
+            if (await work.Along<TrainingOrder, Moves<TrainingOrder, TrainingSession>, TrainingSession>(order, entity) is { } why)
                 return why;
         work.Say($"登记出勤：报名{roll.Count}人，到场{present.Count}人").Keep(new { Present = present });
         return null;

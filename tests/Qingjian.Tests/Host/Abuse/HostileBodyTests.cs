@@ -28,14 +28,14 @@ public sealed class HostileBodyTests(ReleasedSqliteHost host, ITestOutputHelper 
     {
         var (holdings, bodies, doors) = await Doors();
         var (random, surprises, sent, done) = (new Random(7), new List<string>(), 0, 0);
-        foreach (var (door, thing, who) in doors.Where(each => each.Door.Asks is not null))
+        foreach (var (door, entity, who) in doors.Where(each => each.Door.Asks is not null))
         {
             var all = bodies.Odd(door.Asks!).ToArray();
             random.Shuffle(all);
             foreach (var odd in all.Take(Campaign.IsLong ? all.Length : 4))
             {
-                var body = Bodies.With(bodies.Plain(door, thing is null ? 0 : await holdings.VersionOf(thing))!, odd);
-                var answer = await callers.Ask(who, door.Method, door.Path(thing?.Id ?? ""), body);
+                var body = Bodies.With(bodies.Plain(door, entity is null ? 0 : await holdings.VersionOf(entity))!, odd);
+                var answer = await callers.Ask(who, door.Method, door.Path(entity?.Id ?? ""), body);
                 (sent, done) = (sent + 1, done + (answer.Done ? 1 : 0));
                 if (answer.Status >= 500)
                     surprises.Add($"{door} {odd.Field}={Short(odd.Value)}: {answer}");
@@ -123,11 +123,11 @@ public sealed class HostileBodyTests(ReleasedSqliteHost host, ITestOutputHelper 
         try
         {
             var (before, stopped) = (await Contents(), 0);
-            foreach (var (door, thing, who) in doors)
+            foreach (var (door, entity, who) in doors)
             {
-                var body = bodies.Plain(door, thing is null ? 0 : await holdings.VersionOf(thing));
+                var body = bodies.Plain(door, entity is null ? 0 : await holdings.VersionOf(entity));
                 if (
-                    (await callers.Ask(who, door.Method, door.Path(thing?.Id ?? ""), body))
+                    (await callers.Ask(who, door.Method, door.Path(entity?.Id ?? ""), body))
                         .Fault?.GetBaseException()
                         .Message.Contains("no audit", StringComparison.Ordinal) == true
                 )
@@ -161,8 +161,8 @@ public sealed class HostileBodyTests(ReleasedSqliteHost host, ITestOutputHelper 
         foreach (
             var door in Door.All(host).Where(door => door is { Writes: true, TakesFile: false, StaysAtHome: true }).OrderBy(door => door.Shelf is not null)
         )
-            if ((door.Shelf is null ? null : holdings.Below(door.Shelf)) is var thing && (door.Shelf is null || thing is not null))
-                doors.Add((door, thing, await callers.Holding(door.Duty, "611000", thing?.Firm ?? $"{named["enterpriseId"]}")));
+            if ((door.Shelf is null ? null : holdings.Below(door.Shelf)) is var entity && (door.Shelf is null || entity is not null))
+                doors.Add((door, entity, await callers.Holding(door.Duty, "611000", entity?.Firm ?? $"{named["enterpriseId"]}")));
         return (holdings, new(host, named), doors);
     }
 

@@ -73,29 +73,29 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
     [Fact]
     public async Task To_a_stranger_a_thing_looks_like_a_missing_one_whatever_he_asks_of_it()
     {
-        var (holdings, things) = await Things();
-        var doors = Door.All(host).Where(door => door is { Duty: not null, Shelf: not null, TakesFile: false } && things.ContainsKey(door.Shelf)).ToList();
+        var (holdings, entities) = await Things();
+        var doors = Door.All(host).Where(door => door is { Duty: not null, Shelf: not null, TakesFile: false } && entities.ContainsKey(door.Shelf)).ToList();
         var (bodies, surprises, cells) = (new Bodies(host, []), new List<string>(), 0);
         var missing = new Dictionary<Door, (int, string)>();
         foreach (var door in doors.Where(door => !door.Writes || door.StaysAtHome))
         {
-            var thing = things[door.Shelf!];
-            var version = door.Writes ? await holdings.VersionOf(thing) : 0;
+            var entity = entities[door.Shelf!];
+            var version = door.Writes ? await holdings.VersionOf(entity) : 0;
             missing[door] = await Seen(door, await callers.Holding(door.Duty, Sibling), Door.NoId, version);
             List<(string Who, Duty? Duty, string Division)> strangers = [("sibling", door.Duty, Sibling)];
             // The same filter of areas keeps out the township, and AccessMatrixTests asks every endpoint as nobody.
             if (Campaign.Asks($"{door}"))
-                strangers.AddRange([("child", door.Duty, thing.Division + Township), ("nobody", null, "")]);
+                strangers.AddRange([("child", door.Duty, entity.Division + Township), ("nobody", null, "")]);
             if (Duties.Of(Role.Enterprise).Contains(door.Duty!.Value))
-                strangers.Add(("another enterprise", Duty.SignStatements, thing.Division));
+                strangers.Add(("another enterprise", Duty.SignStatements, entity.Division));
             foreach (var (who, duty, division) in strangers)
             {
                 var stranger = await callers.Holding(duty, division);
-                var seen = await Seen(door, stranger, thing.Id, version);
+                var seen = await Seen(door, stranger, entity.Id, version);
                 cells++;
                 if (duty is null ? seen.Status != 401 : seen != missing[door] && seen != await Seen(door, stranger, Door.NoId, version))
                     if (!Across.ContainsKey($"{door}"))
-                        surprises.Add($"{door} ({who}, {thing.Table}): {new Answer(seen.Status, seen.Text, null)}");
+                        surprises.Add($"{door} ({who}, {entity.Table}): {new Answer(seen.Status, seen.Text, null)}");
             }
         }
 
@@ -103,23 +103,23 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
         var reached = new List<Door>();
         foreach (var door in missing.Keys.Where(door => !Printed().IsMatch(door.Pattern)).OrderBy(door => (door.Writes, door.Method == "DELETE")))
         {
-            var thing = things[door.Shelf!];
-            var above = await Seen(door, await callers.Holding(door.Duty, Parent, thing.Firm), thing.Id, -1);
-            var own = await Seen(door, await callers.Holding(door.Duty, thing.Division, thing.Firm), thing.Id, -1);
+            var entity = entities[door.Shelf!];
+            var above = await Seen(door, await callers.Holding(door.Duty, Parent, entity.Firm), entity.Id, -1);
+            var own = await Seen(door, await callers.Holding(door.Duty, entity.Division, entity.Firm), entity.Id, -1);
             cells += 2;
             if (own != missing[door] || above != missing[door])
                 reached.Add(door);
             // An upload that nothing holds yet opens for its sender alone.
-            if (!door.Writes && own.Status == 200 && above.Status == 404 && thing.Table != "platform_file" && !Across.ContainsKey($"{door}"))
-                surprises.Add($"{door} (parent, {thing.Table}): 404");
+            if (!door.Writes && own.Status == 200 && above.Status == 404 && entity.Table != "platform_file" && !Across.ContainsKey($"{door}"))
+                surprises.Add($"{door} (parent, {entity.Table}): 404");
         }
         output.WriteLine(
-            $"{missing.Count} endpoints of {things.Count} addresses, {cells} cells; {reached.Count} answer those who may otherwise than strangers"
+            $"{missing.Count} endpoints of {entities.Count} addresses, {cells} cells; {reached.Count} answer those who may otherwise than strangers"
         );
         output.WriteLine(
-            $"without a thing: {string.Join(' ', Door.All(host).Where(d => d.Duty is not null).Select(d => d.Shelf).OfType<string>().Except(things.Keys))}"
+            $"without a thing: {string.Join(' ', Door.All(host).Where(d => d.Duty is not null).Select(d => d.Shelf).OfType<string>().Except(entities.Keys))}"
         );
-        output.WriteLine($"never reached: {string.Join(' ', things.Keys.Except(reached.Select(door => door.Shelf)))}");
+        output.WriteLine($"never reached: {string.Join(' ', entities.Keys.Except(reached.Select(door => door.Shelf)))}");
         surprises.ShouldBeNone();
         reached.Count.ShouldBeGreaterThan(missing.Count * 3 / 4);
         reached.Count.ShouldBeGreaterThan(600);
@@ -241,16 +241,16 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
         var born = await host.Born;
         using var form = new MultipartFormDataContent { { new StringContent("附件"), "file", "附件.txt" } };
         await (await callers.Holding(Duty.SignedIn, Own)).PostAsync("/api/files", form).Done();
-        var (holdings, things) = (await Holdings.Read(host), new Dictionary<string, Held>());
+        var (holdings, entities) = (await Holdings.Read(host), new Dictionary<string, Held>());
         foreach (var shelf in Door.All(host).Where(door => door is { Duty: not null, Shelf: not null }).GroupBy(door => door.Shelf!))
         {
             var acts = shelf.Select(door => door.Endpoint.Metadata.GetMetadata<DeclaredAct>()?.Kind).OfType<string>().ToList();
             var bare = born.FirstOrDefault(life => acts.Exists(act => act.StartsWith($"{life.Key}.", StringComparison.Ordinal))).Value;
             var (real, made) = (holdings.Below(shelf.Key), holdings.Rows.FirstOrDefault(row => row.Id == bare));
-            if ((made is null || real?.Table == made.Table ? real : made) is { } thing)
-                things[shelf.Key] = thing;
+            if ((made is null || real?.Table == made.Table ? real : made) is { } entity)
+                entities[shelf.Key] = entity;
         }
-        return (holdings, things);
+        return (holdings, entities);
     }
 
     public void Dispose() => callers.Dispose();

@@ -17,7 +17,7 @@ internal sealed class Flips(int seed)
         return changed;
     }
 
-    public T Any<T>(IReadOnlyList<T> things) => things[chance.Next(things.Count)];
+    public T Any<T>(IReadOnlyList<T> entities) => entities[chance.Next(entities.Count)];
 
     /// <summary>What is seen while a bit of the file is changed.</summary>
     public async Task<T> InFile<T>(string path, Func<Task<T>> look)

@@ -25,9 +25,9 @@ internal static class SuspectCity
         {
             var db = services.GetRequiredService<TDb>();
             foreach (var entry in rows.Select(db.Add))
-                if (entry.Entity is ILiving thing)
+                if (entry.Entity is ILiving entity)
                     db.Note(
-                        new Act("test.begin", "scene", thing.Id, "开始"),
+                        new Act("test.begin", "scene", entity.Id, "开始"),
                         null,
                         (Enum)entry.CurrentValues["State"]!,
                         null,

@@ -272,14 +272,14 @@ public abstract class ProblemTests(HostFixture host)
             drafts[id] = demand;
         }
 
-        var things = drafts.Keys.Select(id => new { id, version = 1 });
+        var entities = drafts.Keys.Select(id => new { id, version = 1 });
         await lead.PostAsJsonAsync(
                 "/api/many/take",
                 new
                 {
                     type = "problem",
                     act = "assign",
-                    things,
+                    things = entities,
                     body = new { mendBy = "2026-12-01" },
                 }
             )

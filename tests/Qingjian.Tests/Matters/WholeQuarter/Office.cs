@@ -110,7 +110,7 @@ internal sealed class Office(HostFixture host)
     }
 
     /// <summary>Whether the next thing gets a slip. None is begun that would still be unnoticed when the books are compared.</summary>
-    public bool IsSlipDue(int things, int slips, int every) => slips * every <= things && !(Today <= Middle && Middle < After(3));
+    public bool IsSlipDue(int entities, int slips, int every) => slips * every <= entities && !(Today <= Middle && Middle < After(3));
 
     public async Task Try(Func<Task> work)
     {
@@ -162,14 +162,14 @@ internal sealed class Office(HostFixture host)
         var versions = (await who.PostAsJsonAsync("/api/many/check", new { ids }).Done()).GetProperty("versions");
         foreach (var some in ids.Chunk(200))
         {
-            var things = some.Select(id => new { id, version = versions.GetProperty(id).GetInt64() });
+            var entities = some.Select(id => new { id, version = versions.GetProperty(id).GetInt64() });
             var taken = await who.PostAsJsonAsync(
                     "/api/many/take",
                     new
                     {
                         type,
                         act,
-                        things,
+                        things = entities,
                         body = body ?? new { },
                     }
                 )

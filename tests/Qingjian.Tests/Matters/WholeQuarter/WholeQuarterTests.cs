@@ -79,7 +79,7 @@ public abstract class WholeQuarterTests(HostFixture host, ITestOutputHelper outp
     }
 
     // Enters the things of one kind up to a share of all. Every so many bear a slip, of each kind in turn.
-    private static Func<double, Task> Arrivals<T>(Office office, int all, int every, Func<int, Task> usual, Func<T> thing, Func<T, Task>[] slips)
+    private static Func<double, Task> Arrivals<T>(Office office, int all, int every, Func<int, Task> usual, Func<T> entity, Func<T, Task>[] slips)
     {
         var (made, slipped) = (0, 0);
         return async share =>
@@ -89,7 +89,7 @@ public abstract class WholeQuarterTests(HostFixture host, ITestOutputHelper outp
                 {
                     var slip = slips[slipped++ % slips.Length];
                     office.Slips.Add(slip.Method.Name);
-                    await office.Try(() => slip(thing()));
+                    await office.Try(() => slip(entity()));
                 }
                 else
                     await office.Try(() => usual(made - slipped));

@@ -92,23 +92,23 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
         var who = people.GetValueOrDefault(role) ?? (people[role] = await host.As(role, BareThings.Place));
         var texts = rules.Fields.FindAll(field => field is { Input: "text" or "long", Property: not null, Asks.Picks: Picker.None });
         texts.RemoveAll(field => Formed.Contains(field.Key));
-        var thing = await host.Bear(life, Enum.GetValues<TState>()[0], bare => Fill(bare, texts));
-        var offer = await who.Read($"/api/corrections/of/{thing.Id}?fields=true");
+        var entity = await host.Bear(life, Enum.GetValues<TState>()[0], bare => Fill(bare, texts));
+        var offer = await who.Read($"/api/corrections/of/{entity.Id}?fields=true");
         var faults = new List<string>();
         var open = offer.GetProperty("thing").Each("fields", "key").Intersect(texts.Select(field => field.Key)).ToList();
         if (open.Count > 0)
         {
             var values = open.Select(key => new { key, value = Corrected(key) });
-            await Send("correct", values, thing.Version);
-            var now = (await who.Read($"/api/corrections/of/{thing.Id}?fields=true")).GetProperty("thing").GetProperty("fields").EnumerateArray();
+            await Send("correct", values, entity.Version);
+            var now = (await who.Read($"/api/corrections/of/{entity.Id}?fields=true")).GetProperty("thing").GetProperty("fields").EnumerateArray();
             var stayed = now.Where(field => open.Contains(field.Text("key")) && field.Text("value") != Corrected(field.Text("key")));
             faults.AddRange(stayed.Select(field => $"{field} stayed"));
         }
         if (offer.GetProperty("withdraws").GetBoolean())
         {
-            await Send("withdraw", null, thing.Version + (open.Count > 0 ? 1 : 0));
-            var listed = await host.InScope(scope => Task.FromResult(scope.GetRequiredService<Desk<T>>().All.Any(each => each.Id == thing.Id)));
-            if (listed || !(await who.Read($"/api/corrections/of/{thing.Id}")).GetProperty("withdrawn").GetBoolean())
+            await Send("withdraw", null, entity.Version + (open.Count > 0 ? 1 : 0));
+            var listed = await host.InScope(scope => Task.FromResult(scope.GetRequiredService<Desk<T>>().All.Any(each => each.Id == entity.Id)));
+            if (listed || !(await who.Read($"/api/corrections/of/{entity.Id}")).GetProperty("withdrawn").GetBoolean())
                 faults.Add("it is still listed, or no longer readable");
         }
         return faults;
@@ -117,7 +117,7 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
         {
             var body = new
             {
-                objectId = thing.Id,
+                objectId = entity.Id,
                 version,
                 purpose,
                 values,

@@ -16,11 +16,11 @@ public sealed class TurnPilesTests
         var (piles, rows, shown) = (new TurnPiles(), new List<TurnRow>(), 0);
         for (var round = 0; round < 2_000; round++)
         {
-            var thing = random.Next(40);
-            var turns = Enumerable.Range(1, random.Next(5)).Select(ordinal => Row(thing, ordinal)).ToArray();
-            rows.RemoveAll(row => row.ObjectId == $"{thing}");
+            var entity = random.Next(40);
+            var turns = Enumerable.Range(1, random.Next(5)).Select(ordinal => Row(entity, ordinal)).ToArray();
+            rows.RemoveAll(row => row.ObjectId == $"{entity}");
             rows.AddRange(turns);
-            piles.Remove($"{thing}");
+            piles.Remove($"{entity}");
             if (turns.Length > 0)
                 piles.Add(turns);
 
@@ -55,11 +55,11 @@ public sealed class TurnPilesTests
 
     private DateTimeOffset? AnyTime() => Any<DateTimeOffset?>(null, null, Now.AddDays(-1), Now, Now.AddDays(1));
 
-    private TurnRow Row(int thing, int ordinal) =>
+    private TurnRow Row(int entity, int ordinal) =>
         new()
         {
-            ObjectType = thing % 2 == 0 ? "task" : "case",
-            ObjectId = $"{thing}",
+            ObjectType = entity % 2 == 0 ? "task" : "case",
+            ObjectId = $"{entity}",
             Ordinal = ordinal,
             Box = Any(InboxBox.Todo, InboxBox.Urged),
             Division = Any("611002", "611021"),

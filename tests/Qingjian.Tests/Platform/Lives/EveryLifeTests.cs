@@ -213,18 +213,18 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
         var closed = new int[routes.Count];
         foreach (var (turn, state) in Enum.GetValues<TState>().Index())
         {
-            var thing = await host.Bear(life, state);
+            var entity = await host.Bear(life, state);
             foreach (var (place, route) in routes.Index())
             {
                 // A guest whom nobody has invited finds no point, whatever its state.
                 if (route.Duty == Duty.JoinCampaigns)
                 {
-                    await Expect(route, $"{state}, not invited", Place, thing.Id, thing.Version, "理由", (404, "not-found"));
+                    await Expect(route, $"{state}, not invited", Place, entity.Id, entity.Version, "理由", (404, "not-found"));
                     continue;
                 }
                 var open = life
                     .Acts.Where(row => $"{life.Trail}.{row.Name}" == route.Act && (row.Duty == route.Duty || row.Also == route.Duty))
-                    .Any(row => row.Opens(thing));
+                    .Any(row => row.Opens(entity));
                 if (!open)
                 {
                     // Acts times states grow with the square: the short run asks an act in the first state that forbids it, and in every third;
@@ -232,17 +232,17 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
                     if (closed[place]++ > 0 && !Campaign.IsLong && (place + turn) % 3 != 0)
                         continue;
                     // An officer who is not of its crew does not find a planned visit.
-                    (int, string?) refusal = route.Duty == Duty.Inspect && await IsPlannedVisit(thing.Id) ? (404, "not-found") : (422, null);
-                    await Expect(route, $"{state}", Place, thing.Id, thing.Version, "理由", refusal);
+                    (int, string?) refusal = route.Duty == Duty.Inspect && await IsPlannedVisit(entity.Id) ? (404, "not-found") : (422, null);
+                    await Expect(route, $"{state}", Place, entity.Id, entity.Version, "理由", refusal);
                     if (closed[place] == 1 || Campaign.IsLong)
-                        await Expect(route, $"{state}, older page", Place, thing.Id, thing.Version - 1, "理由", refusal);
+                        await Expect(route, $"{state}, older page", Place, entity.Id, entity.Version - 1, "理由", refusal);
                     continue;
                 }
-                await Expect(route, $"{state}, older page", Place, thing.Id, thing.Version - 1, "理由", (409, "changed-by-other"));
+                await Expect(route, $"{state}, older page", Place, entity.Id, entity.Version - 1, "理由", (409, "changed-by-other"));
                 if (route.NeedsReason)
-                    await Expect(route, $"{state}, no reason", Place, thing.Id, thing.Version, " ", (422, "reason-missing"));
-                if (thing is not IOfHouse)
-                    await Expect(route, $"{state}, of another city", "610100", thing.Id, thing.Version, "理由", (404, "not-found"));
+                    await Expect(route, $"{state}, no reason", Place, entity.Id, entity.Version, " ", (422, "reason-missing"));
+                if (entity is not IOfHouse)
+                    await Expect(route, $"{state}, of another city", "610100", entity.Id, entity.Version, "理由", (404, "not-found"));
             }
         }
         return surprises;
@@ -282,12 +282,12 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
     {
         foreach (var state in Enum.GetValues<TState>())
         {
-            var thing = (T)BareThings.Filled(typeof(T));
-            thing.State = state;
-            life.Entered?.Invoke(host.Services, thing, host.Clock.GetUtcNow());
-            var acts = life.Acts.Where(row => row.Duty is not null && row.Opens(thing)).Select(row => row.Name).ToList();
+            var entity = (T)BareThings.Filled(typeof(T));
+            entity.State = state;
+            life.Entered?.Invoke(host.Services, entity, host.Clock.GetUtcNow());
+            var acts = life.Acts.Where(row => row.Duty is not null && row.Opens(entity)).Select(row => row.Name).ToList();
             var somebody = Should
-                .NotThrow(thing.Standing, $"this {life.Type} is {state} with every nullable field empty, and Standing() has to bear that: LentAt ?? AskedAt")
+                .NotThrow(entity.Standing, $"this {life.Type} is {state} with every nullable field empty, and Standing() has to bear that: LentAt ?? AskedAt")
                 .Turns.Any(turn => turn.Box is not (InboxBox.Done or InboxBox.Returned));
             if (AtRest.ContainsKey($"{life.Type} {state}") == somebody && acts.Count > 0)
                 yield return somebody

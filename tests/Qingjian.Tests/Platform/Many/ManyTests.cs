@@ -202,14 +202,14 @@ public abstract class ManyTests(HostFixture host)
 
     private static Task<HttpResponseMessage> Take(HttpClient who, string type, string act, List<string> ids, JsonElement check, object? body = null)
     {
-        var things = ids.Select(id => new { id, version = check.GetProperty("versions").TryGetProperty(id, out var shown) ? shown.GetInt64() : 1 });
+        var entities = ids.Select(id => new { id, version = check.GetProperty("versions").TryGetProperty(id, out var shown) ? shown.GetInt64() : 1 });
         return who.PostAsJsonAsync(
             "/api/many/take",
             new
             {
                 type,
                 act,
-                things,
+                things = entities,
                 body,
             }
         );

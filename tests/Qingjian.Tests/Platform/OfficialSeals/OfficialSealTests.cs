@@ -183,7 +183,7 @@ public abstract partial class OfficialSealTests(HostFixture host)
         await story.Leader.Take(request, "send-back", Why).Done();
         (await story.Officer.Box("todo")).ShouldContain(IdOf(request));
         await story.Officer.Take(request, "ask-again", Why).Done();
-        var things = new[] { new { id = IdOf(request), version = 3 } };
+        var entities = new[] { new { id = IdOf(request), version = 3 } };
         await story
             .Leader.PostAsJsonAsync(
                 "/api/many/take",
@@ -191,7 +191,7 @@ public abstract partial class OfficialSealTests(HostFixture host)
                 {
                     type = "stamp-request",
                     act = "approve",
-                    things,
+                    things = entities,
                 }
             )
             .Done();

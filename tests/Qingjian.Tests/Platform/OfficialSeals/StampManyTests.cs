@@ -48,14 +48,14 @@ public sealed class StampManyTests(SqliteHost host) : IClassFixture<SqliteHost>
 
     private static async Task Take(HttpClient who, string act, List<StampRequest> requests)
     {
-        var things = requests.Select(each => new { each.Id, each.Version });
+        var entities = requests.Select(each => new { each.Id, each.Version });
         var answer = await who.PostAsJsonAsync(
                 "/api/many/take",
                 new
                 {
                     type = "stamp-request",
                     act,
-                    things,
+                    things = entities,
                 }
             )
             .Done();

@@ -10,43 +10,43 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
 {
     public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/{id}/enact", Handle).Requires(Duty.ReadDrafts).WithSummary("使规则草案生效");
 
-    public override async Task<Refusal?> Not(RuleDraft thing, Work work)
+    public override async Task<Refusal?> Not(RuleDraft entity, Work work)
     {
         if (!RuleDraft.MayEnact(work.Caller))
             return Refusal.OfCaller("no-duty", "草案由法制审核人员或者局领导核对后施行。");
         if (await area.NotCovered(work.Cancellation) is { } beyond)
             return beyond;
-        if (work.Caller.Is(thing.DraftedBy))
+        if (work.Caller.Is(entity.DraftedBy))
             return Refusal.OfCaller("own-draft", "起草人不能自己施行，请另一名法制审核人员或者局领导核对后施行。");
-        if (thing.Uploaded)
-            return law.Book.Rules.Any(rule => rule.Path == thing.Path)
+        if (entity.Uploaded)
+            return law.Book.Rules.Any(rule => rule.Path == entity.Path)
                 ? Refusal.Of("draft-overtaken", "导入之后，这项规则已经另有一版施行。请撤回这一份，重新导入。")
                 : null;
-        if (!await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == thing.Id && trial.DoneAt != null, work.Cancellation))
+        if (!await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == entity.Id && trial.DoneAt != null, work.Cancellation))
             return Refusal.Of("not-tried", "草案还没有试算。请先选一段历史数据试算，看过差异后再施行。");
-        return thing.InForceFrom > work.Today
+        return entity.InForceFrom > work.Today
             ? null
-            : Refusal.Of("day-passed", $"施行日期{thing.InForceFrom:yyyy-MM-dd}已到或已过，不能倒签。请撤回，改用以后的日期另起草案。");
+            : Refusal.Of("day-passed", $"施行日期{entity.InForceFrom:yyyy-MM-dd}已到或已过，不能倒签。请撤回，改用以后的日期另起草案。");
     }
 
-    public override Task<Refusal?> Do(RuleDraft thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(RuleDraft entity, Reasoned ask, Work work)
     {
         // Another draft of the same rule may have been put in force since.
-        if (!law.With(thing.File).Try(out _, out var why))
+        if (!law.With(entity.File).Try(out _, out var why))
             return Task.FromResult<Refusal?>(why);
-        thing.End(work);
-        if (thing.Uploaded)
-            db.Confirmations.Add(RuleConfirmation.Of(thing.Sha256, thing.Path, thing.Title, thing.Document, ask.Reason, db));
-        work.Fixed(thing.Sha256)
+        entity.End(work);
+        if (entity.Uploaded)
+            db.Confirmations.Add(RuleConfirmation.Of(entity.Sha256, entity.Path, entity.Title, entity.Document, ask.Reason, db));
+        work.Fixed(entity.Sha256)
             .Act.Enter(
                 "config",
                 new
                 {
-                    thing.Id,
-                    thing.Path,
-                    thing.Sha256,
-                    thing.EndReason,
-                    thing.EndedBy,
+                    entity.Id,
+                    entity.Path,
+                    entity.Sha256,
+                    entity.EndReason,
+                    entity.EndedBy,
                     at = work.Now,
                 }
             );

@@ -26,13 +26,13 @@ internal sealed class TryDraft(MonitoringDb db) : ActOn<RuleDraft, TryDraft.Requ
             ? TypedResults.Ok(new Asked(db.Set<DraftTrial>().Local.Single().Id))
             : problem;
 
-    public override async Task<Refusal?> Not(RuleDraft thing, Work work) =>
-        thing is { Uploaded: true, Kind: not "limits" } ? Refusal.OfCaller("nothing-to-try", "这种规则不影响超标判定，不需要试算。")
-        : await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == thing.Id && trial.DoneAt == null, work.Cancellation)
+    public override async Task<Refusal?> Not(RuleDraft entity, Work work) =>
+        entity is { Uploaded: true, Kind: not "limits" } ? Refusal.OfCaller("nothing-to-try", "这种规则不影响超标判定，不需要试算。")
+        : await db.Set<DraftTrial>().AnyAsync(trial => trial.DraftId == entity.Id && trial.DoneAt == null, work.Cancellation)
             ? Refusal.Of("trial-running", "该草案正在试算，请等它完成。")
         : null;
 
-    public override Task<Refusal?> Do(RuleDraft thing, Request ask, Work work)
+    public override Task<Refusal?> Do(RuleDraft entity, Request ask, Work work)
     {
         if (Fault(ask, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);
@@ -40,7 +40,7 @@ internal sealed class TryDraft(MonitoringDb db) : ActOn<RuleDraft, TryDraft.Requ
             new DraftTrial
             {
                 Id = NewId.Make(),
-                DraftId = thing.Id,
+                DraftId = entity.Id,
                 From = ask.From,
                 To = ask.To,
                 Division = work.Caller.Division,

@@ -7,23 +7,23 @@ namespace Qingjian.Platform.OfficialSeals;
 /// <summary>作废盖章, before the paper is served. The files are given out no more, the public check says so, and the seal can be asked for anew.</summary>
 internal sealed class AnnulStamp(PlatformDb db, StampRouting routing, IArchivedPapers archive) : ActOn<StampRequest, Reasoned>
 {
-    public override async Task<Refusal?> Not(StampRequest thing, Work work)
+    public override async Task<Refusal?> Not(StampRequest entity, Work work)
     {
-        if (!thing.IsUnder(work.Caller) && await routing.NotApprover(thing, work) is { } other)
+        if (!entity.IsUnder(work.Caller) && await routing.NotApprover(entity, work) is { } other)
             return other;
         return
-            await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == thing.PaperId, work.Cancellation) is { } paper
-            && !(paper.Service?.RecordedAt >= thing.StampedAt)
+            await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == entity.PaperId, work.Cancellation) is { } paper
+            && !(paper.Service?.RecordedAt >= entity.StampedAt)
             && !await archive.Hold(paper, work.Cancellation)
             ? null
             : Refusal.Of("paper-served", "盖章的文书已经送达或者归档，不能作废盖章；文字有误的请制作补正书。");
     }
 
-    public override async Task<Refusal?> Do(StampRequest thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(StampRequest entity, Reasoned ask, Work work)
     {
-        (await db.Set<StampedPaper>().SingleAsync(each => each.Id == thing.Id, work.Cancellation)).AnnulledReason = thing.Reason = ask.Reason.Trim();
+        (await db.Set<StampedPaper>().SingleAsync(each => each.Id == entity.Id, work.Cancellation)).AnnulledReason = entity.Reason = ask.Reason.Trim();
         // The paper takes a new version, so that a service at the same moment fails or makes this fail.
-        db.Entry(db.Set<Paper>().Local.Single(each => each.Id == thing.PaperId)).Property(each => each.CancelledReason).IsModified = true;
+        db.Entry(db.Set<Paper>().Local.Single(each => each.Id == entity.PaperId)).Property(each => each.CancelledReason).IsModified = true;
         return null;
     }
 }

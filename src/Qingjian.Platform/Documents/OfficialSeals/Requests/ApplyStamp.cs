@@ -9,48 +9,48 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
 {
     public const int ConvertedTogether = 20;
 
-    public override async Task<Refusal?> Not(StampRequest thing, Work work) =>
-        await Barred(thing, work)
+    public override async Task<Refusal?> Not(StampRequest entity, Work work) =>
+        await Barred(entity, work)
         ?? (
-            (await stamper.KeysOf((await db.SealOf(thing, work.Cancellation))!, work.Cancellation))?.Both.Min(key => key.Certificate?.NotAfter) < work.Now
+            (await stamper.KeysOf((await db.SealOf(entity, work.Cancellation))!, work.Cancellation))?.Both.Min(key => key.Certificate?.NotAfter) < work.Now
                 ? Refusal.Of("certificate-expired", "印章的证书已经到期，请局领导在“签名密钥”中导入新证书。批准仍然有效，换证后再点“盖章”即可。")
                 : null
         );
 
-    private async Task<Refusal?> Barred(StampRequest thing, Work work) =>
-        await routing.NotKeeper(thing, work)
-        ?? await routing.NoLonger(thing, work.Cancellation)
+    private async Task<Refusal?> Barred(StampRequest entity, Work work) =>
+        await routing.NotKeeper(entity, work)
+        ?? await routing.NoLonger(entity, work.Cancellation)
         ?? (
-            await db.SealOf(thing, work.Cancellation) is { State: OfficialSealState.InUse }
+            await db.SealOf(entity, work.Cancellation) is { State: OfficialSealState.InUse }
                 ? null
                 : Refusal.Of("seal-suspended", "印章已停用。批准仍然有效，请在局领导重新启用后盖章。")
         );
 
-    public override async Task<Refusal?> Do(StampRequest thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(StampRequest entity, Plain ask, Work work)
     {
-        var (seal, paper) = ((await db.SealOf(thing, work.Cancellation))!, (await db.PaperOf(thing.PaperId, work.Cancellation))!);
+        var (seal, paper) = ((await db.SealOf(entity, work.Cancellation))!, (await db.PaperOf(entity.PaperId, work.Cancellation))!);
         var docx = (await db.Set<PaperFile>().AsNoTracking().SingleAsync(each => each.PaperId == paper.Id, work.Cancellation)).Docx;
         if (Stamper.Digest(docx) != paper.DocxSha256)
             return Refusal.Of("paper-damaged", "保存的文书与制作时的摘要不符，不能盖章。请系统管理员核验并从备份恢复。");
         if (!converter.Has(paper.DocxSha256))
-            await ConvertWithNeighbours(thing, docx, work.Cancellation);
+            await ConvertWithNeighbours(entity, docx, work.Cancellation);
         if (!(await stamper.Stamp(seal, docx, $"{paper.Title}{paper.Number}", work.Cancellation)).Try(out var made, out var why))
             return Refusal.Of(why.Code, $"{Passages.Ended(why.Message)}文书没有盖章；批准仍然有效，解决后再点“盖章”即可。");
 
         // A device takes seconds, in which the paper may have been cancelled, the seal suspended, or a second click finished.
-        await db.OneAtATime(thing.Division, work.Cancellation);
-        if (await Barred(thing, work) is { } meanwhile)
+        await db.OneAtATime(entity.Division, work.Cancellation);
+        if (await Barred(entity, work) is { } meanwhile)
             return meanwhile;
         if ((await db.Stamped([paper.Id], work.Cancellation)).Count > 0)
             return Refusal.Of("already-stamped", "这份文书刚才已经盖章，请刷新页面。");
 
-        (thing.StampedBy, thing.StampedAt, thing.CertificateSerial) = (work.Caller.Name, made.At, made.Certificate.Serial);
-        (thing.PdfSha256, thing.OfdSha256) = (Stamper.Digest(made.Pdf), Stamper.Digest(made.Ofd));
-        thing.SealName = made.SealName;
+        (entity.StampedBy, entity.StampedAt, entity.CertificateSerial) = (work.Caller.Name, made.At, made.Certificate.Serial);
+        (entity.PdfSha256, entity.OfdSha256) = (Stamper.Digest(made.Pdf), Stamper.Digest(made.Ofd));
+        entity.SealName = made.SealName;
         db.Add(
             new StampedFiles
             {
-                Id = thing.Id,
+                Id = entity.Id,
                 Pdf = made.Pdf,
                 Ofd = made.Ofd,
             }
@@ -58,30 +58,30 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
         db.Add(
             new StampedPaper
             {
-                Id = thing.Id,
+                Id = entity.Id,
                 PaperId = paper.Id,
                 SealId = seal.Id,
-                SealName = thing.SealName,
+                SealName = entity.SealName,
                 StampedAt = made.At,
-                ApprovedByName = thing.ApprovedBy!,
+                ApprovedByName = entity.ApprovedBy!,
                 KeeperName = work.Caller.Name,
-                PdfSha256 = thing.PdfSha256,
-                OfdSha256 = thing.OfdSha256,
+                PdfSha256 = entity.PdfSha256,
+                OfdSha256 = entity.OfdSha256,
             }
         );
         work.Act.Adopt(
             new Act(work.Act.Kind, paper.OwnerType, paper.OwnerId, work.Act.Title)
-                .Enter("evidence.add", thing.PdfSha256, made.Pdf.Length)
-                .Enter("evidence.add", thing.OfdSha256, made.Ofd.Length)
+                .Enter("evidence.add", entity.PdfSha256, made.Pdf.Length)
+                .Enter("evidence.add", entity.OfdSha256, made.Ofd.Length)
         );
-        work.Fixed(thing.PdfSha256)
+        work.Fixed(entity.PdfSha256)
             .Keep(
                 new
                 {
-                    thing.SealId,
-                    thing.ApprovedById,
+                    entity.SealId,
+                    entity.ApprovedById,
                     paper.DocxSha256,
-                    thing.OfdSha256,
+                    entity.OfdSha256,
                     Certificate = made.Certificate.Sha256,
                     PdfCertificate = made.PdfCertificate.Sha256,
                 }
@@ -90,10 +90,10 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
     }
 
     // Starting LibreOffice costs as much as nine papers, and a keeper goes down a list. If this fails, the paper is tried alone.
-    private async Task ConvertWithNeighbours(StampRequest thing, byte[] docx, CancellationToken ct)
+    private async Task ConvertWithNeighbours(StampRequest entity, byte[] docx, CancellationToken ct)
     {
         var approved = await db.Set<StampRequest>()
-            .Where(each => each.State == StampRequestState.Approved && each.SealId == thing.SealId && each.Id != thing.Id)
+            .Where(each => each.State == StampRequestState.Approved && each.SealId == entity.SealId && each.Id != entity.Id)
             .Join(
                 db.Set<Paper>(),
                 each => each.PaperId,
@@ -109,7 +109,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
             .ToListAsync(ct);
         var nearest = approved
             .Where(each => !converter.Has(each.DocxSha256))
-            .OrderBy(each => (each.AskedAt - thing.AskedAt).Duration())
+            .OrderBy(each => (each.AskedAt - entity.AskedAt).Duration())
             .Take(ConvertedTogether - 1)
             .Select(each => each.Id)
             .ToList();

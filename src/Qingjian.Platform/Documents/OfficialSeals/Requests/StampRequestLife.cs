@@ -24,13 +24,13 @@ internal static class StampRequestLife
 /// <summary>批准用印.</summary>
 internal sealed class ApproveStamp(StampRouting routing) : ActOn<StampRequest, Plain>
 {
-    public override async Task<Refusal?> Not(StampRequest thing, Work work) =>
-        await routing.NotApprover(thing, work) ?? await routing.NoLonger(thing, work.Cancellation);
+    public override async Task<Refusal?> Not(StampRequest entity, Work work) =>
+        await routing.NotApprover(entity, work) ?? await routing.NoLonger(entity, work.Cancellation);
 
-    public override async Task<Refusal?> Do(StampRequest thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(StampRequest entity, Plain ask, Work work)
     {
-        (thing.ApprovedById, thing.ApprovedBy, thing.ApprovedAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
-        await routing.Route(thing, work.Cancellation);
+        (entity.ApprovedById, entity.ApprovedBy, entity.ApprovedAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
+        await routing.Route(entity, work.Cancellation);
         return null;
     }
 }
@@ -38,12 +38,12 @@ internal sealed class ApproveStamp(StampRouting routing) : ActOn<StampRequest, P
 /// <summary>退回: by an approver, also after he has approved, or by the keeper.</summary>
 internal sealed class RefuseStamp(StampRouting routing) : ActOn<StampRequest, Reasoned>
 {
-    public override async Task<Refusal?> Not(StampRequest thing, Work work) =>
-        thing.State == Approved && await routing.NotKeeper(thing, work) is null ? null : await routing.NotApprover(thing, work);
+    public override async Task<Refusal?> Not(StampRequest entity, Work work) =>
+        entity.State == Approved && await routing.NotKeeper(entity, work) is null ? null : await routing.NotApprover(entity, work);
 
-    public override Task<Refusal?> Do(StampRequest thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(StampRequest entity, Reasoned ask, Work work)
     {
-        (thing.ApprovedById, thing.ApprovedBy, thing.ApprovedAt, thing.StandInId, thing.Reason) = (null, null, null, null, ask.Reason.Trim());
+        (entity.ApprovedById, entity.ApprovedBy, entity.ApprovedAt, entity.StandInId, entity.Reason) = (null, null, null, null, ask.Reason.Trim());
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -51,13 +51,13 @@ internal sealed class RefuseStamp(StampRouting routing) : ActOn<StampRequest, Re
 /// <summary>重新申请, by whoever could have asked in the first place.</summary>
 internal sealed class AskStampAgain(StampRouting routing) : ActOn<StampRequest, Reasoned>
 {
-    public override async Task<Refusal?> Not(StampRequest thing, Work work) =>
-        work.Caller.Role == Role.SuperiorReader ? AskForStamp.OnlyReads : await routing.NoLonger(thing, work.Cancellation);
+    public override async Task<Refusal?> Not(StampRequest entity, Work work) =>
+        work.Caller.Role == Role.SuperiorReader ? AskForStamp.OnlyReads : await routing.NoLonger(entity, work.Cancellation);
 
-    public override async Task<Refusal?> Do(StampRequest thing, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(StampRequest entity, Reasoned ask, Work work)
     {
-        (thing.AskedById, thing.AskedBy, thing.AskedAt, thing.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
-        await routing.Route(thing, work.Cancellation);
+        (entity.AskedById, entity.AskedBy, entity.AskedAt, entity.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
+        await routing.Route(entity, work.Cancellation);
         return null;
     }
 }
@@ -65,14 +65,14 @@ internal sealed class AskStampAgain(StampRouting routing) : ActOn<StampRequest, 
 /// <summary>撤回申请. The program does the same where the paper needs no stamp any more.</summary>
 internal sealed class DropStamp : ActOn<StampRequest, Reasoned>
 {
-    public override Task<Refusal?> Not(StampRequest thing, Work work) =>
+    public override Task<Refusal?> Not(StampRequest entity, Work work) =>
         Task.FromResult(
-            work.Caller.Is(thing.AskedById) || work.Caller.May(Duty.ManageSeals) ? null : Refusal.OfCaller("not-asker", "用印申请由申请人或者局领导撤回。")
+            work.Caller.Is(entity.AskedById) || work.Caller.May(Duty.ManageSeals) ? null : Refusal.OfCaller("not-asker", "用印申请由申请人或者局领导撤回。")
         );
 
-    public override Task<Refusal?> Do(StampRequest thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(StampRequest entity, Reasoned ask, Work work)
     {
-        thing.Reason = ask.Reason.Trim();
+        entity.Reason = ask.Reason.Trim();
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -33,12 +33,12 @@ public static class AgencySeals
     }
 
     /// <summary>Why the papers of some things cannot be archived yet: one still waits for its stamp or for a signature.</summary>
-    public static async Task<Refusal?> AwaitsStampOrSignature(this ModuleDb db, IReadOnlyCollection<string> things, CancellationToken ct)
+    public static async Task<Refusal?> AwaitsStampOrSignature(this ModuleDb db, IReadOnlyCollection<string> entities, CancellationToken ct)
     {
-        var stamps = db.Set<StampRequest>().AsNoTracking().Where(each => things.Contains(each.OwnerId) && StampRequest.Open.Contains(each.State));
+        var stamps = db.Set<StampRequest>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && StampRequest.Open.Contains(each.State));
         if (await stamps.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } stamp)
             return Refusal.Of("paper-unstamped", $"《{stamp.Title}》{stamp.Waiting()}。请办完或者撤回申请后再归档。") with { Path = stamp.Standing().Path };
-        var signatures = db.Set<Countersignature>().AsNoTracking().Where(each => things.Contains(each.OwnerId) && each.State == CountersignatureState.Waiting);
+        var signatures = db.Set<Countersignature>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && each.State == CountersignatureState.Waiting);
         return await signatures.OrderBy(each => each.Id).FirstOrDefaultAsync(ct) is { } asked
             ? Refusal.Of("paper-unsigned", $"《{asked.Title}》等{asked.Signer}签名。请签完或者取消网上签名后再归档。") with
             {
@@ -48,10 +48,10 @@ public static class AgencySeals
     }
 
     /// <summary>Ids of the requests for a stamp or a signature on the papers of some things. They become confidential with those things.</summary>
-    public static async Task<List<string>> RequestIdsOnPapers(this ModuleDb db, IReadOnlyList<string> things, CancellationToken ct) =>
+    public static async Task<List<string>> RequestIdsOnPapers(this ModuleDb db, IReadOnlyList<string> entities, CancellationToken ct) =>
         [
-            .. await db.Set<StampRequest>().IgnoreQueryFilters().Where(each => things.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(ct),
-            .. await db.Set<Countersignature>().IgnoreQueryFilters().Where(each => things.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(ct),
+            .. await db.Set<StampRequest>().IgnoreQueryFilters().Where(each => entities.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(ct),
+            .. await db.Set<Countersignature>().IgnoreQueryFilters().Where(each => entities.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(ct),
         ];
 
     /// <summary>The seal for a paper; of two, that of the smaller area.</summary>

@@ -7,15 +7,15 @@ internal sealed class ChangeOfficialSeal(OfficialSealForm form, Stamper stamper)
 {
     internal sealed record Request(long Version, OfficialSealFields Seal) : IAsk;
 
-    public override async Task<Refusal?> Do(OfficialSeal thing, Request ask, Work work)
+    public override async Task<Refusal?> Do(OfficialSeal entity, Request ask, Work work)
     {
-        var (keys, picture, issued) = ((thing.KeyId, thing.PdfKeyId), thing.Picture, thing.IssuedFile);
-        if (await form.Fill(thing, ask.Seal, work.Cancellation) is { } why)
+        var (keys, picture, issued) = ((entity.KeyId, entity.PdfKeyId), entity.Picture, entity.IssuedFile);
+        if (await form.Fill(entity, ask.Seal, work.Cancellation) is { } why)
             return why;
-        var replaced = (keys == (thing.KeyId, thing.PdfKeyId) ? "" : "更换密钥，") + (picture.SequenceEqual(thing.Picture) ? "" : "更换图样，");
-        if (issued != thing.IssuedFile)
-            replaced += thing.Issued() is { } next ? $"导入印章{next.View.Code}，" : "改用自制印章，";
-        work.Say($"修改：{replaced}{OfficialSealForm.People(thing)}").Keep(OfficialSealForm.Detail(thing)).Tell(new StampingChanged(thing.Id));
-        return thing is { State: OfficialSealState.InUse, TriedAt: null } ? await stamper.Sample(thing, work) : null;
+        var replaced = (keys == (entity.KeyId, entity.PdfKeyId) ? "" : "更换密钥，") + (picture.SequenceEqual(entity.Picture) ? "" : "更换图样，");
+        if (issued != entity.IssuedFile)
+            replaced += entity.Issued() is { } next ? $"导入印章{next.View.Code}，" : "改用自制印章，";
+        work.Say($"修改：{replaced}{OfficialSealForm.People(entity)}").Keep(OfficialSealForm.Detail(entity)).Tell(new StampingChanged(entity.Id));
+        return entity is { State: OfficialSealState.InUse, TriedAt: null } ? await stamper.Sample(entity, work) : null;
     }
 }

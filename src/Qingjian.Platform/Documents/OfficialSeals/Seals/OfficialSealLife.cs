@@ -24,27 +24,27 @@ internal static class OfficialSealLife
 /// <summary>试盖样张: shows that picture, key and certificate work together.</summary>
 internal sealed class TryOfficialSeal(Stamper stamper) : ActOn<OfficialSeal, Plain>
 {
-    public override Task<Refusal?> Not(OfficialSeal thing, Work work) => Task.FromResult(OfficialSealLife.NotInCharge(thing, work.Caller));
+    public override Task<Refusal?> Not(OfficialSeal entity, Work work) => Task.FromResult(OfficialSealLife.NotInCharge(entity, work.Caller));
 
-    public override Task<Refusal?> Do(OfficialSeal thing, Plain ask, Work work) => stamper.Sample(thing, work);
+    public override Task<Refusal?> Do(OfficialSeal entity, Plain ask, Work work) => stamper.Sample(entity, work);
 }
 
 /// <summary>启用: only a seal that has just stamped a sample comes into use.</summary>
 internal sealed class EnableOfficialSeal(Stamper stamper, SealableTemplates templates) : ActOn<OfficialSeal, Plain>
 {
-    public override async Task<Refusal?> Do(OfficialSeal thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(OfficialSeal entity, Plain ask, Work work)
     {
-        thing.EnabledAt ??= work.Now;
-        return await templates.Refuse(thing, work.Cancellation) ?? await stamper.Sample(thing, work);
+        entity.EnabledAt ??= work.Now;
+        return await templates.Refuse(entity, work.Cancellation) ?? await stamper.Sample(entity, work);
     }
 }
 
 /// <summary>注销: what it has stamped stays valid, and its open requests lapse.</summary>
 internal sealed class RetireOfficialSeal : ActOn<OfficialSeal, Reasoned>
 {
-    public override Task<Refusal?> Do(OfficialSeal thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(OfficialSeal entity, Reasoned ask, Work work)
     {
-        work.Tell(new StampingChanged(thing.Id));
+        work.Tell(new StampingChanged(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -21,18 +21,18 @@ internal static class CountersignatureLife
 /// <summary>What only the signer does, and only while the file is open.</summary>
 internal abstract class SignersAct<TAsk>(IArchivedPapers archive) : ActOn<Countersignature, TAsk>
 {
-    public override async Task<Refusal?> Not(Countersignature thing, Work work) =>
-        thing.NotSigner(work.Caller) ?? await AskToCountersign.TooLate(work.Db, archive, await work.Db.PaperOf(thing.PaperId, work.Cancellation), work.Cancellation);
+    public override async Task<Refusal?> Not(Countersignature entity, Work work) =>
+        entity.NotSigner(work.Caller) ?? await AskToCountersign.TooLate(work.Db, archive, await work.Db.PaperOf(entity.PaperId, work.Cancellation), work.Cancellation);
 }
 
 /// <summary>签名确认: the evidence entry ties account, time and handwriting to the digest of the paper.</summary>
 internal sealed class Countersign(IArchivedPapers archive) : SignersAct<Plain>(archive)
 {
-    public override async Task<Refusal?> Do(Countersignature thing, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Countersignature entity, Plain ask, Work work)
     {
-        (thing.SignerId, thing.Signer, thing.AnsweredAt, thing.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
-        thing.Picture = await HandSignature.Of(work.Db, work.Caller.PersonId, work.Cancellation) ?? [];
-        work.Fixed((await work.Db.PaperOf(thing.PaperId, work.Cancellation))!.DocxSha256).Keep(new { thing.Capacity, Picture = Stamper.Digest(thing.Picture) });
+        (entity.SignerId, entity.Signer, entity.AnsweredAt, entity.Reason) = (work.Caller.PersonId, work.Caller.Name, work.Now, null);
+        entity.Picture = await HandSignature.Of(work.Db, work.Caller.PersonId, work.Cancellation) ?? [];
+        work.Fixed((await work.Db.PaperOf(entity.PaperId, work.Cancellation))!.DocxSha256).Keep(new { entity.Capacity, Picture = Stamper.Digest(entity.Picture) });
         return null;
     }
 }
@@ -40,10 +40,10 @@ internal sealed class Countersign(IArchivedPapers archive) : SignersAct<Plain>(a
 /// <summary>不同意签名, also after signing by mistake. The reason stands on the page of signatures.</summary>
 internal sealed class DeclineCountersignature(IArchivedPapers archive) : SignersAct<Reasoned>(archive)
 {
-    public override Task<Refusal?> Do(Countersignature thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Countersignature entity, Reasoned ask, Work work)
     {
-        (thing.SignerId, thing.Signer, thing.AnsweredAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
-        (thing.Reason, thing.Picture) = (ask.Reason.Trim(), []);
+        (entity.SignerId, entity.Signer, entity.AnsweredAt) = (work.Caller.PersonId, work.Caller.Name, work.Now);
+        (entity.Reason, entity.Picture) = (ask.Reason.Trim(), []);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -51,12 +51,12 @@ internal sealed class DeclineCountersignature(IArchivedPapers archive) : Signers
 /// <summary>取消网上签名: he signs on paper, or was asked by mistake.</summary>
 internal sealed class DropCountersignature : ActOn<Countersignature, Reasoned>
 {
-    public override Task<Refusal?> Not(Countersignature thing, Work work) =>
-        Task.FromResult(work.Caller.Is(thing.AskedById) || work.Caller.May(Duty.ApproveFiling) ? null : thing.NotSigner(work.Caller));
+    public override Task<Refusal?> Not(Countersignature entity, Work work) =>
+        Task.FromResult(work.Caller.Is(entity.AskedById) || work.Caller.May(Duty.ApproveFiling) ? null : entity.NotSigner(work.Caller));
 
-    public override Task<Refusal?> Do(Countersignature thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Countersignature entity, Reasoned ask, Work work)
     {
-        thing.Reason = ask.Reason.Trim();
+        entity.Reason = ask.Reason.Trim();
         return Task.FromResult<Refusal?>(null);
     }
 }

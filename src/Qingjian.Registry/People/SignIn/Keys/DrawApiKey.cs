@@ -8,13 +8,13 @@ internal sealed class DrawApiKey : ActOn<ApiKey, DrawApiKey.Request>
     /// <param name="Secret">Shown this once.</param>
     internal sealed record Drawn(string Id, string Secret);
 
-    public override Task<Refusal?> Not(ApiKey thing, Work work) =>
-        Task.FromResult(thing.AwaitsDrawing ? null : Refusal.Of("key-drawn", "密钥已经领取。需要新的，请安全管理员先轮换。"));
+    public override Task<Refusal?> Not(ApiKey entity, Work work) =>
+        Task.FromResult(entity.AwaitsDrawing ? null : Refusal.Of("key-drawn", "密钥已经领取。需要新的，请安全管理员先轮换。"));
 
-    public override Task<Refusal?> Do(ApiKey thing, Request ask, Work work)
+    public override Task<Refusal?> Do(ApiKey entity, Request ask, Work work)
     {
-        thing.MakeSecret();
-        work.Say($"领取密钥，尾号{thing.Ending}").Because($"交给{Typed.Line(ask.Receiver)}");
+        entity.MakeSecret();
+        work.Say($"领取密钥，尾号{entity.Ending}").Because($"交给{Typed.Line(ask.Receiver)}");
         return Task.FromResult<Refusal?>(null);
     }
 }

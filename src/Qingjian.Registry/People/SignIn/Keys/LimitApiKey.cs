@@ -14,10 +14,10 @@ internal sealed class LimitApiKey : ActOn<ApiKey, LimitApiKey.Request>
             string? Networks
     ) : IAsk;
 
-    public override Task<Refusal?> Do(ApiKey thing, Request ask, Work work)
+    public override Task<Refusal?> Do(ApiKey entity, Request ask, Work work)
     {
-        var why = Set(thing, ask.Networks, ask.PerMinute, ask.PerDay);
-        work.Say($"限额调整为每分钟{ask.PerMinute}次、每天{ask.PerDay}次").Because($"来源地址：{(thing.Networks.Length > 0 ? thing.Networks : "不限")}");
+        var why = Set(entity, ask.Networks, ask.PerMinute, ask.PerDay);
+        work.Say($"限额调整为每分钟{ask.PerMinute}次、每天{ask.PerDay}次").Because($"来源地址：{(entity.Networks.Length > 0 ? entity.Networks : "不限")}");
         return Task.FromResult(why);
     }
 

@@ -7,10 +7,10 @@ internal sealed class RenewApiKey : ActOn<ApiKey, RenewApiKey.Request>
 
     internal sealed record Request(long Version, [Asks("有效期至", Hint = "最长两年")] DateOnly LastDay) : IAsk;
 
-    public override Task<Refusal?> Do(ApiKey thing, Request ask, Work work)
+    public override Task<Refusal?> Do(ApiKey entity, Request ask, Work work)
     {
         work.Say($"有效期改至{BeijingTime.InChinese(ask.LastDay)}");
-        return Task.FromResult(Set(thing, ask.LastDay, work.Today));
+        return Task.FromResult(Set(entity, ask.LastDay, work.Today));
     }
 
     internal static Refusal? Set(ApiKey key, DateOnly lastDay, DateOnly today)

@@ -6,9 +6,9 @@ internal sealed record ApiKeyRevoked(string KeyId);
 /// <summary>吊销.</summary>
 internal sealed class RevokeApiKey : ActOn<ApiKey, Reasoned>
 {
-    public override Task<Refusal?> Do(ApiKey thing, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(ApiKey entity, Reasoned ask, Work work)
     {
-        work.Tell(new ApiKeyRevoked(thing.Id));
+        work.Tell(new ApiKeyRevoked(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 }

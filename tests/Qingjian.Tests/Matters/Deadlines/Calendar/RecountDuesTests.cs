@@ -54,12 +54,12 @@ public abstract class RecountDuesTests(HostFixture host)
         await admin.PostAsJsonAsync("/api/calendar/", new LoadCalendarYear.Request(text, false, "调整放假安排的通知")).Done();
         await host.TellFacts();
         // A bare clue shows its earlier day for filing.
-        foreach (var (thing, _, _, now) in open.Where(each => each.Thing is not Clue))
-            (await DaysInInbox(thing)).ShouldContain($"2026年{now}");
+        foreach (var (entity, _, _, now) in open.Where(each => each.Thing is not Clue))
+            (await DaysInInbox(entity)).ShouldContain($"2026年{now}");
 
         await RunJob();
-        foreach (var (thing, name, was, now) in open)
-            (await Lines(thing))
+        foreach (var (entity, name, was, now) in open)
+            (await Lines(entity))
                 .Where(line => line.Contains(now, StringComparison.Ordinal))
                 .ShouldBe([$"按现行工作日历，{name}期限由2026年{was}重算为2026年{now}"]);
         (await Lines(answered)).ShouldHaveSingleItem();
@@ -147,14 +147,14 @@ public abstract class RecountDuesTests(HostFixture host)
         await scope.ServiceProvider.GetRequiredService<RecountDues>().Run(default);
     }
 
-    private Task<List<string>> Lines(ILiving thing) =>
+    private Task<List<string>> Lines(ILiving entity) =>
         host.InScope(scope =>
-            scope.GetRequiredService<PlatformDb>().Set<Step>().Where(step => step.ObjectId == thing.Id).Select(step => step.Title).ToListAsync()
+            scope.GetRequiredService<PlatformDb>().Set<Step>().Where(step => step.ObjectId == entity.Id).Select(step => step.Title).ToListAsync()
         );
 
-    private async Task<IEnumerable<string>> DaysInInbox(ILiving thing)
+    private async Task<IEnumerable<string>> DaysInInbox(ILiving entity)
     {
-        var turns = await host.InScope(scope => scope.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(turn => turn.ObjectId == thing.Id).ToListAsync());
+        var turns = await host.InScope(scope => scope.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(turn => turn.ObjectId == entity.Id).ToListAsync());
         return turns.Select(turn => turn.DueAt).OfType<DateTimeOffset>().Distinct().Select(due => BeijingTime.InChinese(BeijingTime.DayOf(due)));
     }
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Exchange.Changes;
 
 /// <summary>Things of the reader's area that moved. <see cref="ReadMatter"/> says what each is.</summary>
-internal static class ListThingChanges
+internal static class ListEntityChanges
 {
     private const string Episode = "episode";
 
@@ -49,7 +49,7 @@ internal static class ListThingChanges
         );
 
         // The episode of a city binds its counties, which watch it.
-        async Task<List<ThingMoved>> FromAbove(long cursor)
+        async Task<List<EntityMoved>> FromAbove(long cursor)
         {
             await using var house = scopes.AsHouse();
             var (own, all) = (caller.Current.Division, await house.ServiceProvider.GetRequiredService<StepFeed>().Between(after, cursor, [Episode], ct));

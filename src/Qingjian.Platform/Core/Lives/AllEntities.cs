@@ -3,7 +3,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Lives;
 
 /// <summary>A thing with a life as lists of all kinds name it.</summary>
-public sealed class ThingLine
+public sealed class EntityLine
 {
     /// <summary>Kind of the thing, as in its steps.</summary>
     public required string Type { get; init; }
@@ -45,15 +45,15 @@ public sealed record NamedTurn(
 );
 
 /// <summary>Things of every kind, to be joined with rows that the caller may see.</summary>
-public static class Things
+public static class AllEntities
 {
     /// <summary>Each thing once.</summary>
-    public static IQueryable<ThingLine> AllThings(this ModuleDb db)
+    public static IQueryable<EntityLine> EachEntity(this ModuleDb db)
     {
         ArgumentNullException.ThrowIfNull(db);
         return db.Set<TurnRow>()
             .Where(row => row.Ordinal == 0)
-            .Select(row => new ThingLine
+            .Select(row => new EntityLine
             {
                 Type = row.ObjectType,
                 Id = row.ObjectId,
@@ -93,14 +93,14 @@ public static class Things
     }
 
     /// <summary>The things that the caller has acted on, or that wait for him by name.</summary>
-    public static IQueryable<ThingLine> OwnThings(this ModuleDb db)
+    public static IQueryable<EntityLine> OwnEntities(this ModuleDb db)
     {
         ArgumentNullException.ThrowIfNull(db);
         var (person, named) = (db.Caller.PersonId, $"|{db.Caller.PersonId}|");
-        return db.AllThings()
-            .Where(thing =>
-                db.Set<Step>().Any(step => step.ObjectId == thing.Id && step.PersonId == person)
-                || db.Set<TurnRow>().Any(row => row.ObjectId == thing.Id && row.People.Contains(named))
+        return db.EachEntity()
+            .Where(entity =>
+                db.Set<Step>().Any(step => step.ObjectId == entity.Id && step.PersonId == person)
+                || db.Set<TurnRow>().Any(row => row.ObjectId == entity.Id && row.People.Contains(named))
             );
     }
 }

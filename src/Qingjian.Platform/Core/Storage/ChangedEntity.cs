@@ -5,16 +5,16 @@ namespace Qingjian.Platform.Storage;
 /// <summary>A thing with a life that a <see cref="Change"/> names, as it is stored now.</summary>
 /// <param name="IsSecret">It is under a seal, or would give a planned visit away.</param>
 /// <param name="Handlers">Ids of the people who have acted on it.</param>
-internal sealed record ChangedThing(string Id, string Type, string Division, string? EnterpriseId, bool IsSecret, IReadOnlyList<string> Handlers)
+internal sealed record ChangedEntity(string Id, string Type, string Division, string? EnterpriseId, bool IsSecret, IReadOnlyList<string> Handlers)
 {
     /// <summary>Those of some ids that are under a seal or would give a planned visit away.</summary>
     public static IQueryable<string> Secret(ModuleDb db, List<string> ids) =>
         db.CaseSeals.Select(seal => seal.ObjectId).Concat(db.ComingVisits.Select(visit => visit.ObjectId)).Where(id => ids.Contains(id));
 
     /// <summary>Those of some ids that are such things. Ask as the system.</summary>
-    public static async Task<List<ChangedThing>> Among(ModuleDb db, List<string> ids, CancellationToken ct)
+    public static async Task<List<ChangedEntity>> Among(ModuleDb db, List<string> ids, CancellationToken ct)
     {
-        var things = await db.Set<TurnRow>()
+        var entities = await db.Set<TurnRow>()
             .Where(row => ids.Contains(row.ObjectId) && row.Ordinal == 0)
             .Select(row => new
             {
@@ -24,11 +24,11 @@ internal sealed record ChangedThing(string Id, string Type, string Division, str
                 row.EnterpriseId,
             })
             .ToListAsync(ct);
-        var found = things.ConvertAll(thing => thing.ObjectId);
+        var found = entities.ConvertAll(entity => entity.ObjectId);
         var secret = await Secret(db, found).ToHashSetAsync(ct);
         var steps = db.Set<Step>().Where(step => found.Contains(step.ObjectId)).Select(step => new { step.ObjectId, step.PersonId }).Distinct();
         var handlers = (await steps.ToListAsync(ct)).ToLookup(step => step.ObjectId, step => step.PersonId);
-        return things.ConvertAll(row => new ChangedThing(
+        return entities.ConvertAll(row => new ChangedEntity(
             row.ObjectId,
             row.ObjectType,
             row.Division,
