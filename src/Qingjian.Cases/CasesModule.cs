@@ -34,7 +34,7 @@ public static class CasesModule
         services
             .AddLife<MattersDb, Case>(Life)
             .Corrects<Case>(it =>
-                it.By(Duty.ServeDocuments, Duty.ExecuteDecisions)
+                it.By(Permission.ServeDocuments, Permission.ExecuteDecisions)
                     .NotWhen(x => x.ClosedElsewhere(), "历史导入的已办结案件，请在历史数据里更正或者撤回。")
                     .NotWhen(
                         x => x.Closing?.Archived is not null,
@@ -46,10 +46,10 @@ public static class CasesModule
                     .NotCorrected("送达和缴款的记录由执法人员申请更正；决定撤销或者变更以前的缴款已经结转，不能再改。已经送达的文书不改写。")
                     .WithdrawnBy("refuse-filing", "revoke-filing", "terminate", "cancel-paper")
             )
-            .AddAttachments<MattersDb, Case>(nameof(Case.Defence), Duty.ReadCases)
-            .AddAttachments<MattersDb, Case>(nameof(Case.Hearing), Duty.ReadCases)
-            .AddAttachments<MattersDb, Case>(nameof(Case.Execution), Duty.ReadCases)
-            .AddAttachments<MattersDb>(Duty.ReadCases, (db, file) => db.Set<CaseEvidence>().Where(row => row.FileId == file));
+            .AddAttachments<MattersDb, Case>(nameof(Case.Defence), Permission.ReadCases)
+            .AddAttachments<MattersDb, Case>(nameof(Case.Hearing), Permission.ReadCases)
+            .AddAttachments<MattersDb, Case>(nameof(Case.Execution), Permission.ReadCases)
+            .AddAttachments<MattersDb>(Permission.ReadCases, (db, file) => db.Set<CaseEvidence>().Where(row => row.FileId == file));
         services.AddOrdinary();
         services.AddCatalogue();
         services.AddMeasures();

@@ -23,22 +23,22 @@ public static class ExchangeModule
     public static void MapExchange(this IEndpointRouteBuilder app)
     {
         // The standard describes it, so the house's own description does not.
-        app.Map($"{ServeRequest.Root}/{{**path}}", ServeRequest.Handle).ExcludeFromDescription().Requires(Duty.ReadReadings);
+        app.Map($"{ServeRequest.Root}/{{**path}}", ServeRequest.Handle).ExcludeFromDescription().Requires(Permission.ReadReadings);
 
         var packages = app.MapGroup("/api/packages").WithTags("exchange");
-        packages.MapGet("/", ListPackages.Handle).Requires(Duty.ReadReports).WithSummary("列出可下载的数据包及其字段");
-        packages.MapGet("/{key}/file", ExportPackage.Handle).Requires(Duty.ReadReports).WithSummary("下载数据包");
+        packages.MapGet("/", ListPackages.Handle).Requires(Permission.ReadReports).WithSummary("列出可下载的数据包及其字段");
+        packages.MapGet("/{key}/file", ExportPackage.Handle).Requires(Permission.ReadReports).WithSummary("下载数据包");
 
         var changes = app.MapGroup("/api/changes").WithTags("exchange");
-        changes.MapGet("/values", ListValueChanges.Handle).Requires(Duty.ReadReadings).WithSummary("变更流：数采仪报送的数据");
-        changes.MapGet("/imported-values", ListImportedChanges.Handle).Requires(Duty.ReadReadings).WithSummary("变更流：导入的监测数据");
-        changes.MapGet("/site-values", ListSiteChanges.Handle).Requires(Duty.ReadReports).WithSummary("变更流：环境质量点位的数据");
-        changes.MapGet("/things", ListEntityChanges.Handle).Requires(Duty.ReadReports).WithSummary("变更流：事项的状态变化");
+        changes.MapGet("/values", ListValueChanges.Handle).Requires(Permission.ReadReadings).WithSummary("变更流：数采仪报送的数据");
+        changes.MapGet("/imported-values", ListImportedChanges.Handle).Requires(Permission.ReadReadings).WithSummary("变更流：导入的监测数据");
+        changes.MapGet("/site-values", ListSiteChanges.Handle).Requires(Permission.ReadReports).WithSummary("变更流：环境质量点位的数据");
+        changes.MapGet("/things", ListEntityChanges.Handle).Requires(Permission.ReadReports).WithSummary("变更流：事项的状态变化");
 
         // Each kind has its own permission, which the handler checks.
         app.MapGet("/api/matters/{kind}/{id}", ReadMatter.Handle)
             .WithTags("exchange")
-            .Requires(Duty.SignedIn)
+            .Requires(Permission.SignedIn)
             .WithSummary("一个事项的编号、标题、状态、时间和链接");
 
         app.MapUpward();

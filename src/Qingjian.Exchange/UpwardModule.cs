@@ -46,56 +46,56 @@ internal static class UpwardModule
             .AddRecurring<KeepEntries>(TimeSpan.FromSeconds(15))
             .AddLife<ExchangeDb, OutsideEntry>(OutsideEntry.Life)
             .Corrects<OutsideEntry>(it => it.CorrectedBy("renumber").WithdrawnBy("reopen"))
-            .AddAttachments<ExchangeDb, OutsideEntry>(nameof(OutsideEntry.FileIds), Duty.MendReturns)
+            .AddAttachments<ExchangeDb, OutsideEntry>(nameof(OutsideEntry.FileIds), Permission.MendReturns)
             .AddLife<ExchangeDb, Parcel>(Parcel.Life)
             .Corrects<Parcel>(it => it.NotCorrected("交换包由对方签名后发来，只能由它重新发送。").NotWithdrawn("收到的交换包按序号留存，缺一个就对不上。"))
-            .AddAttachments<ExchangeDb>(Duty.ReportUpward, (db, file) => db.Set<Parcel>().Where(row => row.FileId == file));
+            .AddAttachments<ExchangeDb>(Permission.ReportUpward, (db, file) => db.Set<Parcel>().Where(row => row.FileId == file));
 
     public static void MapUpward(this IEndpointRouteBuilder app)
     {
         var forms = app.MapGroup("/api/upward-forms").WithTags(Tag);
-        forms.MapGet("/", ReadUpwardForms.All).Requires(Duty.ReadReports).WithSummary("列出上报报表");
-        forms.MapGet("/sheet", ReadUpwardForms.Sheet).Requires(Duty.ReadReports).WithSummary("下载一张上报报表的定义");
-        forms.MapPost("/", AddUpwardForm.Handle).Requires(Duty.ReportUpward).WithSummary("添加上报报表或者它的新版");
-        forms.MapPost("/preview", AddUpwardForm.Preview).Requires(Duty.ReportUpward).WithSummary("添加之前看报表读成了什么");
+        forms.MapGet("/", ReadUpwardForms.All).Requires(Permission.ReadReports).WithSummary("列出上报报表");
+        forms.MapGet("/sheet", ReadUpwardForms.Sheet).Requires(Permission.ReadReports).WithSummary("下载一张上报报表的定义");
+        forms.MapPost("/", AddUpwardForm.Handle).Requires(Permission.ReportUpward).WithSummary("添加上报报表或者它的新版");
+        forms.MapPost("/preview", AddUpwardForm.Preview).Requires(Permission.ReportUpward).WithSummary("添加之前看报表读成了什么");
 
         var batches = app.MapGroup("/api/upward-batches").WithTags(Tag);
-        batches.MapPost("/", MakeUpwardBatch.Handle).Requires(Duty.ReportUpward).WithSummary("生成上报批次");
+        batches.MapPost("/", MakeUpwardBatch.Handle).Requires(Permission.ReportUpward).WithSummary("生成上报批次");
         batches.MapLife(UpwardBatchLife.Table, ReadUpwardBatches.Register);
-        batches.MapGet("/{id}/file", ReadUpwardBatches.Download).Requires(Duty.ReportUpward).WithSummary("下载批次的上报文件");
-        batches.MapGet("/{id}/parcel", HandOutParcel.Handle).Requires(Duty.ReportUpward).WithSummary("下载批次的交换包");
-        batches.MapGet("/{id}/rows", ReadUpwardRows.OfBatch).Requires(Duty.ReadCases).WithSummary("列出批次的各行");
+        batches.MapGet("/{id}/file", ReadUpwardBatches.Download).Requires(Permission.ReportUpward).WithSummary("下载批次的上报文件");
+        batches.MapGet("/{id}/parcel", HandOutParcel.Handle).Requires(Permission.ReportUpward).WithSummary("下载批次的交换包");
+        batches.MapGet("/{id}/rows", ReadUpwardRows.OfBatch).Requires(Permission.ReadCases).WithSummary("列出批次的各行");
 
         var rows = app.MapGroup("/api/upward-rows").WithTags(Tag);
-        rows.MapGet("/{id}", ReadUpwardRows.One).Requires(Duty.MendReturns).WithSummary("查看上报的一行");
-        rows.MapPost("/{id}/supply", SupplyUpwardRow.Handle).Requires(Duty.MendReturns).WithSummary("补填本系统没有的列");
+        rows.MapGet("/{id}", ReadUpwardRows.One).Requires(Permission.MendReturns).WithSummary("查看上报的一行");
+        rows.MapPost("/{id}/supply", SupplyUpwardRow.Handle).Requires(Permission.MendReturns).WithSummary("补填本系统没有的列");
 
         var returned = app.MapGroup("/api/returned-rows").WithTags(Tag);
         returned.MapLife(ReturnedRowLife.Table, ListReturnedRows.Register);
-        returned.MapGet("/of/{matterId}", ListReturnedRows.OfMatter).Requires(Duty.ReadReports).WithSummary("列出一个事项被退回的记录");
+        returned.MapGet("/of/{matterId}", ListReturnedRows.OfMatter).Requires(Permission.ReadReports).WithSummary("列出一个事项被退回的记录");
 
         var systems = app.MapGroup("/api/outside-systems").WithTags(Tag);
-        systems.MapGet("/", SetOutsideSystem.All).Requires(Duty.ReadReports).WithSummary("列出要录入的外部系统");
-        systems.MapPost("/", SetOutsideSystem.Handle).Requires(Duty.ReportUpward).WithSummary("设定或者停用一个外部系统");
+        systems.MapGet("/", SetOutsideSystem.All).Requires(Permission.ReadReports).WithSummary("列出要录入的外部系统");
+        systems.MapPost("/", SetOutsideSystem.Handle).Requires(Permission.ReportUpward).WithSummary("设定或者停用一个外部系统");
 
         var entries = app.MapGroup("/api/outside-entries").WithTags(Tag);
         ListOutsideEntries.Map(entries);
         entries.MapLife(OutsideEntry.Life);
-        entries.MapGet("/{id}/sheet", ReadCopySheet.Handle).Requires(Duty.MendReturns).WithSummary("按对方系统的栏目查看事项");
-        entries.MapPost("/{id}/personal", ReadCopySheet.Personal).Requires(Duty.MendReturns).WithSummary("复制证件号码等栏目的全文，留下记录");
-        entries.MapPost("/{id}/supply", ReadCopySheet.Supply).Requires(Duty.MendReturns).WithSummary("补填本系统没有的栏目");
+        entries.MapGet("/{id}/sheet", ReadCopySheet.Handle).Requires(Permission.MendReturns).WithSummary("按对方系统的栏目查看事项");
+        entries.MapPost("/{id}/personal", ReadCopySheet.Personal).Requires(Permission.MendReturns).WithSummary("复制证件号码等栏目的全文，留下记录");
+        entries.MapPost("/{id}/supply", ReadCopySheet.Supply).Requires(Permission.MendReturns).WithSummary("补填本系统没有的栏目");
 
         var parcels = app.MapGroup("/api/parcels").WithTags(Tag);
-        parcels.MapPost("/", ReceiveParcel.Handle).Requires(Duty.ReportUpward).WithSummary("接收交换包");
+        parcels.MapPost("/", ReceiveParcel.Handle).Requires(Permission.ReportUpward).WithSummary("接收交换包");
         parcels.MapLife(Parcel.Life, ReadParcels.Register);
-        parcels.MapGet("/{id}/rows", ReadParcels.Rows).Requires(Duty.ReportUpward).WithSummary("查看交换包的各行");
-        parcels.MapGet("/{id}/table", ReadParcels.Table).Requires(Duty.ReportUpward).WithSummary("下载交换包中待导入的表格");
-        parcels.MapGet("/{id}/receipt", ReadParcels.Receipt).Requires(Duty.ReportUpward).WithSummary("下载交换包的回执");
+        parcels.MapGet("/{id}/rows", ReadParcels.Rows).Requires(Permission.ReportUpward).WithSummary("查看交换包的各行");
+        parcels.MapGet("/{id}/table", ReadParcels.Table).Requires(Permission.ReportUpward).WithSummary("下载交换包中待导入的表格");
+        parcels.MapGet("/{id}/receipt", ReadParcels.Receipt).Requires(Permission.ReportUpward).WithSummary("下载交换包的回执");
 
         var senders = app.MapGroup("/api/parcel-senders").WithTags(Tag);
-        senders.MapGet("/", KnowSender.All).Requires(Duty.ReadReports).WithSummary("列出交换包的发送方和本系统的公钥");
-        senders.MapPost("/", KnowSender.Handle).Requires(Duty.ReportUpward).WithSummary("登记交换包的发送方");
-        senders.MapPost("/partners", KnowSender.Partner).Requires(Duty.ReportUpward).WithSummary("登记互相移送线索的外地协作单位");
-        senders.MapDelete("/{id}", KnowSender.Forget).Requires(Duty.ReportUpward).WithSummary("删除交换包的发送方");
+        senders.MapGet("/", KnowSender.All).Requires(Permission.ReadReports).WithSummary("列出交换包的发送方和本系统的公钥");
+        senders.MapPost("/", KnowSender.Handle).Requires(Permission.ReportUpward).WithSummary("登记交换包的发送方");
+        senders.MapPost("/partners", KnowSender.Partner).Requires(Permission.ReportUpward).WithSummary("登记互相移送线索的外地协作单位");
+        senders.MapDelete("/{id}", KnowSender.Forget).Requires(Permission.ReportUpward).WithSummary("删除交换包的发送方");
     }
 }

@@ -48,7 +48,7 @@ public static class InsightModule
             );
         services
             .AddLife<InsightDb, FigureDoubt>(DoubtLife.Table)
-            .Corrects<FigureDoubt>(it => it.By(Duty.ReviewData).Later(x => x.Answer).ReliedOn(_ => true, "质疑人已经看到答复").WithdrawnBy("dismiss"))
+            .Corrects<FigureDoubt>(it => it.By(Permission.ReviewData).Later(x => x.Answer).ReliedOn(_ => true, "质疑人已经看到答复").WithdrawnBy("dismiss"))
             .AddSingleton<PublicSources>()
             .AddSingleton<ExceedingMonths>();
         services.AddDue<FigureDoubt, Rulebook>("答复期限", doubt => doubt.State == DoubtState.Raised, doubt => doubt.DueAt, RaiseDoubt.SetDue);
@@ -61,15 +61,15 @@ public static class InsightModule
             .AddRecurring<WatchAnnouncements>(TakeDownInTime.Every);
         services
             .AddLife<InsightDb, CreditRepair>(RepairLife.Table)
-            .Corrects<CreditRepair>(it => it.By(Duty.Publish).Later(x => x.Answer).ReliedOn(_ => true, "企业已经看到答复").WithdrawnBy("refuse"))
+            .Corrects<CreditRepair>(it => it.By(Permission.Publish).Later(x => x.Answer).ReliedOn(_ => true, "企业已经看到答复").WithdrawnBy("refuse"))
             .AddDue<CreditRepair, ApplyForRepair>("答复期限", r => r.State == CreditRepairState.Asked, r => r.DueAt, (r, apply) => apply.SetDue(r))
-            .AddAttachments<InsightDb, CreditRepair>(nameof(CreditRepair.FileIds), Duty.ReadPublicity)
+            .AddAttachments<InsightDb, CreditRepair>(nameof(CreditRepair.FileIds), Permission.ReadPublicity)
             .AddScoped<RepairConditions>()
             .AddScoped<ApplyForRepair>();
         services
             .AddLife<InsightDb, CreditBatch>(BatchLife.Table)
             .Corrects<CreditBatch>(it =>
-                it.By(Duty.Publish)
+                it.By(Permission.Publish)
                     .Later(x => x.Receipt)
                     .NotCorrected("报送的内容取自公开的决定，请在决定公开里修改。")
                     .NotWithdrawn("已经报送的由撤回公开产生撤回批次。")
@@ -79,7 +79,7 @@ public static class InsightModule
         services
             .AddLife<InsightDb, JointLetter>(LetterLife.Table)
             .Corrects<JointLetter>(it =>
-                it.By(Duty.Publish)
+                it.By(Permission.Publish)
                     .Field(x => x.Recipient)
                     .While(IsDraft)
                     .Field(x => x.Measures)
@@ -89,7 +89,7 @@ public static class InsightModule
                     .Later(x => x.Reply)
                     .WithdrawnBy("drop", "recall")
             )
-            .AddAttachments<InsightDb, JointLetter>(nameof(JointLetter.FileIds), Duty.ReadPublicity);
+            .AddAttachments<InsightDb, JointLetter>(nameof(JointLetter.FileIds), Permission.ReadPublicity);
         services
             .AddLife<InsightDb, TypicalCase>(TypicalLife.Table)
             .Corrects<TypicalCase>(it => it.CorrectedBy("edit", "send-back").WithdrawnBy("withdraw"))
@@ -130,8 +130,8 @@ public static class InsightModule
         var publications = app.MapGroup("/api/publications").WithTags("publications");
         ReadPublications.Map(publications);
         publications.MapLife<Publication>(PublicationLife.Table);
-        publications.MapPost("/{id}/letters", DraftLetter.Handle).Requires(Duty.Publish).WithSummary("起草联合惩戒函");
-        publications.MapPost("/{id}/typical", PromoteCase.Handle).Requires(Duty.Publish).WithSummary("把公开的决定编为典型案例");
+        publications.MapPost("/{id}/letters", DraftLetter.Handle).Requires(Permission.Publish).WithSummary("起草联合惩戒函");
+        publications.MapPost("/{id}/typical", PromoteCase.Handle).Requires(Permission.Publish).WithSummary("把公开的决定编为典型案例");
         PartyPenalties.Map(app.MapGroup("/api/my/penalties").WithTags("my-cases"), publications);
         app.MapGroup("/api/credit-repairs").WithTags("publications").MapLife(RepairLife.Table, ReadRepairs.Register);
         ReadBatches.Map(app.MapGroup("/api/credit-batches").WithTags("publications"));
@@ -139,7 +139,7 @@ public static class InsightModule
         ListTypical.Map(app.MapGroup("/api/typical-cases").WithTags("publications"));
         app.MapGroup("/api/announcements").WithTags("publications").MapLife(AnnouncementLife.Table, ReadAnnouncements.Register);
         var ofCase = app.MapGroup("/api/case-publicity").WithTags("publications");
-        ofCase.MapGet("/{id}", PublicityOfCase.Read).Requires(Duty.ReadCases).WithSummary("一个案件已公开的内容和可发的公告");
+        ofCase.MapGet("/{id}", PublicityOfCase.Read).Requires(Permission.ReadCases).WithSummary("一个案件已公开的内容和可发的公告");
         PostAnnouncement.Map(ofCase);
 
         app.MapEvaluation();

@@ -40,7 +40,7 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
                 [Waits("待初核", waiting, "条", "已登记、还没有初核的线索", "/clues?state=registered")],
                 StageSpan.Median(clues.Where(c => c.RegisteredAt >= from).Select(c => c.RegisteredAt - c.FoundAt)),
                 StageSpan.Median(clues.Where(c => c.RegisteredAt < from).Select(c => c.RegisteredAt - c.FoundAt)),
-                Duty.ReadClues
+                Permission.ReadClues
             ),
             new(
                 40,
@@ -48,7 +48,7 @@ internal sealed class MatterStages(MattersDb db) : IStageSource
                 [Waits("检查中", drafts, "次", "已开始、笔录还没有封存的现场检查", "/inspections?state=draft")],
                 StageSpan.Median(Took(thisTime: true)),
                 StageSpan.Median(Took(thisTime: false)),
-                Duty.ReadClues
+                Permission.ReadClues
             ),
         ];
 

@@ -32,7 +32,7 @@ internal sealed class MattersDb(
 
     // The points that wait in a campaign say where officers will go. Its heads know them, and once it runs those who enter results.
     private string? PointReader => Caller.Role is null || Caller.HeadsVisits ? null : Caller.PersonId;
-    private bool RecordsPoints => Caller.May(Duty.CheckOrders) || Guest is not null;
+    private bool RecordsPoints => Caller.May(Permission.CheckOrders) || Guest is not null;
     private string? Guest => Caller.Role == Role.GuestOfficer ? Caller.PersonId : null;
     private DbSet<CampaignGuest> CampaignGuests => Set<CampaignGuest>();
     private DbSet<Campaign> AllCampaigns => Set<Campaign>();

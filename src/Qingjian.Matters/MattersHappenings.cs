@@ -6,34 +6,34 @@ namespace Qingjian.Matters;
 /// <summary>Tells the file of an enterprise of its clues, tasks, sealed records, complaints and points in campaigns.</summary>
 internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
 {
-    public IReadOnlyDictionary<string, Duty> Matters { get; } =
-        new Dictionary<string, Duty>
+    public IReadOnlyDictionary<string, Permission> Matters { get; } =
+        new Dictionary<string, Permission>
         {
-            ["clue"] = Duty.ReadClues,
-            ["task"] = Duty.ReadClues,
-            ["inspection"] = Duty.ReadClues,
-            ["sighting"] = Duty.ReadClues,
+            ["clue"] = Permission.ReadClues,
+            ["task"] = Permission.ReadClues,
+            ["inspection"] = Permission.ReadClues,
+            ["sighting"] = Permission.ReadClues,
 
-            ["complaint"] = Duty.ReadCases,
-            ["problem"] = Duty.ReadOrders,
-            ["help"] = Duty.ReadOrders,
+            ["complaint"] = Permission.ReadCases,
+            ["problem"] = Permission.ReadOrders,
+            ["help"] = Permission.ReadOrders,
         };
 
-    public IReadOnlyDictionary<string, Duty> Stepwise { get; } =
-        new Dictionary<string, Duty>
+    public IReadOnlyDictionary<string, Permission> Stepwise { get; } =
+        new Dictionary<string, Permission>
         {
-            ["problem"] = Duty.ReadOrders,
-            ["help"] = Duty.ReadOrders,
-            ["self-audit"] = Duty.ReadOrders,
-            ["remote-check"] = Duty.ReadCases,
-            ["linked-measure"] = Duty.ReadCases,
+            ["problem"] = Permission.ReadOrders,
+            ["help"] = Permission.ReadOrders,
+            ["self-audit"] = Permission.ReadOrders,
+            ["remote-check"] = Permission.ReadCases,
+            ["linked-measure"] = Permission.ReadCases,
         };
 
     public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
     {
         string Now(string state) => until is null ? $"（{state}）" : "";
         var found = new List<SourceHappening>();
-        if (db.Caller.May(Duty.ReadClues))
+        if (db.Caller.May(Permission.ReadClues))
         {
             var clues = await db
                 .Clues.AsNoTracking()
@@ -97,7 +97,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                 ))
             );
         }
-        if (db.Caller.May(Duty.ReadCases))
+        if (db.Caller.May(Permission.ReadCases))
         {
             // Joined to the points, which are withheld while they tell of a visit to come.
             var ofPoints =

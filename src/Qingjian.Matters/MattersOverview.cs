@@ -61,8 +61,8 @@ internal sealed class MattersOverview(MattersDb db) : IOverviewSource
         ];
 
         static OverviewCard Clue(string key, string title, string definition, int value, string path) =>
-            new(key, "线索与任务", title, value, "条", definition, path, Duty.ReadClues);
+            new(key, "线索与任务", title, value, "条", definition, path, Permission.ReadClues);
         static OverviewCard Task(string key, string title, string definition, int value, string path) =>
-            new(key, "线索与任务", title, value, "件", definition, path, Duty.ReadClues);
+            new(key, "线索与任务", title, value, "件", definition, path, Permission.ReadClues);
     }
 }

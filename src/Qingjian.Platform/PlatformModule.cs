@@ -139,7 +139,7 @@ public static class PlatformModule
         app.Use(TextGuard.Run);
         app.Use(RepeatedRequests.Run);
         app.Use(TakeStatements.Run);
-        app.Use(Requiring.Guard);
+        app.Use(AccessRules.Guard);
         app.Use(PreferBackground.Run);
         app.Use(UploadRoom.Guard);
         app.Use(VisitLooks.Record);

@@ -13,10 +13,10 @@ internal sealed class CorrectionLookups(ISources sources, IDivisions divisions, 
 
     public string? County(string code) => divisions.Find(code)?.Name;
 
-    public async Task<IReadOnlyList<string>> Others(Duty duty, string division, CancellationToken ct)
+    public async Task<IReadOnlyList<string>> Others(Permission permission, string division, CancellationToken ct)
     {
-        var people = (await holders.HoldingIn(duty, division, ct)).Where(person => !db.Caller.Is(person)).ToList();
-        var areas = await holders.Holding(duty, ct);
+        var people = (await holders.HoldingIn(permission, division, ct)).Where(person => !db.Caller.Is(person)).ToList();
+        var areas = await holders.Holding(permission, ct);
         var accounts = await db
             .Accounts.Where(each => people.Contains(each.PersonId))
             .Select(each => new { each.PersonId, each.DisplayName })

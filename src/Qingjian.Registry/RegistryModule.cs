@@ -71,7 +71,7 @@ public static class RegistryModule
         services
             .AddLife<RegistryDb, Listings.Listing>(ListingLife.Table)
             .Corrects<Listings.Listing>(it =>
-                it.By(Duty.EditSources, Duty.DispatchTasks)
+                it.By(Permission.EditSources, Permission.DispatchTasks)
                     .Field(x => x.Reason)
                     .Later(x => x.From)
                     .While(x => x.Year is null)
@@ -86,8 +86,8 @@ public static class RegistryModule
         services.AddCameras();
         services.AddScoped<Grounds>().AddScoped<IListings, ListingQuestions>();
         services
-            .AddAttachments<RegistryDb, Entry>(nameof(Entry.Files), Duty.ReadSources)
-            .AddAttachments<RegistryDb, Patrol>(nameof(Patrol.Files), Duty.ReadOwnReports);
+            .AddAttachments<RegistryDb, Entry>(nameof(Entry.Files), Permission.ReadSources)
+            .AddAttachments<RegistryDb, Patrol>(nameof(Patrol.Files), Permission.ReadOwnReports);
         services
             .AddLife<RegistryDb, CreditRating>(CreditLife.Table)
             .Corrects<CreditRating>(it =>
@@ -95,13 +95,13 @@ public static class RegistryModule
                     .NotCorrected("扣分取自处罚和督办记录，请先更正那些记录。")
                     .NotWithdrawn("评价已经告知企业，有误的通过异议和复核改正。")
             )
-            .AddAttachments<RegistryDb, CreditRating>(nameof(CreditRating.FileIds), Duty.ReadSources)
+            .AddAttachments<RegistryDb, CreditRating>(nameof(CreditRating.FileIds), Permission.ReadSources)
             .AddScoped<Rate>();
         services.AddScoped<IConduct, CreditConduct>().AddScoped<ICredit, CreditQuestions>();
         services
             .AddLife<RegistryDb, ThirdParty>(ThirdPartyLife.Table)
             .Corrects<ThirdParty>(it =>
-                it.CorrectedBy("edit", "readmit").By(Duty.EditSources).Withdraws().KeptWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
+                it.CorrectedBy("edit", "readmit").By(Permission.EditSources).Withdraws().KeptWhen(x => x.BarredOn is not null, "列入过禁入的机构不能撤回。")
             )
             .AddRecurring<Barred>(TimeSpan.FromHours(1))
             .AddScoped<IThirdParties, Barred>();
@@ -176,27 +176,27 @@ public static class RegistryModule
         ExportSource.Map(sources);
         EnterpriseActs.Map(sources);
         OutletActs.Map(sources, app.MapGroup("/api/outlets").WithTags("sources"));
-        app.MapGet("/api/zones", ShowZones.Handle).Requires(Duty.ReadSources).WithTags("places").WithSummary("声功能区或饮用水水源保护区");
-        app.MapGet("/api/rivers", ShowRivers.Handle).Requires(Duty.ReadSources).WithTags("places").WithSummary("水系河段，或某处上游的河段");
+        app.MapGet("/api/zones", ShowZones.Handle).Requires(Permission.ReadSources).WithTags("places").WithSummary("声功能区或饮用水水源保护区");
+        app.MapGet("/api/rivers", ShowRivers.Handle).Requires(Permission.ReadSources).WithTags("places").WithSummary("水系河段，或某处上游的河段");
         var entries = app.MapGroup("/api/entries").WithTags("sources");
         ReadEntries.Map(sources, entries);
         EntryActs.Map(sources, entries);
         ListEntries.Map(entries);
         app.MapCameras(sources);
         var listings = app.MapGroup("/api/listings").WithTags("sources");
-        listings.MapPost("/", ProposeListing.Handle).Requires(Duty.EditSources).WithSummary("提请列入名单");
-        listings.MapGet("/lists", (ListLaw law) => TypedResults.Ok(law.Now)).Requires(Duty.ReadSources).WithSummary("名单的种类");
-        listings.MapGet("/{id}/grounds", ShowGrounds.Handle).Requires(Duty.ReadSources).WithSummary("名单的排除情形及该企业的情况");
+        listings.MapPost("/", ProposeListing.Handle).Requires(Permission.EditSources).WithSummary("提请列入名单");
+        listings.MapGet("/lists", (ListLaw law) => TypedResults.Ok(law.Now)).Requires(Permission.ReadSources).WithSummary("名单的种类");
+        listings.MapGet("/{id}/grounds", ShowGrounds.Handle).Requires(Permission.ReadSources).WithSummary("名单的排除情形及该企业的情况");
         listings.MapLife(ListingLife.Table, ListListings.Register);
         var ratings = app.MapGroup("/api/credit-ratings").WithTags("sources");
-        ratings.MapPost("/", RateEnterprises.Handle).Requires(Duty.EditSources).WithSummary("评定企业环境信用");
+        ratings.MapPost("/", RateEnterprises.Handle).Requires(Permission.EditSources).WithSummary("评定企业环境信用");
         ratings.MapLife(CreditLife.Table, ListRatings.Register);
-        sources.MapGet("/{id}/credit", ShowCredit.Handle).Requires(Duty.ReadSources).WithSummary("企业的环境信用");
+        sources.MapGet("/{id}/credit", ShowCredit.Handle).Requires(Permission.ReadSources).WithSummary("企业的环境信用");
         var bodies = app.MapGroup("/api/third-parties").WithTags("people");
-        bodies.MapPost("/", RegisterThirdParty.Handle).Requires(Duty.EditSources).WithSummary("登记第三方机构");
-        bodies.MapGet("/offers", OfferThirdParties.Handle).Requires(Duty.SignedIn).WithSummary("可选的第三方机构");
-        bodies.MapPost("/{id}/contact", ShowContact.Handle).Requires(Duty.ReadPeople).WithSummary("查看第三方机构的完整联系方式");
-        bodies.MapGet("/{id}/customers", ListCustomers.Handle).Requires(Duty.ReadCases).WithSummary("第三方机构服务的企业");
+        bodies.MapPost("/", RegisterThirdParty.Handle).Requires(Permission.EditSources).WithSummary("登记第三方机构");
+        bodies.MapGet("/offers", OfferThirdParties.Handle).Requires(Permission.SignedIn).WithSummary("可选的第三方机构");
+        bodies.MapPost("/{id}/contact", ShowContact.Handle).Requires(Permission.ReadPeople).WithSummary("查看第三方机构的完整联系方式");
+        bodies.MapGet("/{id}/customers", ListCustomers.Handle).Requires(Permission.ReadCases).WithSummary("第三方机构服务的企业");
         bodies.MapLife(ThirdPartyLife.Table, ListThirdParties.Register);
         app.MapGet("/api/public/barred", PublicBars.Handle).Open().WithTags("public").WithSummary("列出禁入的第三方机构");
         ListDisclosures.Map(app.MapGroup("/api/disclosures").WithTags("sources"));
@@ -204,10 +204,10 @@ public static class RegistryModule
         GridActs.Map(grids);
         PatrolActs.Map(grids);
         GridBorders.Map(grids);
-        sources.MapGet("/tags", ListTags.Handle).Requires(Duty.ReadSources).WithSummary("企业已用的标签");
-        sources.MapGet("/alike", FindDoubles.Alike).Requires(Duty.KeepSources).WithSummary("查找名称相近的企业");
-        sources.MapPost("/{id}/merge", MergeSources.Handle).Requires(Duty.KeepSources).WithSummary("合并重复的企业");
-        sources.MapGet("/doubles", FindDoubles.Handle).Requires(Duty.KeepSources).WithSummary("疑似重复的企业");
+        sources.MapGet("/tags", ListTags.Handle).Requires(Permission.ReadSources).WithSummary("企业已用的标签");
+        sources.MapGet("/alike", FindDoubles.Alike).Requires(Permission.KeepSources).WithSummary("查找名称相近的企业");
+        sources.MapPost("/{id}/merge", MergeSources.Handle).Requires(Permission.KeepSources).WithSummary("合并重复的企业");
+        sources.MapGet("/doubles", FindDoubles.Handle).Requires(Permission.KeepSources).WithSummary("疑似重复的企业");
         KeepSuppliers.Map(app.MapGroup("/api/suppliers").WithTags("supply"));
         TakeSupply.Map(app.MapGroup("/api/supply").WithTags("supply"));
         var vehicles = app.MapGroup("/api/vehicles").WithTags("sources");

@@ -48,7 +48,7 @@ public static class SignInModule
         services
             .AddLife<RegistryDb, ApiKey>(ApiKeyLife.Table)
             .Corrects<ApiKey>(it =>
-                it.By(Duty.ManagePeople)
+                it.By(Permission.ManagePeople)
                     .Field(x => x.Contact)
                     .CorrectedBy("limit", "renew")
                     .NotCorrected("权限和数据范围只能通过签发新的密钥改变。")
@@ -127,8 +127,8 @@ public static class SignInModule
     /// <summary>Whether the key of another system can be given the right to a call.</summary>
     /// <param name="call">Method and route, e.g. <c>POST /api/clues</c>.</param>
     /// <param name="asked">The duty of its endpoint.</param>
-    public static bool OpensToKeys(string call, Platform.Access.Duty asked) => KeyRights.Opens(call, asked);
+    public static bool OpensToKeys(string call, Platform.Access.Permission asked) => KeyRights.Opens(call, asked);
 
     /// <summary>Whether an endpoint with this metadata refuses tokens, so that only a signed-in browser can call it.</summary>
-    public static bool IsForBrowsers(IEnumerable<object> metadata) => metadata.OfType<AskAgain>().LastOrDefault() == AskAgain.Always;
+    public static bool IsForBrowsers(IEnumerable<object> metadata) => metadata.OfType<Reauthentication>().LastOrDefault() == Reauthentication.Always;
 }

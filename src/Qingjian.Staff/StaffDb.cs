@@ -40,7 +40,7 @@ internal sealed class StaffDb(DbContextOptions<StaffDb> options, CallerContext c
     public DbSet<Exemption> Exemptions => Set<Exemption>();
     public DbSet<Establishment> Establishments => Set<Establishment>();
 
-    private bool SeesAllExemptions => Caller.May(Duty.KeepStaffFiles) || Caller.May(Duty.LegalReview);
+    private bool SeesAllExemptions => Caller.May(Permission.KeepStaffFiles) || Caller.May(Permission.LegalReview);
 
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {

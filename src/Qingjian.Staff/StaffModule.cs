@@ -33,7 +33,7 @@ public static class StaffModule
     public static void MapStaff(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/equipment-kinds", (EquipmentLaw law) => TypedResults.Ok(law.Now.Equipment))
-            .Requires(Duty.ReadPeople)
+            .Requires(Permission.ReadPeople)
             .WithTags("equipment")
             .WithSummary("装备的种类");
         app.MapTraining();

@@ -17,7 +17,7 @@ internal static class AppraisalModule
             .Corrects<MonitoringPlan>(it => it.CorrectedBy("plan-site", "drop-site", "send-back").NotWithdrawn("一个地区一年只有一份方案，有误的请退回修改。"))
             .AddLife<AmbientDb, BlindRound>(BlindRoundLife.Table)
             .Corrects<BlindRound>(it =>
-                it.By(Duty.WriteReports)
+                it.By(Permission.WriteReports)
                     .NotFor((x, caller) => !caller.Is(x.OrganiserId), "盲样考核由组织者更正。")
                     .Field(x => x.Title)
                     .Later(x => x.DueAt)
@@ -27,7 +27,7 @@ internal static class AppraisalModule
             )
             .AddLife<AmbientDb, StationAudit>(StationAuditLife.Table)
             .Corrects<StationAudit>(it =>
-                it.By(Duty.WriteReports)
+                it.By(Permission.WriteReports)
                     .NotFor((x, caller) => !caller.Is(x.AuditorId), "核查的内容由核查人更正。")
                     .Field(x => x.Scope)
                     .Field(x => x.Day)
@@ -39,7 +39,7 @@ internal static class AppraisalModule
             )
             .AddLife<AmbientDb, YearAppraisal>(YearAppraisalLife.Table)
             .Corrects<YearAppraisal>(it => it.NotCorrected("得分由记录算出。请先更正那些记录，撤回后重新提交。").WithdrawnBy("withdraw"))
-            .AddAttachments<AmbientDb, StationAudit>(nameof(StationAudit.Mendings), Duty.ReadReports);
+            .AddAttachments<AmbientDb, StationAudit>(nameof(StationAudit.Mendings), Permission.ReadReports);
 
     public static void MapAppraisal(this ModelBuilder model)
     {
@@ -54,21 +54,21 @@ internal static class AppraisalModule
     public static void MapAppraisal(this IEndpointRouteBuilder app)
     {
         var plans = app.MapGroup("/api/monitoring-plans").WithTags("appraisal");
-        plans.MapPost("/", BeginMonitoringPlan.Handle).Requires(Duty.WriteReports).WithSummary("编制监测方案");
-        plans.MapGet("/{id}/completion", ReadPlanCompletion.Handle).Requires(Duty.ReadReports).WithSummary("监测方案的完成情况");
+        plans.MapPost("/", BeginMonitoringPlan.Handle).Requires(Permission.WriteReports).WithSummary("编制监测方案");
+        plans.MapGet("/{id}/completion", ReadPlanCompletion.Handle).Requires(Permission.ReadReports).WithSummary("监测方案的完成情况");
         plans.MapLife(MonitoringPlanLife.Table, ListMonitoringPlans.Register);
 
         var rounds = app.MapGroup("/api/blind-rounds").WithTags("appraisal");
-        rounds.MapPost("/", SendBlindSamples.Handle).Requires(Duty.WriteReports).WithSummary("发放盲样");
+        rounds.MapPost("/", SendBlindSamples.Handle).Requires(Permission.WriteReports).WithSummary("发放盲样");
         rounds.MapLife(BlindRoundLife.Table, ListBlindRounds.Register);
 
         var audits = app.MapGroup("/api/station-audits").WithTags("appraisal");
-        audits.MapPost("/", BeginStationAudit.Handle).Requires(Duty.WriteReports).WithSummary("发起监测站质量核查");
+        audits.MapPost("/", BeginStationAudit.Handle).Requires(Permission.WriteReports).WithSummary("发起监测站质量核查");
         audits.MapLife(StationAuditLife.Table, ListStationAudits.Register);
 
         var appraisals = app.MapGroup("/api/monitoring-appraisals").WithTags("appraisal");
         ReadCountyScores.Map(appraisals);
-        appraisals.MapPost("/", SubmitAppraisal.Handle).Requires(Duty.WriteReports).WithSummary("提交监测绩效评估");
+        appraisals.MapPost("/", SubmitAppraisal.Handle).Requires(Permission.WriteReports).WithSummary("提交监测绩效评估");
         appraisals.MapLife(YearAppraisalLife.Table, ListYearAppraisals.Register);
     }
 }

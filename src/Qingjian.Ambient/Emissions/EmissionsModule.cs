@@ -9,8 +9,8 @@ internal static class EmissionsModule
     {
         var all = app.MapGroup("/api").WithTags("ambient-quality");
         all.MapGet("/emissions", ([AsParameters] CompareEmissions.Asked asked, CompareEmissions compare, CancellationToken ct) => compare.Read(asked, ct))
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("逐月对比排放量与环境质量");
-        all.MapGet("/emissions/export", ExportEmissions.Handle).Requires(Duty.ReadReports);
+        all.MapGet("/emissions/export", ExportEmissions.Handle).Requires(Permission.ReadReports);
     }
 }

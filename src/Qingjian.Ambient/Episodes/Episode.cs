@@ -72,12 +72,12 @@ internal sealed class Episode : ILiving<EpisodeState>, INumbered, IShared
                 [
                     new Turn("批准启动", ProposedAt)
                     {
-                        Of = Duty.ApproveReports,
+                        Permission = Permission.ApproveReports,
                         Except = [ProposedById],
                         Due = Recorded ? null : FromAt,
                     },
                 ],
-                EpisodeState.Running => [new Turn("解除", ProposedAt, WorkGroup.Watch) { Of = Duty.ApproveReports, Due = UntilAt }],
+                EpisodeState.Running => [new Turn("解除", ProposedAt, WorkGroup.Watch) { Permission = Permission.ApproveReports, Due = UntilAt }],
                 _ => [],
             }
         );

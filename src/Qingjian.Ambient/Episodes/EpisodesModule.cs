@@ -16,7 +16,7 @@ internal static class EpisodesModule
             .AddScoped<IImportKind, ImportCuts>()
             .AddLife<AmbientDb, Episode>(EpisodeLife.Table)
             .Corrects<Episode>(it =>
-                it.By(Duty.WriteReports, Duty.ApproveReports)
+                it.By(Permission.WriteReports, Permission.ApproveReports)
                     .Field(x => x.Reason)
                     .ReliedOn(x => x.State != EpisodeState.Proposed, "预警已经批准")
                     .CorrectedBy("raise", "lower", "extend")
@@ -39,8 +39,8 @@ internal static class EpisodesModule
         KeepCuts.Map(cuts);
 
         var episodes = app.MapGroup("/api/episodes").WithTags("episodes");
-        episodes.MapPost("/", ProposeEpisode.Handle).Requires(Duty.WriteReports).WithSummary("提请启动重污染天气应急");
-        episodes.MapGet("/{id}/effect", ShowEffect.Handle).Requires(Duty.ReadReports).WithSummary("重污染天气应急的成效");
+        episodes.MapPost("/", ProposeEpisode.Handle).Requires(Permission.WriteReports).WithSummary("提请启动重污染天气应急");
+        episodes.MapGet("/{id}/effect", ShowEffect.Handle).Requires(Permission.ReadReports).WithSummary("重污染天气应急的成效");
         episodes.MapLife(EpisodeLife.Table, ListEpisodes.Register);
 
         app.MapGet("/api/public/forecast", PublicForecast.Handle).Open().WithTags("public").WithSummary("公开的环境质量预报");

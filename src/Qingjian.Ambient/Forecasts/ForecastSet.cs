@@ -8,7 +8,7 @@ internal sealed class ForecastSet(AmbientDb db) : IDataset
 {
     private sealed record Row(ListForecasts.Row Forecast) : CountedRow(Forecast.Name, $"/forecasts/{Forecast.Id}", Forecast.Division, Forecast.Day);
 
-    private static readonly DatasetModel Described = new("forecasts", "历史模型预报", "起报日期", Duty.ReadReports)
+    private static readonly DatasetModel Described = new("forecasts", "历史模型预报", "起报日期", Permission.ReadReports)
     {
         Dimensions =
         [

@@ -50,11 +50,11 @@ internal sealed class ForecastWarning : ILiving<ForecastWarningState>
             State == ForecastWarningState.Open
                 ?
                 [
-                    new Turn("研判", RaisedAt) { Of = Duty.ReviewData, ShowsUntil = UntilAt },
+                    new Turn("研判", RaisedAt) { Permission = Permission.ReviewData, ShowsUntil = UntilAt },
                     new Turn("查看", RaisedAt)
                     {
                         Box = InboxBox.Copied,
-                        Of = Duty.ApproveReports,
+                        Permission = Permission.ApproveReports,
                         ShowsUntil = UntilAt,
                     },
                 ]
@@ -77,10 +77,10 @@ internal static class ForecastWarningLife
     );
 
     public static readonly Life<ForecastWarning, ForecastWarningState> Table = new Life<ForecastWarning, ForecastWarningState>("forecast-warning", "预报提醒")
-        .Act<Reasoned>("weigh", "研判", Duty.ReviewData, Way.From(ForecastWarningState.Open).To(ForecastWarningState.Weighed))
+        .Act<Reasoned>("weigh", "研判", Permission.ReviewData, Way.From(ForecastWarningState.Open).To(ForecastWarningState.Weighed))
         .House<LapseWarning, Plain>("lapse", "失效", Way.From(ForecastWarningState.Open).To(ForecastWarningState.Lapsed));
 
-    public static readonly Register<ForecastWarning, Row> Register = new("预报提醒", Duty.ReadReports, w => w.RaisedAt)
+    public static readonly Register<ForecastWarning, Row> Register = new("预报提醒", Permission.ReadReports, w => w.RaisedAt)
     {
         ["title"] = new("提醒", 40),
         ["state"] = new("状态"),

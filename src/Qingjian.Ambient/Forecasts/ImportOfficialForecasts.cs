@@ -38,7 +38,7 @@ internal sealed partial class ImportOfficialForecasts(
 
     public string Key => "official-forecasts";
     public string Name => "空气质量正式预报";
-    public Duty Duty => Duty.WriteReports;
+    public Permission Duty => Permission.WriteReports;
     public int Order => 89;
     public ModuleDb Db => db;
 

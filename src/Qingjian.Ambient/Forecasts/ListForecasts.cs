@@ -46,7 +46,7 @@ internal static class ListForecasts
         f.Checks
     );
 
-    private static readonly Register<Forecast, Row> Register = new("预报记录", Duty.ReadReports, ("forecast.export", Forecast.Type, "list"), Rows, View)
+    private static readonly Register<Forecast, Row> Register = new("预报记录", Permission.ReadReports, ("forecast.export", Forecast.Type, "list"), Rows, View)
     {
         Texts = [f => f.Name],
         County = f => f.Division,

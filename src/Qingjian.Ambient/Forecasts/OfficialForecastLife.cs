@@ -18,15 +18,15 @@ internal static class OfficialForecastLife
         OfficialForecast.Type,
         "正式预报"
     )
-        .Act<ReviseOfficialForecast, ReviseOfficialForecast.Request>("revise", "订正", Duty.WriteReports, Way.From(OfficialForecastState.Published))
+        .Act<ReviseOfficialForecast, ReviseOfficialForecast.Request>("revise", "订正", Permission.WriteReports, Way.From(OfficialForecastState.Published))
         .Act<WithdrawOfficialForecast, Reasoned>(
             "withdraw",
             "撤回",
-            Duty.WriteReports,
+            Permission.WriteReports,
             Way.From(OfficialForecastState.Published).To(OfficialForecastState.Withdrawn)
         );
 
-    public static readonly Register<OfficialForecast, Row> Register = new("正式预报", Duty.ReadReports, each => each.IssuedAt)
+    public static readonly Register<OfficialForecast, Row> Register = new("正式预报", Permission.ReadReports, each => each.IssuedAt)
     {
         Sort = "-day",
         ["areaName"] = new("地区", 14),

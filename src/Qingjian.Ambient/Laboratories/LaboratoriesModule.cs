@@ -23,7 +23,7 @@ internal static class LaboratoriesModule
             .Corrects<LabSample>(it =>
                 it.CorrectedBy("strike", "send-back", "correct").NotCorrected("接样记录是原始记录，登记错的请作废后重新接收。").WithdrawnBy("void")
             )
-            .AddAttachments<AmbientDb, LabSample>(nameof(LabSample.Analyses), Duty.ReadReports);
+            .AddAttachments<AmbientDb, LabSample>(nameof(LabSample.Analyses), Permission.ReadReports);
 
     public static void MapLaboratories(this ModelBuilder model)
     {
@@ -39,15 +39,15 @@ internal static class LaboratoriesModule
     {
         var stations = app.MapGroup("/api/laboratories").WithTags("laboratories");
         ReadLaboratories.Map(stations);
-        stations.MapPost("/", KeepLaboratory.Register).Requires(Duty.ManageMonitors).WithSummary("登记监测站");
-        stations.MapPost("/{id}/amend", KeepLaboratory.Amend).Requires(Duty.ManageMonitors).WithSummary("修改监测站");
-        stations.MapPost("/{id}/items", KeepAccreditation.Enter).Requires(Duty.ManageMonitors).WithSummary("登记监测站的资质项目");
-        stations.MapPost("/{id}/items/{itemId}/remove", KeepAccreditation.Remove).Requires(Duty.ManageMonitors).WithSummary("删除监测站的资质项目");
+        stations.MapPost("/", KeepLaboratory.Register).Requires(Permission.ManageMonitors).WithSummary("登记监测站");
+        stations.MapPost("/{id}/amend", KeepLaboratory.Amend).Requires(Permission.ManageMonitors).WithSummary("修改监测站");
+        stations.MapPost("/{id}/items", KeepAccreditation.Enter).Requires(Permission.ManageMonitors).WithSummary("登记监测站的资质项目");
+        stations.MapPost("/{id}/items/{itemId}/remove", KeepAccreditation.Remove).Requires(Permission.ManageMonitors).WithSummary("删除监测站的资质项目");
 
         var samples = app.MapGroup("/api/lab-samples").WithTags("laboratories");
-        samples.MapGet("/bottles", ReceiveLabSample.Bottles).Requires(Duty.ReviewData).WithSummary("实验室可接收的执法样品");
-        samples.MapPost("/", ReceiveLabSample.OfSite).Requires(Duty.ReviewData).WithSummary("实验室接收点位的样品");
-        samples.MapPost("/of-bottle", ReceiveLabSample.OfBottle).Requires(Duty.ReviewData).WithSummary("实验室接收执法样品");
+        samples.MapGet("/bottles", ReceiveLabSample.Bottles).Requires(Permission.ReviewData).WithSummary("实验室可接收的执法样品");
+        samples.MapPost("/", ReceiveLabSample.OfSite).Requires(Permission.ReviewData).WithSummary("实验室接收点位的样品");
+        samples.MapPost("/of-bottle", ReceiveLabSample.OfBottle).Requires(Permission.ReviewData).WithSummary("实验室接收执法样品");
         samples.MapLife(LabSampleLife.Table, ListLabSamples.Register);
     }
 }

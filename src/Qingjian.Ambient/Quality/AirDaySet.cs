@@ -18,7 +18,7 @@ internal sealed class AirDaySet(QualityAreas areas, SiteDays days, AreaAir toget
 
     private const string Each = "每个区县每天一条，取参与评价各站的均值，不含待核实的小时";
 
-    private static readonly DatasetModel Described = new("air-days", "空气质量日", "监测日期", Duty.ReadReports)
+    private static readonly DatasetModel Described = new("air-days", "空气质量日", "监测日期", Permission.ReadReports)
     {
         Dimensions =
         [

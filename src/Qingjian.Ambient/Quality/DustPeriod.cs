@@ -48,11 +48,11 @@ internal static class DustPeriodLife
     public static readonly Life<DustPeriod, DustPeriodState> Table = new Life<DustPeriod, DustPeriodState>("dust-period", "沙尘天气").Act<Reasoned>(
         "cancel",
         "撤销扣除",
-        Duty.ReviewData,
+        Permission.ReviewData,
         Way.From(DustPeriodState.Deducted).To(DustPeriodState.Cancelled)
     );
 
-    public static readonly Register<DustPeriod, Row> Register = new("沙尘天气", Duty.ReadReports, period => period.EnteredAt)
+    public static readonly Register<DustPeriod, Row> Register = new("沙尘天气", Permission.ReadReports, period => period.EnteredAt)
     {
         ["area"] = new("影响范围", 16),
         ["firstDay"] = new("开始日期"),

@@ -34,13 +34,13 @@ internal static class QualityModule
         ShowWater.Map(app.MapGroup("/api/water").WithTags("ambient-quality"));
         var suspects = app.MapGroup("/api/site-suspects").WithTags("ambient-quality");
         ShowSuspects.Register.Map<ShowSuspects.Filter>(suspects);
-        suspects.MapGet("/{id}", ShowSuspects.One).Requires(Duty.ReadReports).WithSummary("一个站点一种疑点的可疑数据");
-        suspects.MapPost("/{id}/decide", DecideSuspects.Handle).Requires(Duty.ReviewData).WithSummary("确认可疑数据有效或者判为无效");
-        suspects.MapPost("/{id}/undo", DecideSuspects.Undo).Requires(Duty.ReviewData).WithSummary("撤销对可疑数据的核实");
+        suspects.MapGet("/{id}", ShowSuspects.One).Requires(Permission.ReadReports).WithSummary("一个站点一种疑点的可疑数据");
+        suspects.MapPost("/{id}/decide", DecideSuspects.Handle).Requires(Permission.ReviewData).WithSummary("确认可疑数据有效或者判为无效");
+        suspects.MapPost("/{id}/undo", DecideSuspects.Undo).Requires(Permission.ReviewData).WithSummary("撤销对可疑数据的核实");
         var dust = app.MapGroup("/api/dust-periods").WithTags("ambient-quality");
-        dust.MapPost("/", DeductDust.Handle).Requires(Duty.ReviewData).WithSummary("登记沙尘天气并扣除");
+        dust.MapPost("/", DeductDust.Handle).Requires(Permission.ReviewData).WithSummary("登记沙尘天气并扣除");
         dust.MapLife(DustPeriodLife.Table, DustPeriodLife.Register);
         PublicQuality.Map(app.MapGroup("/api/public/quality").WithTags("public"));
-        app.MapGet("/api/screen/quality", ScreenQuality.Handle).Requires(Duty.ReadDuty).WithTags("screen").WithSummary("驾驶舱：环境质量");
+        app.MapGet("/api/screen/quality", ScreenQuality.Handle).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：环境质量");
     }
 }

@@ -33,17 +33,17 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
     public static void Map(RouteGroupBuilder air)
     {
         air.MapGet("/now", async (string? division, ShowAir show, CancellationToken ct) => (await show.OfNow(division, ct)).ToAnswer())
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("当前空气质量");
         air.MapGet("/hours", ([AsParameters] Where where, DateOnly day, ShowAir show, CancellationToken ct) => show.OfDay(where, day, ct))
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("各空气站点的小时空气质量");
         air.MapGet("/year", async ([AsParameters] Where where, int? year, ShowAir show, CancellationToken ct) =>
                 (await show.OfYear(where, year, ct)).ToAnswer()
             )
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("一年的空气质量");
-        air.MapGet("/year/export", Export).Requires(Duty.ReadReports);
+        air.MapGet("/year/export", Export).Requires(Permission.ReadReports);
     }
 
     private async Task<Outcome<Now>> OfNow(string? division, CancellationToken ct)

@@ -57,7 +57,7 @@ internal static class ShowSuspects
             new(row.Id, row.Valid, row.FirstDay, row.LastDay, row.Hours, row.Factors, row.Reason, row.ByName, row.At, row.Undone);
     }
 
-    public static readonly Register<Row, Row> Register = new("站点可疑数据", Duty.ReadReports, ("site-suspects.export", "list", "site-suspects"), Rows)
+    public static readonly Register<Row, Row> Register = new("站点可疑数据", Permission.ReadReports, ("site-suspects.export", "list", "site-suspects"), Rows)
     {
         Topic = Site.Topic,
         Texts = [row => row.Name],

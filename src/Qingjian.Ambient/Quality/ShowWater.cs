@@ -49,16 +49,16 @@ internal sealed class ShowWater(
     {
         water
             .MapGet("/now", (string? division, ShowWater show, CancellationToken ct) => show.OfNow(division, ct))
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("当前地表水水质");
         water
             .MapGet("/year", (string? division, int? year, ShowWater show, CancellationToken ct) => show.OfYear(division, year, ct))
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("一年的地表水水质");
-        water.MapGet("/year/export", ExportWater.Handle).Requires(Duty.ReadReports);
+        water.MapGet("/year/export", ExportWater.Handle).Requires(Permission.ReadReports);
         water
             .MapGet("/sections/{id}", (string id, string? period, ShowWater show, CancellationToken ct) => show.OfSection(id, period, ct))
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("一个断面的月度水质");
     }
 

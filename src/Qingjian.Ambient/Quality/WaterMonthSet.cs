@@ -11,7 +11,7 @@ internal sealed class WaterMonthSet(QualityAreas areas, SiteDays days, WaterEval
 
     private const string Each = "参与评价的每个断面每月一条，按月均值定类";
 
-    private static readonly DatasetModel Described = new("water-months", "地表水月评价", "监测月份", Duty.ReadReports)
+    private static readonly DatasetModel Described = new("water-months", "地表水月评价", "监测月份", Permission.ReadReports)
     {
         Grain = Grain.Month,
         Dimensions =

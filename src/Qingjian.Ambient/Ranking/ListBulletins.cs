@@ -30,7 +30,7 @@ internal static class ListBulletins
         RankSheet Figures
     );
 
-    private static readonly Register<QualityBulletin, Row> Register = new("环境质量通报", Duty.ReadReports, b => b.DraftedAt)
+    private static readonly Register<QualityBulletin, Row> Register = new("环境质量通报", Permission.ReadReports, b => b.DraftedAt)
     {
         Numbers = [each => each.Number],
         ["title"] = new("通报", 40),
@@ -44,7 +44,7 @@ internal static class ListBulletins
     public static void Map(RouteGroupBuilder bulletins)
     {
         bulletins.MapRegister(BulletinLife.Table, Register);
-        bulletins.MapFile(Duty.ReadReports, (QualityBulletin b) =>
+        bulletins.MapFile(Permission.ReadReports, (QualityBulletin b) =>
             new Whole(b.Id, b.Division, b.Title, b.Period, b.Number, b.State, b.DraftedByName, b.CountedAt, b.IssuedAt, b.WithdrawnReason, b.Remarks, b.Figures)
         );
     }

@@ -64,8 +64,8 @@ internal sealed class QualityBulletin : ILiving<QualityBulletinState>, IShared
             Path,
             State switch
             {
-                QualityBulletinState.Draft => [new Turn("提交签发", StandsSince) { Of = Duty.WriteReports, People = NameList.In(Writers) }],
-                QualityBulletinState.Submitted => [new Turn("签发并公开", StandsSince) { Of = Duty.ApproveReports, Except = NameList.In(Writers) }],
+                QualityBulletinState.Draft => [new Turn("提交签发", StandsSince) { Permission = Permission.WriteReports, People = NameList.In(Writers) }],
+                QualityBulletinState.Submitted => [new Turn("签发并公开", StandsSince) { Permission = Permission.ApproveReports, Except = NameList.In(Writers) }],
                 _ => [],
             }
         );

@@ -26,17 +26,17 @@ internal static class RankingModule
         all.MapGet("/quality-ranks", (string? division, string? period, bool? keepDust, RankCounties ranks, CancellationToken ct) =>
                 ranks.Read(division, period, keepDust is true, ct)
             )
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("环境质量排名");
-        all.MapGet("/quality-ranks/export", ExportRanks.Handle).Requires(Duty.ReadReports);
+        all.MapGet("/quality-ranks/export", ExportRanks.Handle).Requires(Permission.ReadReports);
         all.MapGet("/quality-targets", (string? division, int? year, TrackTargets targets, CancellationToken ct) => targets.Read(division, year, ct))
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("环境质量目标的完成情况");
-        all.MapGet("/quality-targets/export", ExportTargets.Handle).Requires(Duty.ReadReports);
-        all.MapPost("/quality-targets/air", SetTarget.Air).Requires(Duty.ApproveReports).WithSummary("设定空气质量目标");
-        all.MapPost("/quality-targets/water", SetTarget.Water).Requires(Duty.ApproveReports).WithSummary("设定水质目标");
+        all.MapGet("/quality-targets/export", ExportTargets.Handle).Requires(Permission.ReadReports);
+        all.MapPost("/quality-targets/air", SetTarget.Air).Requires(Permission.ApproveReports).WithSummary("设定空气质量目标");
+        all.MapPost("/quality-targets/water", SetTarget.Water).Requires(Permission.ApproveReports).WithSummary("设定水质目标");
         var bulletins = all.MapGroup("/quality-bulletins");
-        bulletins.MapPost("/", DraftBulletin.Handle).Requires(Duty.WriteReports).WithSummary("起草环境质量通报");
+        bulletins.MapPost("/", DraftBulletin.Handle).Requires(Permission.WriteReports).WithSummary("起草环境质量通报");
         ListBulletins.Map(bulletins);
         bulletins.MapLife(BulletinLife.Table);
         PublicBulletins.Map(app.MapGroup("/api/public/quality-bulletins").WithTags("public"));

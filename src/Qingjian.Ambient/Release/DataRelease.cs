@@ -56,10 +56,10 @@ internal sealed class DataRelease : ILiving<DataReleaseState>
             $"/data-releases/{Id}",
             State switch
             {
-                DataReleaseState.Drafted => [new Turn("报批", DraftedAt) { Of = Duty.WriteReports }],
+                DataReleaseState.Drafted => [new Turn("报批", DraftedAt) { Permission = Permission.WriteReports }],
                 DataReleaseState.Submitted =>
                 [
-                    new Turn("批准发布", SubmittedAt ?? DraftedAt) { Of = Duty.ApproveReports, Except = SubmitterId is null ? [] : [SubmitterId] },
+                    new Turn("批准发布", SubmittedAt ?? DraftedAt) { Permission = Permission.ApproveReports, Except = SubmitterId is null ? [] : [SubmitterId] },
                 ],
                 _ => [],
             }

@@ -15,7 +15,7 @@ internal static class ListReleases
         DateTimeOffset? ReleasedAt
     );
 
-    public static readonly Register<DataRelease, Row> Register = new("统一发布", Duty.ReadReports, each => each.DraftedAt)
+    public static readonly Register<DataRelease, Row> Register = new("统一发布", Permission.ReadReports, each => each.DraftedAt)
     {
         ["title"] = new("名称", 40) { SortsBy = "month" },
         ["state"] = new("状态"),

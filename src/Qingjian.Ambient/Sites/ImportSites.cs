@@ -43,7 +43,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
     public string Key => "sites";
     public string Name => "监测点位";
     public string Group => "环境质量";
-    public Duty Duty => Duty.ManageMonitors;
+    public Permission Duty => Permission.ManageMonitors;
     public int Order => 90;
     public ModuleDb Db => db;
 

@@ -32,7 +32,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
     public string Key => $"site-values-{new Word<SiteKind>(kind)}";
     public string Name => $"{kind.InChinese()}数据";
     public string Group => "环境质量";
-    public Duty Duty => Duty.ManageMonitors;
+    public Permission Duty => Permission.ManageMonitors;
     public int Order => 91;
     public ModuleDb Db => db;
 

@@ -39,7 +39,7 @@ internal static class ListSites
 
     internal sealed record Filter([Offered("要素")] Word<SiteKind>? Kind = null, [Offered("事权")] Word<SiteLevel>? Level = null, string? Department = null);
 
-    private static readonly Register<Site, Row> Register = new("监测点位", Duty.ReadReports, ("site.export", "site", "list"), Found)
+    private static readonly Register<Site, Row> Register = new("监测点位", Permission.ReadReports, ("site.export", "site", "list"), Found)
     {
         Show = Shown,
         Topic = Site.Topic,

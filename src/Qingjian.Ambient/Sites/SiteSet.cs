@@ -8,7 +8,7 @@ internal sealed class SiteSet(AmbientDb db) : IDataset
 {
     private sealed record Row(Site Site) : CountedRow(Site.Name, $"/sites/{Site.Id}", Site.Division, null);
 
-    private static readonly DatasetModel Described = new("sites", "监测点位", null, Duty.ReadReports)
+    private static readonly DatasetModel Described = new("sites", "监测点位", null, Permission.ReadReports)
     {
         Dimensions =
         [

@@ -42,19 +42,19 @@ internal static class SitesModule
         ListSites.Map(sites);
         sites
             .MapGet("/all", async (ISites known, CancellationToken ct) => TypedResults.Ok(await known.All(ct)))
-            .Requires(Duty.ReadReports)
+            .Requires(Permission.ReadReports)
             .WithSummary("全部环境质量点位，不分页");
-        sites.MapGet("/{id}", ShowSite.Handle).Requires(Duty.ReadReports).WithSummary("环境质量点位详情");
-        sites.MapGet("/{id}/values", ShowValues.Handle).Requires(Duty.ReadReports).WithSummary("点位的监测数据");
-        sites.MapGet("/{id}/values/export", ShowValues.Export).Requires(Duty.ReadReports);
-        sites.MapGet("/{id}/values/origins", ShowValues.Origins).Requires(Duty.ReadReports).WithSummary("点位一个时段数据的来源");
-        sites.MapPost("/", RegisterSite.Handle).Requires(Duty.ManageMonitors).WithSummary("登记环境质量点位");
-        sites.MapPut("/{id}", ChangeSite.Handle).Requires(Duty.ManageMonitors).WithSummary("修改环境质量点位");
-        sites.MapPost("/{id}/close", CloseSite.Handle).Requires(Duty.ManageMonitors).WithSummary("停用环境质量点位");
-        sites.MapPost("/purposes", SetPurpose.Handle).Requires(Duty.ManageMonitors).WithSummary("设定点位的评价用途");
-        sites.MapPost("/{id}/withdraw-purpose", SetPurpose.Withdraw).Requires(Duty.ManageMonitors).WithSummary("撤回点位的一条评价用途");
-        sites.MapPut("/{id}/logger", SetLogger.Handle).Requires(Duty.ManageMonitors).WithSummary("设置点位的数采仪");
-        sites.MapPost("/{id}/values", SendValues.Handle).Requires(Duty.ManageMonitors).WithSummary("报送点位的监测数据");
-        sites.MapPost("/{id}/values/review", ReviewValues.Handle).Requires(Duty.ReviewData).WithSummary("审核点位的数据");
+        sites.MapGet("/{id}", ShowSite.Handle).Requires(Permission.ReadReports).WithSummary("环境质量点位详情");
+        sites.MapGet("/{id}/values", ShowValues.Handle).Requires(Permission.ReadReports).WithSummary("点位的监测数据");
+        sites.MapGet("/{id}/values/export", ShowValues.Export).Requires(Permission.ReadReports);
+        sites.MapGet("/{id}/values/origins", ShowValues.Origins).Requires(Permission.ReadReports).WithSummary("点位一个时段数据的来源");
+        sites.MapPost("/", RegisterSite.Handle).Requires(Permission.ManageMonitors).WithSummary("登记环境质量点位");
+        sites.MapPut("/{id}", ChangeSite.Handle).Requires(Permission.ManageMonitors).WithSummary("修改环境质量点位");
+        sites.MapPost("/{id}/close", CloseSite.Handle).Requires(Permission.ManageMonitors).WithSummary("停用环境质量点位");
+        sites.MapPost("/purposes", SetPurpose.Handle).Requires(Permission.ManageMonitors).WithSummary("设定点位的评价用途");
+        sites.MapPost("/{id}/withdraw-purpose", SetPurpose.Withdraw).Requires(Permission.ManageMonitors).WithSummary("撤回点位的一条评价用途");
+        sites.MapPut("/{id}/logger", SetLogger.Handle).Requires(Permission.ManageMonitors).WithSummary("设置点位的数采仪");
+        sites.MapPost("/{id}/values", SendValues.Handle).Requires(Permission.ManageMonitors).WithSummary("报送点位的监测数据");
+        sites.MapPost("/{id}/values/review", ReviewValues.Handle).Requires(Permission.ReviewData).WithSummary("审核点位的数据");
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Sites;
 internal sealed class SitesOnMap(ISites sites) : IMapLayer
 {
     public string Key => "sites";
-    public Duty Duty => Duty.ReadReports;
+    public Permission Duty => Permission.ReadReports;
 
     public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct) =>
         [

@@ -15,7 +15,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
 
     public string Key => "offsite-findings";
     public string Name => "非现场发现";
-    public Duty Duty => Duty.TriageClues;
+    public Permission Duty => Permission.TriageClues;
     public int Order => 82;
     public ModuleDb Db => db;
 

@@ -20,7 +20,7 @@ internal static class ListOffsiteFindings
         string Path
     );
 
-    private static readonly Register<Row, Row> Register = new("非现场发现", Duty.ReadReports, ("offsite-finding.export", "offsite-finding", "list"), All)
+    private static readonly Register<Row, Row> Register = new("非现场发现", Permission.ReadReports, ("offsite-finding.export", "offsite-finding", "list"), All)
     {
         RowsOf = typeof(OffsiteFinding),
         County = row => row.Division,

@@ -106,7 +106,7 @@ internal sealed class OffsiteFinding : ILiving<OffsiteState>
             ByName,
             State.InChinese(),
             Pages + Id,
-            State is OffsiteState.Open ? [new Turn("研判", EnteredAt) { Of = Duty.TriageClues }] : []
+            State is OffsiteState.Open ? [new Turn("研判", EnteredAt) { Permission = Permission.TriageClues }] : []
         )
         {
             EnterpriseId = EnterpriseId,

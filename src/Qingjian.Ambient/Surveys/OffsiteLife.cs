@@ -8,17 +8,17 @@ namespace Qingjian.Ambient.Surveys;
 internal static class OffsiteLife
 {
     public static readonly Life<OffsiteFinding, OffsiteState> Table = new Life<OffsiteFinding, OffsiteState>("offsite-finding", "非现场发现")
-        .Act<SendToFinding, Plain>("respond", "发起任务", Duty.TriageClues, From(Open).To(Checking))
+        .Act<SendToFinding, Plain>("respond", "发起任务", Permission.TriageClues, From(Open).To(Checking))
         .House<TakeFindingResult, ResponseAnswered>("result", "核查结果", From(Open, Checking, Confirmed, Unfounded, Dismissed).Or(Confirmed, Unfounded))
         .House<Moves<OffsiteFinding, ResponseCalledOff>, ResponseCalledOff>("call-off", "核查任务已撤销", From(Checking).To(Open))
-        .Act<Reasoned>("dismiss", "排除", Duty.TriageClues, From(Open, Checking).To(Dismissed));
+        .Act<Reasoned>("dismiss", "排除", Permission.TriageClues, From(Open, Checking).To(Dismissed));
 }
 
 /// <summary>Shows findings with each of their steps in the file of the enterprise, to the bureau.</summary>
 internal sealed class OffsiteHappenings : ISourceHappenings
 {
-    public IReadOnlyDictionary<string, Duty> Matters { get; } = new Dictionary<string, Duty> { [OffsiteLife.Table.Type] = Duty.ReadReports };
-    public IReadOnlyDictionary<string, Duty> Stepwise => Matters;
+    public IReadOnlyDictionary<string, Permission> Matters { get; } = new Dictionary<string, Permission> { [OffsiteLife.Table.Type] = Permission.ReadReports };
+    public IReadOnlyDictionary<string, Permission> Stepwise => Matters;
 
     public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<SourceHappening>>([]);

@@ -8,7 +8,7 @@ internal sealed class OffsiteSet(AmbientDb db) : IDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, OffsiteKind Kind, OffsiteState State)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("offsite-findings", "非现场发现", "发现日期", Duty.ReadReports)
+    private static readonly DatasetModel Described = new("offsite-findings", "非现场发现", "发现日期", Permission.ReadReports)
     {
         OfEnterprises = true,
         Dimensions =

@@ -6,7 +6,7 @@ internal static class SurveyLife
     public static readonly Life<Survey, SurveyState> Table = new Life<Survey, SurveyState>("survey", "走航").Act<Reasoned>(
         "withdraw",
         "作废",
-        Duty.CheckOrders,
+        Permission.CheckOrders,
         Way.From(SurveyState.Kept).To(SurveyState.Withdrawn)
     );
 
@@ -27,7 +27,7 @@ internal static class SurveyLife
         SurveyState State
     );
 
-    public static readonly Register<Survey, Row> Register = new("走航", Duty.ReadReports, s => s.FromAt)
+    public static readonly Register<Survey, Row> Register = new("走航", Permission.ReadReports, s => s.FromAt)
     {
         ["name"] = new("名称", 31),
         ["craft"] = new("方式", 13),

@@ -14,10 +14,10 @@ internal static class SurveysModule
             .AddScoped<IImportKind, ImportOffsiteFindings>()
             .AddScoped<ISourceHappenings, OffsiteHappenings>()
             .AddLife<AmbientDb, Survey>(SurveyLife.Table)
-            .Corrects<Survey>(it => it.By(Duty.CheckOrders).Field(x => x.Name).Field(x => x.Craft).Field(x => x.Device).WithdrawnBy("withdraw"))
+            .Corrects<Survey>(it => it.By(Permission.CheckOrders).Field(x => x.Name).Field(x => x.Craft).Field(x => x.Device).WithdrawnBy("withdraw"))
             .AddLife<AmbientDb, OffsiteFinding>(OffsiteLife.Table)
             .Corrects<OffsiteFinding>(it =>
-                it.By(Duty.CheckOrders, Duty.TriageClues)
+                it.By(Permission.CheckOrders, Permission.TriageClues)
                     .NotWhen(x => x.State != OffsiteState.Open, "已经发起任务或者排除，请在它的线索上办理。")
                     .Firm(x => x.EnterpriseId, x => x.EnterpriseName)
                     .While(x => x.SurveyId is null)
@@ -27,9 +27,9 @@ internal static class SurveysModule
                     .Meets([new("correction-value", "发现不晚于登记", "", x => x.FoundAt > x.EnteredAt ? "发现时间不能晚于登记时间。" : null)])
                     .WithdrawnBy("dismiss")
             )
-            .AddEnteredFiles(SurveyLife.Table.Type, Duty.ReadReports)
-            .AddEnteredFiles(OffsiteLife.Table.Type, Duty.ReadReports)
-            .AddAttachments<AmbientDb, OffsiteFinding>(nameof(OffsiteFinding.FileIds), Duty.ReadReports)
+            .AddEnteredFiles(SurveyLife.Table.Type, Permission.ReadReports)
+            .AddEnteredFiles(OffsiteLife.Table.Type, Permission.ReadReports)
+            .AddAttachments<AmbientDb, OffsiteFinding>(nameof(OffsiteFinding.FileIds), Permission.ReadReports)
             .Hears<ResponseAnswered, HearFindingResult>()
             .Hears<ResponseCalledOff, HearFindingResult>();
 
@@ -46,17 +46,17 @@ internal static class SurveysModule
     public static void MapSurveys(this IEndpointRouteBuilder app)
     {
         var surveys = app.MapGroup("/api/surveys").WithTags("surveys");
-        surveys.MapPost("/", EnterSurvey.Handle).Requires(Duty.CheckOrders).WithSummary("登记走航");
-        surveys.MapPost("/preview", PreviewSurvey.Handle).Requires(Duty.CheckOrders).WithSummary("登记走航之前，查看各列读作什么和轨迹");
-        surveys.MapGet("/{id}/track", ReadSurvey.Handle).Requires(Duty.ReadReports).WithSummary("走航的轨迹和高值点");
-        surveys.MapPost("/{id}/findings", FindAtSpot.Handle).Requires(Duty.CheckOrders).WithSummary("把走航的高值点登记为发现");
+        surveys.MapPost("/", EnterSurvey.Handle).Requires(Permission.CheckOrders).WithSummary("登记走航");
+        surveys.MapPost("/preview", PreviewSurvey.Handle).Requires(Permission.CheckOrders).WithSummary("登记走航之前，查看各列读作什么和轨迹");
+        surveys.MapGet("/{id}/track", ReadSurvey.Handle).Requires(Permission.ReadReports).WithSummary("走航的轨迹和高值点");
+        surveys.MapPost("/{id}/findings", FindAtSpot.Handle).Requires(Permission.CheckOrders).WithSummary("把走航的高值点登记为发现");
         surveys.MapLife(SurveyLife.Table, SurveyLife.Register);
 
         var findings = app.MapGroup("/api/offsite-findings").WithTags("surveys");
         ListOffsiteFindings.Map(findings);
-        findings.MapPost("/", EnterOffsiteFinding.Handle).Requires(Duty.CheckOrders).WithSummary("登记非现场发现");
-        findings.MapGet("/{id}/beside", ReadOffsiteFinding.Handle).Requires(Duty.ReadReports).WithSummary("与非现场发现相关的情况");
-        findings.MapFile<OffsiteFinding, ReadOffsiteFinding.View>(Duty.ReadReports, ReadOffsiteFinding.Of);
+        findings.MapPost("/", EnterOffsiteFinding.Handle).Requires(Permission.CheckOrders).WithSummary("登记非现场发现");
+        findings.MapGet("/{id}/beside", ReadOffsiteFinding.Handle).Requires(Permission.ReadReports).WithSummary("与非现场发现相关的情况");
+        findings.MapFile<OffsiteFinding, ReadOffsiteFinding.View>(Permission.ReadReports, ReadOffsiteFinding.Of);
         findings.MapLife(OffsiteLife.Table);
     }
 }

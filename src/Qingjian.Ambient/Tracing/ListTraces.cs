@@ -22,7 +22,7 @@ internal static class ListTraces
         TraceState State
     );
 
-    public static readonly Register<SourceTrace, Row> Register = new("溯源", Duty.ReadReports, t => t.FromAt)
+    public static readonly Register<SourceTrace, Row> Register = new("溯源", Permission.ReadReports, t => t.FromAt)
     {
         Numbers = [each => each.Number],
         ["siteName"] = new("站点", 20),

@@ -84,8 +84,8 @@ internal sealed class SourceTrace : ILiving<TraceState>, INumbered
             Pages + Id,
             State switch
             {
-                TraceState.Open => [new Turn("研判", BegunAt) { Of = Duty.TriageClues }],
-                TraceState.Answered => [new Turn("办结", AnsweredAt ?? BegunAt) { Of = Duty.TriageClues }],
+                TraceState.Open => [new Turn("研判", BegunAt) { Permission = Permission.TriageClues }],
+                TraceState.Answered => [new Turn("办结", AnsweredAt ?? BegunAt) { Permission = Permission.TriageClues }],
                 _ => [],
             }
         );

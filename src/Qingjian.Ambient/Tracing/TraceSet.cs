@@ -8,7 +8,7 @@ internal sealed class TraceSet(AmbientDb db) : IDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, string Factor, RiseExtent Extent, TraceState State)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("tracings", "站点溯源", "升高日期", Duty.ReadReports)
+    private static readonly DatasetModel Described = new("tracings", "站点溯源", "升高日期", Permission.ReadReports)
     {
         Dimensions =
         [

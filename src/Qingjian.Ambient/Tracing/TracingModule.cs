@@ -16,7 +16,7 @@ internal static class TracingModule
             .AddScoped<BeginTrace>()
             .AddScoped<IDataset, TraceSet>()
             .AddLife<AmbientDb, SourceTrace>(TraceLife.Table)
-            .Corrects<SourceTrace>(it => it.By(Duty.CheckOrders, Duty.TriageClues).Later(x => x.Conclusion).CorrectedBy("retrace").WithdrawnBy("conclude"))
+            .Corrects<SourceTrace>(it => it.By(Permission.CheckOrders, Permission.TriageClues).Later(x => x.Conclusion).CorrectedBy("retrace").WithdrawnBy("conclude"))
             .Hears<ResponseAnswered, HearTraceResult>()
             .Hears<ResponseCalledOff, HearTraceResult>()
             .AddRecurring<WatchSites>(WatchSites.Every);
@@ -33,10 +33,10 @@ internal static class TracingModule
     public static void MapTracing(this IEndpointRouteBuilder app)
     {
         var tracings = app.MapGroup("/api/tracings").WithTags("tracings");
-        tracings.MapPost("/", BeginTrace.Handle).Requires(Duty.CheckOrders).WithSummary("发起溯源");
-        tracings.MapGet("/sites", OfferSites.Handle).Requires(Duty.ReadReports).WithSummary("可以溯源的点位");
-        tracings.MapGet("/sites/{id}/{factor}", OfferSites.Lately).Requires(Duty.ReadReports).WithSummary("点位一种因子的小时数据，供选择溯源时段");
-        tracings.MapGet("/{id}/report", ReadTrace.Handle).Requires(Duty.ReadReports).WithSummary("溯源报告");
+        tracings.MapPost("/", BeginTrace.Handle).Requires(Permission.CheckOrders).WithSummary("发起溯源");
+        tracings.MapGet("/sites", OfferSites.Handle).Requires(Permission.ReadReports).WithSummary("可以溯源的点位");
+        tracings.MapGet("/sites/{id}/{factor}", OfferSites.Lately).Requires(Permission.ReadReports).WithSummary("点位一种因子的小时数据，供选择溯源时段");
+        tracings.MapGet("/{id}/report", ReadTrace.Handle).Requires(Permission.ReadReports).WithSummary("溯源报告");
         tracings.MapLife(TraceLife.Table, ListTraces.Register);
     }
 }

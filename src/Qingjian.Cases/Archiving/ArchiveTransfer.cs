@@ -67,7 +67,7 @@ internal sealed class ArchiveTransfer : ILiving<ArchiveTransferState>
             Archive,
             State.InChinese(),
             $"/archive-transfers/{Id}",
-            State == ArchiveTransferState.Open ? [new Turn("登记签收", MadeAt) { Of = Duty.CloseCases, People = [ById] }] : []
+            State == ArchiveTransferState.Open ? [new Turn("登记签收", MadeAt) { Permission = Permission.CloseCases, People = [ById] }] : []
         );
 }
 

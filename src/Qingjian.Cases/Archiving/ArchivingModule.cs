@@ -9,18 +9,18 @@ internal static class ArchivingModule
     public const string Topic = "case-volumes";
 
     private static readonly Life<CaseVolume, VolumeState> VolumeLife = new Life<CaseVolume, VolumeState>(ArchivePackage.ObjectType, "档案", topic: Topic)
-        .Act<ArchiveVolume, ArchiveCase.Request>("archive", "归档并打包", Duty.CloseCases, Way.From(VolumeState.Waiting).To(VolumeState.Packing))
+        .Act<ArchiveVolume, ArchiveCase.Request>("archive", "归档并打包", Permission.CloseCases, Way.From(VolumeState.Waiting).To(VolumeState.Packing))
         .Act<PackVolume, Plain>(
             "pack",
             "制作档案包",
-            Duty.CloseCases,
+            Permission.CloseCases,
             Way.From(VolumeState.Archived, VolumeState.Failed, VolumeState.Packed, VolumeState.Returned, VolumeState.Outdated).To(VolumeState.Packing)
         )
-        .Act<ReturnVolume, Reasoned>("send-back", "登记退回", Duty.CloseCases, Way.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned))
+        .Act<ReturnVolume, Reasoned>("send-back", "登记退回", Permission.CloseCases, Way.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned))
         .Act<UndoVolumeReturn, Reasoned>(
             "undo-return",
             "撤销退回登记",
-            Duty.CloseCases,
+            Permission.CloseCases,
             Way.From(VolumeState.Returned).Or(VolumeState.Packed, VolumeState.Sent, VolumeState.Received)
         )
         .House<MoveVolume, MoveVolume.To>("follow", "档案有进展", Way.From(Enum.GetValues<VolumeState>()).Or(Enum.GetValues<VolumeState>()));
@@ -34,14 +34,14 @@ internal static class ArchivingModule
         .Act<RecordArchiveReceipt, RecordArchiveReceipt.Request>(
             "receive",
             "登记签收",
-            Duty.CloseCases,
+            Permission.CloseCases,
             Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Received)
         )
-        .Act<ReopenArchiveTransfer, Reasoned>("reopen", "撤回签收登记", Duty.CloseCases, Way.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
-        .Act<CancelArchiveTransfer, Reasoned>("cancel", "撤销移交", Duty.CloseCases, Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
+        .Act<ReopenArchiveTransfer, Reasoned>("reopen", "撤回签收登记", Permission.CloseCases, Way.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
+        .Act<CancelArchiveTransfer, Reasoned>("cancel", "撤销移交", Permission.CloseCases, Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
 
     public static void Acts(Life<Case, CaseState> life) =>
-        life.Act<ArchiveCase, ArchiveCase.Request>("archive", "归档", Duty.CloseCases, Way.From(CaseState.Closed));
+        life.Act<ArchiveCase, ArchiveCase.Request>("archive", "归档", Permission.CloseCases, Way.From(CaseState.Closed));
 
     public static IServiceCollection AddArchiving(this IServiceCollection services)
     {
@@ -49,7 +49,7 @@ internal static class ArchivingModule
             .AddRows(Map)
             .AddLife<MattersDb, CaseVolume>(VolumeLife)
             .Corrects<CaseVolume>(it =>
-                it.By(Duty.CloseCases)
+                it.By(Permission.CloseCases)
                     .NotWhen(x => x.State == VolumeState.Waiting, "还没有归档。档号和保管期限在归档时填写。")
                     .Field(x => x.Number)
                     .Field(x => x.Term)
@@ -61,7 +61,7 @@ internal static class ArchivingModule
             )
             .AddLife<MattersDb, ArchiveTransfer>(TransferLife)
             .Corrects<ArchiveTransfer>(it =>
-                it.By(Duty.CloseCases)
+                it.By(Permission.CloseCases)
                     .NotWhen(x => x.State == ArchiveTransferState.Cancelled, "这次移交已经撤销。")
                     .Field(x => x.Archive)
                     .Later(x => x.Receiver)
@@ -82,13 +82,13 @@ internal static class ArchivingModule
     public static void MapArchiving(this IEndpointRouteBuilder app)
     {
         var fonds = app.MapGroup("/api/archive-fonds").WithTags("cases");
-        fonds.MapGet("/", SetFonds.Read).Requires(Duty.ReadCases).WithSummary("本单位的全宗号");
-        fonds.MapPost("/", SetFonds.Handle).Requires(Duty.DispatchTasks).WithSummary("设置全宗号");
+        fonds.MapGet("/", SetFonds.Read).Requires(Permission.ReadCases).WithSummary("本单位的全宗号");
+        fonds.MapPost("/", SetFonds.Handle).Requires(Permission.DispatchTasks).WithSummary("设置全宗号");
         var volumes = app.MapGroup("/api/case-volumes").WithTags("cases");
         volumes.MapLife(VolumeLife, ListVolumes.Register);
         ReadVolume.Map(app, volumes);
         var transfers = app.MapGroup("/api/archive-transfers").WithTags("cases");
-        transfers.MapPost("/", BeginArchiveTransfer.Handle).Requires(Duty.CloseCases).WithSummary("编制档案移交清单");
+        transfers.MapPost("/", BeginArchiveTransfer.Handle).Requires(Permission.CloseCases).WithSummary("编制档案移交清单");
         transfers.MapLife(TransferLife, ListArchiveTransfers.Register);
         ReadArchiveTransfer.Map(transfers);
     }

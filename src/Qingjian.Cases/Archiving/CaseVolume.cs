@@ -108,7 +108,7 @@ internal sealed class CaseVolume : ILiving<VolumeState>
             State.InChinese(),
             $"/case-volumes/{Id}",
             State is VolumeState.Failed or VolumeState.Returned or VolumeState.Outdated
-                ? [new Turn("重新制作档案包", ActedAt) { Of = Duty.CloseCases, People = AskerId is null ? [] : [AskerId] }]
+                ? [new Turn("重新制作档案包", ActedAt) { Permission = Permission.CloseCases, People = AskerId is null ? [] : [AskerId] }]
                 : []
         );
 }

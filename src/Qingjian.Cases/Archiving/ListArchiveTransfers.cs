@@ -18,7 +18,7 @@ internal static class ListArchiveTransfers
         IReadOnlyList<string> FileIds
     );
 
-    public static readonly Register<ArchiveTransfer, Row> Register = new("档案移交", Duty.ReadCases, transfer => transfer.MadeAt)
+    public static readonly Register<ArchiveTransfer, Row> Register = new("档案移交", Permission.ReadCases, transfer => transfer.MadeAt)
     {
         Numbers = [transfer => transfer.Number, transfer => transfer.ReceiptNumber],
         ["number"] = new("移交清单", 20),

@@ -25,7 +25,7 @@ internal static class ListVolumes
         int Progress
     );
 
-    public static readonly Register<CaseVolume, Row> Register = new("案卷归档", Duty.ReadCases, volume => volume.ClosedAt)
+    public static readonly Register<CaseVolume, Row> Register = new("案卷归档", Permission.ReadCases, volume => volume.ClosedAt)
     {
         Numbers = [volume => volume.Number, volume => volume.CaseNumber],
         Texts = [volume => volume.Title],

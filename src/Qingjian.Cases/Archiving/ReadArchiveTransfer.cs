@@ -36,11 +36,11 @@ internal static class ReadArchiveTransfer
 
     public static void Map(RouteGroupBuilder transfers)
     {
-        transfers.MapGet("/{id}/volumes", Lines).Requires(Duty.ReadCases).WithSummary("移交清单上的案卷");
-        transfers.MapGet("/{id}/sheet", Sheet).Requires(Duty.ReadCases).WithSummary("下载移交清单");
+        transfers.MapGet("/{id}/volumes", Lines).Requires(Permission.ReadCases).WithSummary("移交清单上的案卷");
+        transfers.MapGet("/{id}/sheet", Sheet).Requires(Permission.ReadCases).WithSummary("下载移交清单");
         transfers
             .MapGet("/{id}/packages", Packages)
-            .Requires(Duty.CloseCases)
+            .Requires(Permission.CloseCases)
             .WithSummary("下载移交清单和全部档案包")
             .Produces<string>(StatusCodes.Status200OK, "application/zip");
     }

@@ -36,10 +36,10 @@ internal static class ReadVolume
 
     public static void Map(IEndpointRouteBuilder app, RouteGroupBuilder volumes)
     {
-        app.MapGet("/api/cases/{id}/volume", Handle).Requires(Duty.ReadCases).WithTags("cases").WithSummary("案件或者当场处罚的档案包和移交情况");
+        app.MapGet("/api/cases/{id}/volume", Handle).Requires(Permission.ReadCases).WithTags("cases").WithSummary("案件或者当场处罚的档案包和移交情况");
         volumes
             .MapGet("/{id}/package", Download)
-            .Requires(Duty.CloseCases)
+            .Requires(Permission.CloseCases)
             .WithSummary("下载档案包")
             .Produces<string>(StatusCodes.Status200OK, "application/zip");
     }

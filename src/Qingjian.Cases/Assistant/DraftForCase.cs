@@ -33,8 +33,8 @@ internal sealed class DraftForCase(MattersDb db, Desk<Case> desk, Statutes statu
     public static void Map(IEndpointRouteBuilder app)
     {
         var one = app.MapGroup("/api/cases/{id}").WithTags(DraftingModule.Tag);
-        one.MapPost("/draft", Handle).Requires(Duty.InvestigateCases).WithSummary("请助手按封存的笔录起草违法事实、调查经过或者复核理由，并核对草稿");
-        one.MapPost("/take-draft", TakeDraft.Of<Case>).Requires(Duty.InvestigateCases).WithSummary("逐处处理标记后，采用助手为案件起草的文字");
+        one.MapPost("/draft", Handle).Requires(Permission.InvestigateCases).WithSummary("请助手按封存的笔录起草违法事实、调查经过或者复核理由，并核对草稿");
+        one.MapPost("/take-draft", TakeDraft.Of<Case>).Requires(Permission.InvestigateCases).WithSummary("逐处处理标记后，采用助手为案件起草的文字");
     }
 
     private static Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Handle(string id, Request request, DraftForCase drafts, CancellationToken ct) =>

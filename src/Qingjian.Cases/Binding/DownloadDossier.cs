@@ -23,11 +23,11 @@ internal static class DownloadDossier
 
     public static void Map(RouteGroupBuilder cases)
     {
-        cases.MapGet("/{id}/dossier", Zip).Requires(Duty.ReadCases).Produces<string>(StatusCodes.Status200OK, ZipType).WithSummary("下载案卷");
-        cases.MapGet("/{id}/dossier/pdf", Pdf).Requires(Duty.ReadCases).Produces<string>(StatusCodes.Status200OK, PdfType).WithSummary("下载案卷（PDF）");
+        cases.MapGet("/{id}/dossier", Zip).Requires(Permission.ReadCases).Produces<string>(StatusCodes.Status200OK, ZipType).WithSummary("下载案卷");
+        cases.MapGet("/{id}/dossier/pdf", Pdf).Requires(Permission.ReadCases).Produces<string>(StatusCodes.Status200OK, PdfType).WithSummary("下载案卷（PDF）");
         cases
             .MapGet("/{id}/dossier/court", Court)
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ZipType)
             .WithSummary("下载提交法院的案卷");
     }

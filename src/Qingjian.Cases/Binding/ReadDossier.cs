@@ -23,7 +23,7 @@ internal static class ReadDossier
 
     internal sealed record Line(string Id, DateTimeOffset At, string Title, string PersonName, long? LogIndex, StepProof Proof);
 
-    public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/dossier/contents", Handle).Requires(Duty.ReadCases).WithSummary("案卷目录");
+    public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/dossier/contents", Handle).Requires(Permission.ReadCases).WithSummary("案卷目录");
 
     private static async Task<Results<Ok<Contents>, ProblemHttpResult>> Handle(
         string id,

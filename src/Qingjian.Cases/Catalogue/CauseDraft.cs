@@ -79,15 +79,15 @@ internal sealed class CauseDraft : ILiving<CauseDraftState>, IOfHouse
         if (State == CauseDraftState.Drafting)
             yield return new Turn(ReturnedText is null ? "写完后送确认" : "按退回意见修改", MovedAt)
             {
-                Of = Duty.ConfirmRules,
+                Permission = Permission.ConfirmRules,
                 In = Area,
                 People = [DraftedBy],
             };
         else if (State == CauseDraftState.Waiting)
-            foreach (var duty in new[] { Duty.ConfirmRules, Duty.DecideCases })
+            foreach (var permission in new[] { Permission.ConfirmRules, Permission.DecideCases })
                 yield return new Turn("核对原文并确认", MovedAt)
                 {
-                    Of = duty,
+                    Permission = permission,
                     In = Area,
                     Except = [.. NameList.In(Writers)],
                 };

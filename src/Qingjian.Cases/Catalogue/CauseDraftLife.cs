@@ -8,11 +8,11 @@ namespace Qingjian.Cases.Catalogue;
 internal static class CauseDraftLife
 {
     public static readonly Life<CauseDraft, CauseDraftState> Table = new Life<CauseDraft, CauseDraftState>("cause-draft", "案由草案")
-        .Act<SubmitCause, Reasoned>("submit", "送确认", Duty.ConfirmRules, From(Drafting).To(Waiting))
-        .Act<ConfirmCause, ConfirmCause.Request>("confirm", "确认启用", Duty.ReadDrafts, From(Waiting).To(Confirmed))
-        .Act<SendBackCause, Reasoned>("send-back", "退回", Duty.ReadDrafts, From(Waiting).To(Drafting))
-        .Act<RecallCause, Plain>("recall", "取回修改", Duty.ConfirmRules, From(Waiting).To(Drafting))
-        .Act<WithdrawCause, Reasoned>("withdraw", "放弃草案", Duty.ConfirmRules, From(Drafting).To(Withdrawn));
+        .Act<SubmitCause, Reasoned>("submit", "送确认", Permission.ConfirmRules, From(Drafting).To(Waiting))
+        .Act<ConfirmCause, ConfirmCause.Request>("confirm", "确认启用", Permission.ReadDrafts, From(Waiting).To(Confirmed))
+        .Act<SendBackCause, Reasoned>("send-back", "退回", Permission.ReadDrafts, From(Waiting).To(Drafting))
+        .Act<RecallCause, Plain>("recall", "取回修改", Permission.ConfirmRules, From(Waiting).To(Drafting))
+        .Act<WithdrawCause, Reasoned>("withdraw", "放弃草案", Permission.ConfirmRules, From(Drafting).To(Withdrawn));
 
     /// <summary>The catalogue holds for the whole installation: why the caller's post is too small to change it, or null.</summary>
     public static async Task<Refusal?> NotKeeper(this IInstallationArea area, CancellationToken ct) =>
@@ -22,7 +22,7 @@ internal static class CauseDraftLife
 
     /// <summary>Why the caller is not the second person, or null. A small bureau has one lawyer, so a head may be.</summary>
     public static async Task<Refusal?> NotSecond(this IInstallationArea area, CauseDraft draft, Work work) =>
-        !work.Caller.May(Duty.ConfirmRules) && !work.Caller.May(Duty.DecideCases) ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
+        !work.Caller.May(Permission.ConfirmRules) && !work.Caller.May(Permission.DecideCases) ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
         : draft.IsBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或者局领导核对。")
         : await area.NotKeeper(work.Cancellation);
 }

@@ -12,7 +12,7 @@ internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSou
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.InvestigateCases))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.InvestigateCases))
             return InboxSlice.Empty;
         var confirmed = await db.Set<CauseDraft>()
             .Where(each => each.State == CauseDraftState.Confirmed)

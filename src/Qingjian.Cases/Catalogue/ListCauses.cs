@@ -40,7 +40,7 @@ internal static class ListCauses
         CauseDraftState? Draft
     );
 
-    private static readonly Register<Listed, Row> Register = new("案由库", Duty.ReadCases, ("cause.export", "list", "causes"), Rows)
+    private static readonly Register<Listed, Row> Register = new("案由库", Permission.ReadCases, ("cause.export", "list", "causes"), Rows)
     {
         Topic = "rules",
         Numbers = [cause => cause.Id],

@@ -56,8 +56,8 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
         var all = await db.Set<CauseDraft>().AsNoTracking().Where(each => each.Code == code).ToListAsync(ct);
         var versions = all.Where(each => each.State != CauseDraftState.Withdrawn).OrderBy(each => each.Number).ToList();
         var (open, last) = (versions.Find(each => each.IsOpen()), versions.FindLast(each => !each.IsOpen()));
-        var (lawyer, beyond) = (db.Caller.May(Duty.ConfirmRules), await area.NotKeeper(ct));
-        var works = beyond is null && (lawyer || (db.Caller.May(Duty.DecideCases) && open?.State == CauseDraftState.Waiting));
+        var (lawyer, beyond) = (db.Caller.May(Permission.ConfirmRules), await area.NotKeeper(ct));
+        var works = beyond is null && (lawyer || (db.Caller.May(Permission.DecideCases) && open?.State == CauseDraftState.Waiting));
         var shown =
             number is not null ? versions.Find(each => each.Number == number)
             : inForce is null ? open ?? last

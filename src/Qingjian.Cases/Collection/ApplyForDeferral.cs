@@ -63,7 +63,7 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
         return null;
     }
 
-    private static bool ByParty(CaseWork work) => !work.Caller.May(Duty.ExecuteDecisions);
+    private static bool ByParty(CaseWork work) => !work.Caller.May(Permission.ExecuteDecisions);
 
     private static DateOnly AppliedOn(CaseWork work, DateOnly? typed) => ByParty(work) ? work.Today : typed ?? work.Today;
 

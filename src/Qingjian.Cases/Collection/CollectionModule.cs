@@ -15,23 +15,23 @@ internal static class CollectionModule
         life.Act<ApplyForDeferral, ApplyForDeferral.Request>(
                 "apply-for-deferral",
                 "申请延期（分期）缴纳",
-                Duty.ExecuteDecisions,
+                Permission.ExecuteDecisions,
                 From(Served, InExecution),
-                also: Duty.StateDefence
+                also: Permission.StateDefence
             )
             .Act<ApproveDeferral, ApproveDeferral.Request>(
                 "approve-deferral",
                 "同意延期（分期）缴纳",
-                Duty.DecideCases,
+                Permission.DecideCases,
                 From(Served, InExecution).To(InExecution)
             )
-            .Act<RefuseDeferral, Ticked>("refuse-deferral", "不同意延期（分期）缴纳", Duty.DecideCases, From(Served, InExecution))
-            .Act<ObjectToDemand, ObjectToDemand.Request>("object-to-demand", "催告后陈述申辩", Duty.ExecuteDecisions, From(Demanded), also: Duty.StateDefence)
-            .Act<AnswerObjectionToDemand, AnswerObjectionToDemand.Request>("answer-objection", "复核催告后的申辩", Duty.ExecuteDecisions, From(Demanded))
-            .Act<RecordAcceptance, RecordAcceptance.Request>("record-acceptance", "登记法院受理", Duty.ExecuteDecisions, From(Demanded, Court).To(Court))
-            .Act<RecordRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Duty.ExecuteDecisions, From(Court).To(Demanded))
-            .Act<RecordRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Duty.ExecuteDecisions, From(Court, Closed))
-            .Act<RecordRefund, RecordRefund.Request>("record-refund", "登记退款", Duty.ExecuteDecisions, From([.. CaseLife.Underway, Terminated, Closed]))
+            .Act<RefuseDeferral, Ticked>("refuse-deferral", "不同意延期（分期）缴纳", Permission.DecideCases, From(Served, InExecution))
+            .Act<ObjectToDemand, ObjectToDemand.Request>("object-to-demand", "催告后陈述申辩", Permission.ExecuteDecisions, From(Demanded), also: Permission.StateDefence)
+            .Act<AnswerObjectionToDemand, AnswerObjectionToDemand.Request>("answer-objection", "复核催告后的申辩", Permission.ExecuteDecisions, From(Demanded))
+            .Act<RecordAcceptance, RecordAcceptance.Request>("record-acceptance", "登记法院受理", Permission.ExecuteDecisions, From(Demanded, Court).To(Court))
+            .Act<RecordRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Permission.ExecuteDecisions, From(Court).To(Demanded))
+            .Act<RecordRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Permission.ExecuteDecisions, From(Court, Closed))
+            .Act<RecordRefund, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. CaseLife.Underway, Terminated, Closed]))
             .House<OpenCourtWindow, Plain>("open-court-window", "起算申请强制执行的期限", From(Served, InExecution, Demanded));
 
     public static IServiceCollection AddCollection(this IServiceCollection services)
@@ -47,8 +47,8 @@ internal static class CollectionModule
     public static void MapCollection(this IEndpointRouteBuilder app)
     {
         ReadFines.Map(app.MapGroup("/api/fines").WithTags("cases"));
-        app.MapGet("/api/cases/{id}/account", ReadAccount.Handle).Requires(Duty.ReadCases).WithTags("cases").WithSummary("案件的罚款账目");
-        app.MapGet("/api/my/cases/{id}/account", ReadAccount.Handle).Requires(Duty.StateDefence).WithTags("my-cases").WithSummary("本企业案件的罚款账目");
+        app.MapGet("/api/cases/{id}/account", ReadAccount.Handle).Requires(Permission.ReadCases).WithTags("cases").WithSummary("案件的罚款账目");
+        app.MapGet("/api/my/cases/{id}/account", ReadAccount.Handle).Requires(Permission.StateDefence).WithTags("my-cases").WithSummary("本企业案件的罚款账目");
     }
 
     private static void Map(ModelBuilder model)

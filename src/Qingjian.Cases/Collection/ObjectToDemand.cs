@@ -53,5 +53,5 @@ internal sealed class ObjectToDemand(CaseOffice office, Debts debts, FileStore f
         return null;
     }
 
-    private static DateOnly On(CaseWork work, Request request) => work.Caller.May(Duty.ExecuteDecisions) ? request.On ?? work.Today : work.Today;
+    private static DateOnly On(CaseWork work, Request request) => work.Caller.May(Permission.ExecuteDecisions) ? request.On ?? work.Today : work.Today;
 }

@@ -48,7 +48,7 @@ internal static class ReadAccount
         CancellationToken ct
     )
     {
-        var office = db.Caller.May(Duty.ReadCases);
+        var office = db.Caller.May(Permission.ReadCases);
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && (office || c.ToldParty), ct) is not { } file)
             return Problems.NotFound();
         if (!ReadFines.DayOf(on, db).Try(out var day, out var why))

@@ -24,8 +24,8 @@ internal static class ReadWeighing
 
     public static void Map(RouteGroupBuilder cases)
     {
-        cases.MapGet("/{id}/weighing", Handle).Requires(Duty.ReadCases).WithSummary("裁量参考：已知情节、档次和类案");
-        cases.MapGet("/{id}/like", Like).Requires(Duty.ReadCases).WithSummary("查找类案");
+        cases.MapGet("/{id}/weighing", Handle).Requires(Permission.ReadCases).WithSummary("裁量参考：已知情节、档次和类案");
+        cases.MapGet("/{id}/like", Like).Requires(Permission.ReadCases).WithSummary("查找类案");
     }
 
     private static async Task<Results<Ok<Aid>, ProblemHttpResult>> Handle(

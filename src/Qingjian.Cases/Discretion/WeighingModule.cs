@@ -20,21 +20,21 @@ internal static class WeighingModule
             .AddScoped<IOpeningSource, TableOpening>()
             .AddLife<MattersDb, OwnTable>(OwnTableLife.Table)
             .Corrects<OwnTable>(it => it.CorrectedBy("amend").WithdrawnBy("withdraw", "retire"))
-            .AddAttachments<MattersDb>(Duty.ReadCases, (db, file) => db.Set<OwnTable>().Where(row => row.FileId == file));
+            .AddAttachments<MattersDb>(Permission.ReadCases, (db, file) => db.Set<OwnTable>().Where(row => row.FileId == file));
 
     /// <summary>Adds its acts to the life of a case.</summary>
     public static void Weigh(this Life<Case, CaseState> life) =>
-        life.Act<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Duty.InvestigateCases, From(CaseState.Investigating))
-            .Act<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Duty.InvestigateCases, From(CaseState.Investigating))
-            .Act<ApproveDeviation, Reasoned>("approve-deviation", "批准偏离", Duty.DecideCases, From(CaseState.Investigating))
-            .Act<RefuseDeviation, Reasoned>("refuse-deviation", "不批准偏离", Duty.DecideCases, From(CaseState.Investigating));
+        life.Act<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
+            .Act<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
+            .Act<ApproveDeviation, Reasoned>("approve-deviation", "批准偏离", Permission.DecideCases, From(CaseState.Investigating))
+            .Act<RefuseDeviation, Reasoned>("refuse-deviation", "不批准偏离", Permission.DecideCases, From(CaseState.Investigating));
 
     public static void MapWeighing(this IEndpointRouteBuilder app)
     {
         ReadWeighing.Map(app.MapGroup("/api/cases").WithTags("cases"));
         var own = app.MapGroup("/api/discretion-tables").WithTags("discretion");
-        own.MapPost("/", ImportTable.Handle).Requires(Duty.DispatchTasks).WithSummary("导入裁量表");
-        own.MapPost("/sheets", ImportSheets.Handle).Requires(Duty.ReadDrafts).WithSummary("预览或者导入省里原样的裁量表和不予处罚目录");
+        own.MapPost("/", ImportTable.Handle).Requires(Permission.DispatchTasks).WithSummary("导入裁量表");
+        own.MapPost("/sheets", ImportSheets.Handle).Requires(Permission.ReadDrafts).WithSummary("预览或者导入省里原样的裁量表和不予处罚目录");
         own.MapLife(OwnTableLife.Table, ShowTables.Register);
         ShowTables.Map(own, app.MapGroup("/api/shipped-discretion-tables").WithTags("discretion"));
         var grounds = app.MapGroup("/api/case-grounds").WithTags("discretion");

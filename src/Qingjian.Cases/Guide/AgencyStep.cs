@@ -24,7 +24,7 @@ internal sealed class AgencyStep(MattersDb db, IOfficers officers) : IOpeningSou
                         $"{agency.Name}缺{string.Join('、', missing.Select(each => each.Word))}",
                         "去填",
                         PaperHeading.PathOf(agency, first.Field),
-                        Duty.ManagePeople
+                        Permission.ManagePeople
                     )
                     {
                         Stops = TrialStage.Notice,
@@ -34,7 +34,7 @@ internal sealed class AgencyStep(MattersDb db, IOfficers officers) : IOpeningSou
         }
         if (of == 0)
             lacks.Add(
-                new("还没有登记本机关", "人员要归属于机关，案件和文书要以它的名义办理", "登记机关", Path, Duty.ManagePeople)
+                new("还没有登记本机关", "人员要归属于机关，案件和文书要以它的名义办理", "登记机关", Path, Permission.ManagePeople)
                 {
                     Stops = TrialStage.Filing,
                     AlsoStops = [TrialStage.Notice, TrialStage.Decision],
@@ -42,6 +42,6 @@ internal sealed class AgencyStep(MattersDb db, IOfficers officers) : IOpeningSou
             );
         var branches = all.Count(each => each.Kind == OrganisationKind.Branch);
         var summary = lacks.Count > 0 ? "" : $"文书所需的信息已齐{(branches > 0 ? $"；已登记 {branches} 个分局" : "")}";
-        return [new(OpeningStep.Agency, ready, of, "项信息", summary, Path, Duty.ManagePeople, lacks)];
+        return [new(OpeningStep.Agency, ready, of, "项信息", summary, Path, Permission.ManagePeople, lacks)];
     }
 }

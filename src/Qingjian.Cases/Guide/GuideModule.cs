@@ -20,11 +20,11 @@ internal static class GuideModule
     public static void MapGuide(this IEndpointRouteBuilder app)
     {
         var opening = app.MapGroup("/api/opening").WithTags("开通向导");
-        opening.MapGet("/", ReadGuide.Handle).Requires(Duty.ReadSettings).WithSummary("开通的各个步骤，以及第一个案件会停在哪里");
-        opening.MapGet("/sample", SampleDecision.Handle).Requires(Duty.ReadSettings).WithSummary("按现有机关信息写出的处罚决定书样张");
+        opening.MapGet("/", ReadGuide.Handle).Requires(Permission.ReadSettings).WithSummary("开通的各个步骤，以及第一个案件会停在哪里");
+        opening.MapGet("/sample", SampleDecision.Handle).Requires(Permission.ReadSettings).WithSummary("按现有机关信息写出的处罚决定书样张");
 
         var rehearsals = app.MapGroup("/api/rehearsals").WithTags("开通向导");
-        rehearsals.MapPost("/", BeginRehearsal.Handle).Requires(Duty.ManagePeople).WithSummary("开始演练一个案件");
+        rehearsals.MapPost("/", BeginRehearsal.Handle).Requires(Permission.ManagePeople).WithSummary("开始演练一个案件");
         rehearsals.MapLife(RehearsalLife.Table, ListRehearsals.Register);
     }
 }

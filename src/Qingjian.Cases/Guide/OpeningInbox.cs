@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Guide;
 /// <summary>Keeps the opening guide before those who have a step in it, until a rehearsal has reached its end or the first decision is made.</summary>
 internal sealed class OpeningInbox(MattersDb db) : IInboxSource
 {
-    private static readonly Duty[] Openers = [Duty.ManagePeople, Duty.ManageSettings, Duty.KeepSources, Duty.ConfirmRules];
+    private static readonly Permission[] Openers = [Permission.ManagePeople, Permission.ManageSettings, Permission.KeepSources, Permission.ConfirmRules];
 
     public IReadOnlyList<string> Kinds { get; } = ["开通"];
 

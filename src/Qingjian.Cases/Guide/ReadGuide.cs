@@ -65,7 +65,7 @@ internal static class ReadGuide
         IReadOnlyList<string> Who,
         bool Mine,
         IReadOnlyList<LackLine> Lacks,
-        Duty Duty
+        Permission Duty
     );
 
     /// <param name="StopsLarge">Only a large case would stop because of it.</param>
@@ -77,16 +77,16 @@ internal static class ReadGuide
         TrialStage? Stops,
         IReadOnlyList<string> Who,
         bool Mine,
-        Duty Duty,
+        Permission Duty,
         bool StopsLarge
     );
 
     public static async Task<Ok<Guide>> Handle(OpeningParts opening, MattersDb db, IPostHolders holders, ICaseTeams teams, CancellationToken ct)
     {
         var parts = await opening.All(ct);
-        var names = new Dictionary<Duty, IReadOnlyList<string>>();
-        foreach (var duty in parts.SelectMany(part => part.Lacks.Select(lack => lack.Duty).Append(part.Duty)).Distinct())
-            names[duty] = [.. (await holders.Names(duty, ct)).Take(MostNames)];
+        var names = new Dictionary<Permission, IReadOnlyList<string>>();
+        foreach (var permission in parts.SelectMany(part => part.Lacks.Select(lack => lack.Duty).Append(part.Duty)).Distinct())
+            names[permission] = [.. (await holders.Names(permission, ct)).Take(MostNames)];
         List<StepLine> steps = [.. parts.GroupBy(part => part.Step).OrderBy(same => same.Key).Select(same => Line([.. same]))];
         var begun = await OpeningInbox.OpenSince(db, ct);
         return TypedResults.Ok(

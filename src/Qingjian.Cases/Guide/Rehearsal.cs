@@ -69,7 +69,7 @@ internal sealed class Rehearsal : ILiving<RehearsalState>
     private Turn TurnAt(RehearsalDesk desk) =>
         new(desk.Word, ActedAt)
         {
-            Of = desk.Duty,
+            Permission = desk.Duty,
             People = State == RehearsalState.Notice ? Officers() : [],
             Except =
                 State == RehearsalState.Investigation ? [.. Roles.Select(each => each.PersonId)]

@@ -6,30 +6,30 @@ namespace Qingjian.Cases.Guide;
 
 /// <summary>One stage of a rehearsal, with the duty and the role that its act has in a real case.</summary>
 /// <param name="Act">Name of its act.</param>
-internal sealed record RehearsalDesk(RehearsalState State, TrialStage Stage, string Act, string Word, Duty Duty, CaseRoleKind? Role = null);
+internal sealed record RehearsalDesk(RehearsalState State, TrialStage Stage, string Act, string Word, Permission Duty, CaseRoleKind? Role = null);
 
 internal static class RehearsalLife
 {
     /// <summary>In the order of a case.</summary>
     public static readonly RehearsalDesk[] Desks =
     [
-        new(RehearsalState.Clue, TrialStage.Clue, "dispatch", "受理工单并派发", Duty.DispatchTasks),
-        new(RehearsalState.Inspection, TrialStage.Inspection, "inspect", "现场检查", Duty.Inspect, CaseRoleKind.Investigator),
-        new(RehearsalState.Endorsement, TrialStage.Inspection, "endorse", "签署机构意见", Duty.DispatchTasks),
-        new(RehearsalState.Filing, TrialStage.Filing, "approve-filing", "批准立案", Duty.ApproveFiling, CaseRoleKind.FilingApprover),
-        new(RehearsalState.Investigation, TrialStage.Investigation, "investigate", "调查取证", Duty.InvestigateCases, CaseRoleKind.Investigator),
-        new(RehearsalState.Review, TrialStage.Review, "review", "审查通过", Duty.ReviewCases, CaseRoleKind.Reviewer),
-        new(RehearsalState.Notice, TrialStage.Notice, "notify", "事先告知", Duty.InvestigateCases, CaseRoleKind.Investigator),
-        new(RehearsalState.LegalReview, TrialStage.LegalReview, "legal-review", "法制审核", Duty.LegalReview, CaseRoleKind.LegalReviewer),
-        new(RehearsalState.Decision, TrialStage.Decision, "decide", "作出决定", Duty.DecideCases, CaseRoleKind.Decider),
-        new(RehearsalState.Service, TrialStage.Service, "publish", "送达并公开", Duty.Publish),
+        new(RehearsalState.Clue, TrialStage.Clue, "dispatch", "受理工单并派发", Permission.DispatchTasks),
+        new(RehearsalState.Inspection, TrialStage.Inspection, "inspect", "现场检查", Permission.Inspect, CaseRoleKind.Investigator),
+        new(RehearsalState.Endorsement, TrialStage.Inspection, "endorse", "签署机构意见", Permission.DispatchTasks),
+        new(RehearsalState.Filing, TrialStage.Filing, "approve-filing", "批准立案", Permission.ApproveFiling, CaseRoleKind.FilingApprover),
+        new(RehearsalState.Investigation, TrialStage.Investigation, "investigate", "调查取证", Permission.InvestigateCases, CaseRoleKind.Investigator),
+        new(RehearsalState.Review, TrialStage.Review, "review", "审查通过", Permission.ReviewCases, CaseRoleKind.Reviewer),
+        new(RehearsalState.Notice, TrialStage.Notice, "notify", "事先告知", Permission.InvestigateCases, CaseRoleKind.Investigator),
+        new(RehearsalState.LegalReview, TrialStage.LegalReview, "legal-review", "法制审核", Permission.LegalReview, CaseRoleKind.LegalReviewer),
+        new(RehearsalState.Decision, TrialStage.Decision, "decide", "作出决定", Permission.DecideCases, CaseRoleKind.Decider),
+        new(RehearsalState.Service, TrialStage.Service, "publish", "送达并公开", Permission.Publish),
     ];
 
     public static readonly Life<Rehearsal, RehearsalState> Table = Desks
         .Aggregate(new Life<Rehearsal, RehearsalState>("rehearsal", "演练"), (life, desk) =>
             life.Act<PassDesk, Plain>(desk.Act, desk.Word, desk.Duty, From(desk.State).To(desk.State + 1))
         )
-        .Act<Reasoned>("abandon", "中止演练", Duty.ManagePeople, From([.. Desks.Select(desk => desk.State)]).To(RehearsalState.Abandoned));
+        .Act<Reasoned>("abandon", "中止演练", Permission.ManagePeople, From([.. Desks.Select(desk => desk.State)]).To(RehearsalState.Abandoned));
 
     /// <summary>Null at its end.</summary>
     public static RehearsalDesk? DeskOf(RehearsalState state) => Array.Find(Desks, desk => desk.State == state);

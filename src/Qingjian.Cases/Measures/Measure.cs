@@ -41,7 +41,7 @@ internal abstract class Measure : SideTrack
     protected Turn ByParty(string step) =>
         new(step, ActedAt)
         {
-            Of = Duty.StateDefence,
+            Permission = Permission.StateDefence,
             Path = $"/my-cases/{CaseId}/measures",
             Due = DueAt,
         };

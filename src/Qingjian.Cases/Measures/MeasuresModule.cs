@@ -26,7 +26,7 @@ internal static class MeasuresModule
         services
             .AddTrack<Preservation, PreservationServed>(PreservationLife.Table)
             .Corrects<Preservation>(it =>
-                it.By(Duty.InvestigateCases)
+                it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Reason)
                     .While(x => x.State == PreservationState.Proposed)
@@ -36,7 +36,7 @@ internal static class MeasuresModule
         services
             .AddTrack<Seizure, SeizureServed>(SeizureLife.Table)
             .Corrects<Seizure>(it =>
-                it.By(Duty.InvestigateCases)
+                it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Reason)
                     .While(x => x.State == SeizureState.Proposed)
@@ -61,20 +61,20 @@ internal static class MeasuresModule
         life.Act<ProposePreservation, ProposePreservation.Request>(
                 "propose-preservation",
                 "提请先行登记保存",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From(CaseState.Filing, CaseState.Filed, CaseState.Investigating)
             )
             .Act<ProposeSeizure, ProposeSeizure.Request>(
                 "propose-seizure",
                 "提请查封扣押",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From([CaseState.Filing, .. CaseLife.Underway])
             )
-            .Act<OrderCurb, OrderCurb.Request>("order-curb", "责令限产停产", Duty.DecideCases, From(CaseLife.Underway))
-            .Act<ForgoCurb, Reasoned>("forgo-curb", "说明不限产停产的理由", Duty.InvestigateCases, From(CaseLife.Underway))
-            .Act<PlanReinspection, PlanReinspection.Request>("plan-reinspection", "安排暗查", Duty.InvestigateCases, From(CaseLife.Underway))
-            .Act<ProposeDailyFine, ProposeDailyFine.Request>("propose-daily-fine", "提请按日连续处罚", Duty.InvestigateCases, From(CaseLife.Underway))
-            .Act<RecountDailyFine, RecountDailyFine.Request>("recount-daily-fine", "重新计罚", Duty.InvestigateCases, From(CaseState.Investigating));
+            .Act<OrderCurb, OrderCurb.Request>("order-curb", "责令限产停产", Permission.DecideCases, From(CaseLife.Underway))
+            .Act<ForgoCurb, Reasoned>("forgo-curb", "说明不限产停产的理由", Permission.InvestigateCases, From(CaseLife.Underway))
+            .Act<PlanReinspection, PlanReinspection.Request>("plan-reinspection", "安排暗查", Permission.InvestigateCases, From(CaseLife.Underway))
+            .Act<ProposeDailyFine, ProposeDailyFine.Request>("propose-daily-fine", "提请按日连续处罚", Permission.InvestigateCases, From(CaseLife.Underway))
+            .Act<RecountDailyFine, RecountDailyFine.Request>("recount-daily-fine", "重新计罚", Permission.InvestigateCases, From(CaseState.Investigating));
 
     public static void MapMeasures(this IEndpointRouteBuilder app)
     {
@@ -82,19 +82,19 @@ internal static class MeasuresModule
         Group("seizures").MapLife(SeizureLife.Table, ListSeizures.Register);
         Group("curbs").MapLife(CurbLife.Table, ListCurbs.Register);
         ListDailyFines.Map(Group("daily-fines"));
-        Group("cases").MapGet("/{id}/rounds", ReadRounds.Handle).Requires(Duty.ReadCases).WithSummary("历次责令改正及按日连续处罚");
+        Group("cases").MapGet("/{id}/rounds", ReadRounds.Handle).Requires(Permission.ReadCases).WithSummary("历次责令改正及按日连续处罚");
 
         var measures = Group("measures");
         measures
             .MapGet("/rules", (MeasureLaw law, TimeProvider clock) => TypedResults.Ok(law.On(BeijingTime.DayOf(clock.GetUtcNow()))))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("配套措施的适用规则");
         CountMeasures.Map(measures);
         ListCounted.Map(measures);
 
-        Group("my/cases").MapGet("/{id}/measures", PartyMeasures.Read).Requires(Duty.StateDefence).WithSummary("本企业案件中被采取的措施");
-        Group("my/seizures").MapLife<Seizure, PartyMeasures.Moved>(SeizureLife.Table, Duty.StateDefence, PartyMeasures.Done);
-        Group("my/curbs").MapLife<Curb, PartyMeasures.Moved>(CurbLife.Table, Duty.StateDefence, PartyMeasures.Done);
+        Group("my/cases").MapGet("/{id}/measures", PartyMeasures.Read).Requires(Permission.StateDefence).WithSummary("本企业案件中被采取的措施");
+        Group("my/seizures").MapLife<Seizure, PartyMeasures.Moved>(SeizureLife.Table, Permission.StateDefence, PartyMeasures.Done);
+        Group("my/curbs").MapLife<Curb, PartyMeasures.Moved>(CurbLife.Table, Permission.StateDefence, PartyMeasures.Done);
         Group("public/seizures").MapGet("/", PublicRestraints.List<Seizure>).Open().WithSummary("列出公开的查封扣押决定");
         Group("public/curbs").MapGet("/", PublicRestraints.List<Curb>).Open().WithSummary("列出公开的限产停产决定");
 

@@ -36,11 +36,11 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         var offers = app.MapGroup("/api/source-offers").WithTags("cases");
         offers
             .MapGet("/{id}", (string id, OfferSourceFile offer, CancellationToken ct) => offer.Read(id, ct))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("案件或者现场责令改正的当事人是否可以建立污染源档案");
         offers
             .MapPost("/{id}", (string id, Request request, OfferSourceFile offer, CancellationToken ct) => offer.Handle(id, request, ct))
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .WithSummary("为案件或者现场责令改正的当事人建立污染源档案");
     }
 
@@ -144,7 +144,7 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
     }
 
     private bool May(Subject it) =>
-        db.Caller.May(Duty.ReadClues) && (db.Caller.May(Duty.TriageClues) || db.Caller.May(Duty.EditSources) || (it.Own && db.Caller.May(Duty.Inspect)));
+        db.Caller.May(Permission.ReadClues) && (db.Caller.May(Permission.TriageClues) || db.Caller.May(Permission.EditSources) || (it.Own && db.Caller.May(Permission.Inspect)));
 
     private async Task<List<SourceEnterprise>> Known(Party party, CancellationToken ct) =>
         CodeOf(party) is { } code && await sources.PlantsOf(code, ct) is [_, ..] plants

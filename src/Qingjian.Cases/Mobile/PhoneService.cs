@@ -76,7 +76,7 @@ internal sealed class PhoneService : ILiving<PhoneServiceState>, IHoldsFiles
             State.InChinese(),
             $"/phone-services/{Id}",
             State == PhoneServiceState.Waiting
-                ? [new Turn("核对送达", ArrivedAt) { Of = Duty.ServeDocuments, People = [SentBy] }, new Turn("核对送达", ArrivedAt) { Of = Duty.DispatchTasks }]
+                ? [new Turn("核对送达", ArrivedAt) { Permission = Permission.ServeDocuments, People = [SentBy] }, new Turn("核对送达", ArrivedAt) { Permission = Permission.DispatchTasks }]
                 : []
         );
 

@@ -30,11 +30,11 @@ internal static class PhoneServicesModule
     );
 
     private static readonly Life<PhoneService, PhoneServiceState> Table = new Life<PhoneService, PhoneServiceState>("phone-service", "手机送达")
-        .Act<FileReceipt, Plain>("file", "重新入卷", Duty.ServeDocuments, Way.From(Waiting, SetAside).To(Filed))
-        .Act<Reasoned>("set-aside", "留存不采用", Duty.TriageClues, Way.From(Waiting).To(SetAside))
+        .Act<FileReceipt, Plain>("file", "重新入卷", Permission.ServeDocuments, Way.From(Waiting, SetAside).To(Filed))
+        .Act<Reasoned>("set-aside", "留存不采用", Permission.TriageClues, Way.From(Waiting).To(SetAside))
         .House<PreferReceipt, Plain>("prefer", "以手机回证为准", Way.From(Waiting, SetAside).To(Filed));
 
-    private static readonly Register<PhoneService, Row> Register = new("手机送达", Duty.ReadCases, each => each.ArrivedAt)
+    private static readonly Register<PhoneService, Row> Register = new("手机送达", Permission.ReadCases, each => each.ArrivedAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("文号", 26),
@@ -52,7 +52,7 @@ internal static class PhoneServicesModule
             .AddRows(model => model.Entity<PhoneService>())
             .AddLife<MattersDb, PhoneService>(Table)
             .Corrects<PhoneService>(it =>
-                it.By(Duty.ServeDocuments)
+                it.By(Permission.ServeDocuments)
                     .NotWhen(x => x.State == PhoneServiceState.Filed && x.IsOfCase(), "已经入卷，送达的记录请在案件里更正。")
                     .Field(x => x.ReceivedOn)
                     .Field(x => x.Receiver)
@@ -62,7 +62,7 @@ internal static class PhoneServicesModule
                     .Then(slip => slip.Get<CorrectByReceipt>().Correct(slip))
                     .WithdrawnBy("set-aside")
             )
-            .AddAttachments<MattersDb>(Duty.ReadCases, (db, file) => db.Set<PhoneService>().Where(each => each.ReceiptId == file))
+            .AddAttachments<MattersDb>(Permission.ReadCases, (db, file) => db.Set<PhoneService>().Where(each => each.ReceiptId == file))
             .AddScoped<PapersToServe>()
             .AddScoped<ReceiveReceipt>()
             .AddScoped<ReceiveExported>()
@@ -74,18 +74,18 @@ internal static class PhoneServicesModule
     {
         app.MapGet("/api/field/papers", (PapersToServe papers, CancellationToken ct) => papers.List(ct))
             .WithTags("field")
-            .Requires(Duty.ServeDocuments)
+            .Requires(Permission.ServeDocuments)
             .WithSummary("可以带到现场送达的文书");
         var services = app.MapGroup("/api/phone-services").WithTags("cases");
         services
             .MapPost("/", (ReceiveReceipt.Request request, ReceiveReceipt receive, MattersDb db, CancellationToken ct) =>
                 receive.Handle(request, db.Caller.PersonId, ct)
             )
-            .Requires(Duty.ServeDocuments)
+            .Requires(Permission.ServeDocuments)
             .WithSummary("收下在手机上签收的送达回证");
         services
             .MapPost("/exported", (ReceiveExported.Request request, ReceiveExported receive, CancellationToken ct) => receive.Handle(request, ct))
-            .Requires(Duty.ServeDocuments)
+            .Requires(Permission.ServeDocuments)
             .WithSummary("收入手机导出文件里的送达回证或者责令改正决定书");
         services.MapLife(Table, Register);
         OfferSourceFile.Map(app);

@@ -107,196 +107,196 @@ internal static class CaseLife
             .AllSingly("案件须逐件办理。")
             .InOrder(CaseOrder.Why)
             // 立案 (arts 18-20)
-            .Act<EndorseFiling, EndorseFiling.Request>("endorse-filing", "签署机构意见", Duty.DispatchTasks, From(CaseState.Filing))
+            .Act<EndorseFiling, EndorseFiling.Request>("endorse-filing", "签署机构意见", Permission.DispatchTasks, From(CaseState.Filing))
             .AlsoWhile(UnitOpinion.IsOwedAfterFiling, "endorse-filing")
-            .Act<ReturnFiling, Reasoned>("return-filing", "退回承办人", Duty.DispatchTasks, From(CaseState.Filing))
-            .Act<ResubmitFiling, ResubmitFiling.Request>("resubmit-filing", "重新提请立案", Duty.InvestigateCases, From(CaseState.Filing))
-            .Act<ApproveFiling, ApproveFiling.Request>("approve-filing", "批准立案", Duty.ApproveFiling, From(CaseState.Filing).To(Filed))
+            .Act<ReturnFiling, Reasoned>("return-filing", "退回承办人", Permission.DispatchTasks, From(CaseState.Filing))
+            .Act<ResubmitFiling, ResubmitFiling.Request>("resubmit-filing", "重新提请立案", Permission.InvestigateCases, From(CaseState.Filing))
+            .Act<ApproveFiling, ApproveFiling.Request>("approve-filing", "批准立案", Permission.ApproveFiling, From(CaseState.Filing).To(Filed))
             .Together()
-            .Act<RefuseFiling, Reasoned>("refuse-filing", "不予立案", Duty.ApproveFiling, From(CaseState.Filing).To(NotFiled))
-            .Act<RevokeFiling, Reasoned>("revoke-filing", "撤销立案", Duty.ApproveFiling, From(Filed, Investigating).To(FilingRevoked))
-            .Act<BeginInvestigation, BeginInvestigation.Request>("begin-investigation", "开始调查", Duty.InvestigateCases, From(Filed).To(Investigating))
+            .Act<RefuseFiling, Reasoned>("refuse-filing", "不予立案", Permission.ApproveFiling, From(CaseState.Filing).To(NotFiled))
+            .Act<RevokeFiling, Reasoned>("revoke-filing", "撤销立案", Permission.ApproveFiling, From(Filed, Investigating).To(FilingRevoked))
+            .Act<BeginInvestigation, BeginInvestigation.Request>("begin-investigation", "开始调查", Permission.InvestigateCases, From(Filed).To(Investigating))
             // 调查 (arts 22-37)
-            .Act<AddEvidence, AddEvidence.Request>("add-evidence", "登记证据", Duty.InvestigateCases, From(Investigating), path: "evidence")
-            .Act<BeginInterview, BeginInterview.Request>("begin-interview", "制作询问笔录", Duty.InvestigateCases, From(Investigating))
-            .OnPart<TellResult, TellResult.Request>("tell-result", "告知监测结果", Duty.InvestigateCases, From(Investigating))
-            .Act<RecordFacts, RecordFacts.Request>("record-facts", "认定违法事实", Duty.InvestigateCases, From(Investigating), path: "facts")
-            .Act<AddViolation, AddViolation.Request>("add-violation", "增列违法行为", Duty.InvestigateCases, From(Investigating))
-            .Act<DropViolation, DropViolation.Request>("drop-violation", "撤回违法行为", Duty.InvestigateCases, From(Investigating))
-            .Act<ChooseBasis, ChooseBasis.Request>("choose-basis", "选定法律依据", Duty.InvestigateCases, From(Investigating), path: "basis")
-            .Act<AssessFine, AssessFine.Request>("assess-fine", "裁量", Duty.InvestigateCases, From(Investigating), path: "assess")
-            .Act<ReviewMonitor, ReviewMonitor.Request>("review-monitor", "审核监控记录", Duty.InvestigateCases, From(Investigating))
-            .Act<RecordSampling, RecordSampling.Request>("record-sampling", "登记采样情况", Duty.InvestigateCases, From(Investigating))
-            .Act<ExcludeEvidence, ExcludeEvidence.Request>("exclude-evidence", "排除证据", Duty.InvestigateCases, From(Investigating))
-            .Act<RequestVisit, RequestVisit.Request>("request-visit", "申请再次检查", Duty.InvestigateCases, From(Underway))
+            .Act<AddEvidence, AddEvidence.Request>("add-evidence", "登记证据", Permission.InvestigateCases, From(Investigating), path: "evidence")
+            .Act<BeginInterview, BeginInterview.Request>("begin-interview", "制作询问笔录", Permission.InvestigateCases, From(Investigating))
+            .OnPart<TellResult, TellResult.Request>("tell-result", "告知监测结果", Permission.InvestigateCases, From(Investigating))
+            .Act<RecordFacts, RecordFacts.Request>("record-facts", "认定违法事实", Permission.InvestigateCases, From(Investigating), path: "facts")
+            .Act<AddViolation, AddViolation.Request>("add-violation", "增列违法行为", Permission.InvestigateCases, From(Investigating))
+            .Act<DropViolation, DropViolation.Request>("drop-violation", "撤回违法行为", Permission.InvestigateCases, From(Investigating))
+            .Act<ChooseBasis, ChooseBasis.Request>("choose-basis", "选定法律依据", Permission.InvestigateCases, From(Investigating), path: "basis")
+            .Act<AssessFine, AssessFine.Request>("assess-fine", "裁量", Permission.InvestigateCases, From(Investigating), path: "assess")
+            .Act<ReviewMonitor, ReviewMonitor.Request>("review-monitor", "审核监控记录", Permission.InvestigateCases, From(Investigating))
+            .Act<RecordSampling, RecordSampling.Request>("record-sampling", "登记采样情况", Permission.InvestigateCases, From(Investigating))
+            .Act<ExcludeEvidence, ExcludeEvidence.Request>("exclude-evidence", "排除证据", Permission.InvestigateCases, From(Investigating))
+            .Act<RequestVisit, RequestVisit.Request>("request-visit", "申请再次检查", Permission.InvestigateCases, From(Underway))
             .House<TakeVisit, TakeVisit.Back>("take-visit", "笔录入卷", From(Underway))
-            .Act<SuspendInvestigation, Reasoned>("suspend", "中止调查", Duty.DecideCases, From(Investigating).To(Suspended))
-            .Act<ResumeInvestigation, ResumeInvestigation.Request>("resume", "恢复调查", Duty.DecideCases, From(Suspended).To(Investigating))
-            .Act<TerminateInvestigation, Reasoned>("terminate", "终止调查", Duty.DecideCases, From(Investigating).To(Terminated))
-            .Act<SubmitReport, SubmitReport.Request>("submit-report", "提交调查报告", Duty.InvestigateCases, From(Investigating).To(UnderReview))
-            .Act<ForgoPenalty, ForgoPenalty.Request>("forgo-penalty", "说明不作其他处罚的理由", Duty.InvestigateCases, From(Underway))
-            .Act<CorrectParty, CorrectParty.Request>("correct-party", "补正当事人信息", Duty.InvestigateCases, From([CaseState.Filing, .. Underway]))
-            .Act<ApprovePartyChange, Reasoned>("approve-party-change", "批准更正当事人", Duty.ApproveFiling, From(PartyChange.Open).Or(Investigating))
-            .Act<RefusePartyChange, Reasoned>("refuse-party-change", "不同意更正", Duty.ApproveFiling, From(PartyChange.Open))
+            .Act<SuspendInvestigation, Reasoned>("suspend", "中止调查", Permission.DecideCases, From(Investigating).To(Suspended))
+            .Act<ResumeInvestigation, ResumeInvestigation.Request>("resume", "恢复调查", Permission.DecideCases, From(Suspended).To(Investigating))
+            .Act<TerminateInvestigation, Reasoned>("terminate", "终止调查", Permission.DecideCases, From(Investigating).To(Terminated))
+            .Act<SubmitReport, SubmitReport.Request>("submit-report", "提交调查报告", Permission.InvestigateCases, From(Investigating).To(UnderReview))
+            .Act<ForgoPenalty, ForgoPenalty.Request>("forgo-penalty", "说明不作其他处罚的理由", Permission.InvestigateCases, From(Underway))
+            .Act<CorrectParty, CorrectParty.Request>("correct-party", "补正当事人信息", Permission.InvestigateCases, From([CaseState.Filing, .. Underway]))
+            .Act<ApprovePartyChange, Reasoned>("approve-party-change", "批准更正当事人", Permission.ApproveFiling, From(PartyChange.Open).Or(Investigating))
+            .Act<RefusePartyChange, Reasoned>("refuse-party-change", "不同意更正", Permission.ApproveFiling, From(PartyChange.Open))
             // 双罚
             .Act<FileResponsible, FileResponsible.Request>(
                 "file-responsible",
                 "对责任人员立案",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From([CaseState.Filing, .. Underway, Terminated, Closed])
             )
-            .Act<ForgoResponsible, Reasoned>("forgo-responsible", "说明不处罚责任人员的理由", Duty.InvestigateCases, From(Underway))
+            .Act<ForgoResponsible, Reasoned>("forgo-responsible", "说明不处罚责任人员的理由", Permission.InvestigateCases, From(Underway))
             .House<FollowLinked, string>("follow-linked", "关联案件有变化", From(Enum.GetValues<CaseState>()))
             // 回避 (art 6)
             .Act<RequestRecusal, RequestRecusal.Request>(
                 "request-recusal",
                 "申请回避",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From([.. Undecided, Suspended]),
-                also: Duty.StateDefence
+                also: Permission.StateDefence
             )
-            .Act<DecideRecusal, DecideRecusal.Request>("decide-recusal", "决定回避", Duty.DecideCases, From(Underway))
-            .Act<ReplaceOfficer, ReplaceOfficer.Request>("replace-officer", "更换承办人", Duty.DecideCases, From(Underway))
+            .Act<DecideRecusal, DecideRecusal.Request>("decide-recusal", "决定回避", Permission.DecideCases, From(Underway))
+            .Act<ReplaceOfficer, ReplaceOfficer.Request>("replace-officer", "更换承办人", Permission.DecideCases, From(Underway))
             .Together()
             // 责令改正 and its re-inspection run beside the penalty, whatever its state (art 9)
-            .Act<OrderRectification, OrderRectification.Request>("order-rectification", "责令改正", Duty.InvestigateCases, From(Underway))
+            .Act<OrderRectification, OrderRectification.Request>("order-rectification", "责令改正", Permission.InvestigateCases, From(Underway))
             .House<TakeSiteOrder, SiteOrder>("take-site-order", "现场责令改正入卷", From(Underway))
             .House<DropSiteOrder, SiteOrder>("drop-site-order", "现场责令改正已撤销", From([.. Serving, Closed]))
             .House<KeepReceipt, KeepReceipt.Further>("keep-receipt", "手机签收的回证留卷", From([.. Serving, Closed]))
-            .Act<RecordReinspection, RecordReinspection.Request>("record-reinspection", "登记复查", Duty.InvestigateCases, From(Underway), path: "reinspection")
+            .Act<RecordReinspection, RecordReinspection.Request>("record-reinspection", "登记复查", Permission.InvestigateCases, From(Underway), path: "reinspection")
             // 审查 (arts 38-40)
-            .Act<PassReview, PassReview.Request>("pass-review", "审查通过", Duty.ReviewCases, From(UnderReview), path: "review")
+            .Act<PassReview, PassReview.Request>("pass-review", "审查通过", Permission.ReviewCases, From(UnderReview), path: "review")
             .Act<ReturnToInvestigation, Reasoned>(
                 "return-to-investigation",
                 "退回补充调查",
-                Duty.ReviewCases,
+                Permission.ReviewCases,
                 From(UnderReview).To(Investigating),
                 path: "review/return"
             )
             .Act<ReturnToInvestigation, Reasoned>(
                 "return-to-investigation",
                 "退回补充调查",
-                Duty.LegalReview,
+                Permission.LegalReview,
                 From(LegalReview).To(Investigating),
                 path: "legal-review/return"
             )
             .Act<ReturnToInvestigation, Reasoned>(
                 "return-to-investigation",
                 "退回补充调查",
-                Duty.DecideCases,
+                Permission.DecideCases,
                 From(Notified, Hearing, Collective).To(Investigating),
                 path: "return"
             )
             // 事先告知、陈述申辩、听证 (arts 44-48). An agency may review or discuss before the notice; the decision still waits for it.
-            .Act<IssueNotice, Plain>("issue-notice", "制作事先告知书", Duty.InvestigateCases, From(UnderReview, LegalReview, Collective), path: "notice")
+            .Act<IssueNotice, Plain>("issue-notice", "制作事先告知书", Permission.InvestigateCases, From(UnderReview, LegalReview, Collective), path: "notice")
             .OnPart<ServeNotice, ServePaper.Request>(
                 "serve-notice",
                 "送达事先告知书",
-                Duty.ServeDocuments,
+                Permission.ServeDocuments,
                 From(UnderReview, LegalReview, Collective).To(Notified)
             )
             .Act<RecordStatement, RecordStatement.Request>(
                 "record-statement",
                 "登记陈述申辩",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From(Hears).Or(Notified),
                 path: "statement",
-                also: Duty.StateDefence
+                also: Permission.StateDefence
             )
             .Act<WaiveStatement, WaiveStatement.Request>(
                 "waive-statement",
                 "放弃陈述申辩",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From(Notified, LegalReview, Collective),
                 path: "waiver",
-                also: Duty.StateDefence
+                also: Permission.StateDefence
             )
             .Act<RequestHearing, RequestHearing.Request>(
                 "request-hearing",
                 "申请听证",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From([.. Hears.Except([Hearing])]).Or(Notified),
                 path: "hearing-request",
-                also: Duty.StateDefence
+                also: Permission.StateDefence
             )
-            .Act<NameAgent, NameAgent.Request>("name-agent", "登记听证代理人", Duty.InvestigateCases, From(Hears), also: Duty.StateDefence)
+            .Act<NameAgent, NameAgent.Request>("name-agent", "登记听证代理人", Permission.InvestigateCases, From(Hears), also: Permission.StateDefence)
             .Act<NoticeHearing, NoticeHearing.Request>(
                 "notice-hearing",
                 "通知听证",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From(Notified, Hearing, LegalReview, Collective).To(Hearing),
                 path: "hearing/notice"
             )
             .Act<RecordHearing, RecordHearing.Request>(
                 "record-hearing",
                 "登记听证笔录",
-                Duty.LegalReview,
+                Permission.LegalReview,
                 From(Notified, Hearing, LegalReview, Collective).To(Hearing),
                 path: "hearing/record"
             )
-            .Act<ReportHearing, ReportHearing.Request>("report-hearing", "提交听证报告", Duty.LegalReview, From(Notified, Hearing, LegalReview, Collective))
-            .Act<AnswerStatement, AnswerStatement.Request>("answer-statement", "复核陈述申辩", Duty.InvestigateCases, From(Answers))
+            .Act<ReportHearing, ReportHearing.Request>("report-hearing", "提交听证报告", Permission.LegalReview, From(Notified, Hearing, LegalReview, Collective))
+            .Act<AnswerStatement, AnswerStatement.Request>("answer-statement", "复核陈述申辩", Permission.InvestigateCases, From(Answers))
             // 法制审核、集体讨论 (arts 49-52)
             .Act<SubmitToLegalReview, Plain>(
                 "submit-to-legal-review",
                 "提请法制审核",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From(UnderReview, Notified, Hearing, Collective).To(LegalReview),
                 path: "legal-review/submit"
             )
-            .Act<PassLegalReview, PassLegalReview.Request>("pass-legal-review", "法制审核", Duty.LegalReview, From(LegalReview), path: "legal-review")
+            .Act<PassLegalReview, PassLegalReview.Request>("pass-legal-review", "法制审核", Permission.LegalReview, From(LegalReview), path: "legal-review")
             .Act<SubmitToDiscussion, Plain>(
                 "submit-to-discussion",
                 "提请集体讨论",
-                Duty.InvestigateCases,
+                Permission.InvestigateCases,
                 From(UnderReview, Notified, Hearing, LegalReview).To(Collective),
                 path: "discussion/submit"
             )
             .Act<DiscussCase, DiscussCase.Request>(
                 "discuss",
                 "登记集体讨论",
-                Duty.DecideCases,
+                Permission.DecideCases,
                 From(Notified, Hearing, LegalReview, Collective).To(Collective),
                 path: "discussion"
             )
             // 决定、送达 (arts 53-61)
-            .Act<DecideCase, DecideCase.Request>("decide", "作出处罚决定", Duty.DecideCases, From(Notified, Hearing, LegalReview, Collective).To(Decided))
-            .AsksAgain()
+            .Act<DecideCase, DecideCase.Request>("decide", "作出处罚决定", Permission.DecideCases, From(Notified, Hearing, LegalReview, Collective).To(Decided))
+            .RequiresReauthentication()
             .Act<DecideNoPenalty, DecideNoPenalty.Request>(
                 "decide-no-penalty",
                 "作出不予处罚决定",
-                Duty.DecideCases,
+                Permission.DecideCases,
                 From(UnderReview, Notified, Hearing, LegalReview, Collective).To(NoPenalty)
             )
-            .AsksAgain()
-            .OnPart<ServeDecision, ServePaper.Request>("serve-decision", "送达决定书", Duty.ServeDocuments, From(Decided, NoPenalty).To(Served))
-            .Act<RequestExtension, Reasoned>("request-extension", "申请延期", Duty.InvestigateCases, From(Undecided), path: "extension")
-            .Act<ExtendDecision, ExtendDecision.Request>("extend-decision", "延长办案期限", Duty.DecideCases, From(Undecided))
-            .Act<RefuseExtension, Reasoned>("refuse-extension", "不同意延期", Duty.DecideCases, From(Undecided), path: "extension/refuse")
-            .Act<PauseDecision, PauseDecision.Request>("pause-decision", "登记不计入期限的时间", Duty.InvestigateCases, From([.. Undecided, Suspended]))
-            .Act<ResumeDecision, ResumeDecision.Request>("resume-decision", "登记扣除结束", Duty.InvestigateCases, From([.. Undecided, Suspended]))
+            .RequiresReauthentication()
+            .OnPart<ServeDecision, ServePaper.Request>("serve-decision", "送达决定书", Permission.ServeDocuments, From(Decided, NoPenalty).To(Served))
+            .Act<RequestExtension, Reasoned>("request-extension", "申请延期", Permission.InvestigateCases, From(Undecided), path: "extension")
+            .Act<ExtendDecision, ExtendDecision.Request>("extend-decision", "延长办案期限", Permission.DecideCases, From(Undecided))
+            .Act<RefuseExtension, Reasoned>("refuse-extension", "不同意延期", Permission.DecideCases, From(Undecided), path: "extension/refuse")
+            .Act<PauseDecision, PauseDecision.Request>("pause-decision", "登记不计入期限的时间", Permission.InvestigateCases, From([.. Undecided, Suspended]))
+            .Act<ResumeDecision, ResumeDecision.Request>("resume-decision", "登记扣除结束", Permission.InvestigateCases, From([.. Undecided, Suspended]))
             // Any other paper of the case
-            .OnPart<ServePaper, ServePaper.Request>("serve-paper", "送达文书", Duty.ServeDocuments, From(Serving))
-            .OnPart<ProveService, ProveService.Request>("prove-service", "上传送达凭证", Duty.ServeDocuments, From([.. Serving, Closed]))
-            .OnPart<AnnouncePaper, AnnouncePaper.Request>("announce-paper", "公告", Duty.ServeDocuments, From(Underway))
-            .Act<ConfirmAddress, ConfirmAddress.Request>("confirm-address", "送达地址确认", Duty.ServeDocuments, From(Underway))
-            .Act<FileSignedAddress, FileSignedAddress.Request>("file-signed-address", "登记签名的确认书", Duty.ServeDocuments, From(Underway))
-            .Act<InviteToConfirm, Plain>("invite-to-confirm", "请当事人网上确认送达方式", Duty.ServeDocuments, From(Underway))
-            .House<ConfirmOnline, ConfirmOnline.Request>("confirm-online", "确认送达方式", From(Underway), Duty.StateDefence)
-            .OnPart<AcknowledgePaper, Plain>("acknowledge-paper", "确认收到", Duty.StateDefence, From(Underway))
-            .OnPart<CancelPaper, Reasoned>("cancel-paper", "作废文书", Duty.InvestigateCases, From(Underway))
-            .OnPart<CorrectPaper, CorrectPaper.Request>("correct-paper", "补正文书", Duty.InvestigateCases, From(Underway))
-            .OnPart<CorrectDecision, CorrectPaper.Request>("correct-paper", "补正文书", Duty.DecideCases, From(Underway))
+            .OnPart<ServePaper, ServePaper.Request>("serve-paper", "送达文书", Permission.ServeDocuments, From(Serving))
+            .OnPart<ProveService, ProveService.Request>("prove-service", "上传送达凭证", Permission.ServeDocuments, From([.. Serving, Closed]))
+            .OnPart<AnnouncePaper, AnnouncePaper.Request>("announce-paper", "公告", Permission.ServeDocuments, From(Underway))
+            .Act<ConfirmAddress, ConfirmAddress.Request>("confirm-address", "送达地址确认", Permission.ServeDocuments, From(Underway))
+            .Act<FileSignedAddress, FileSignedAddress.Request>("file-signed-address", "登记签名的确认书", Permission.ServeDocuments, From(Underway))
+            .Act<InviteToConfirm, Plain>("invite-to-confirm", "请当事人网上确认送达方式", Permission.ServeDocuments, From(Underway))
+            .House<ConfirmOnline, ConfirmOnline.Request>("confirm-online", "确认送达方式", From(Underway), Permission.StateDefence)
+            .OnPart<AcknowledgePaper, Plain>("acknowledge-paper", "确认收到", Permission.StateDefence, From(Underway))
+            .OnPart<CancelPaper, Reasoned>("cancel-paper", "作废文书", Permission.InvestigateCases, From(Underway))
+            .OnPart<CorrectPaper, CorrectPaper.Request>("correct-paper", "补正文书", Permission.InvestigateCases, From(Underway))
+            .OnPart<CorrectDecision, CorrectPaper.Request>("correct-paper", "补正文书", Permission.DecideCases, From(Underway))
             // 执行、结案 (arts 69-77)
             .Act<RecordPayment, RecordPayment.Request>(
                 "record-payment",
                 "登记缴款",
-                Duty.ExecuteDecisions,
+                Permission.ExecuteDecisions,
                 From(Served, InExecution, Demanded, Court, Closed).Or(InExecution),
                 path: "payments"
             )
-            .Act<DemandPayment, Plain>("demand", "催告", Duty.ExecuteDecisions, From(Served, InExecution, Demanded).To(Demanded))
-            .Act<ApplyToCourt, ApplyToCourt.Request>("apply-to-court", "申请强制执行", Duty.ExecuteDecisions, From(Demanded).To(Court), path: "court")
-            .Act<ProposeClosing, ProposeClosing.Request>("propose-closing", "提请结案", Duty.CloseCases, From(Closable))
-            .Act<CloseCase, Plain>("close", "批准结案", Duty.DecideCases, From(Closable).To(Closed));
+            .Act<DemandPayment, Plain>("demand", "催告", Permission.ExecuteDecisions, From(Served, InExecution, Demanded).To(Demanded))
+            .Act<ApplyToCourt, ApplyToCourt.Request>("apply-to-court", "申请强制执行", Permission.ExecuteDecisions, From(Demanded).To(Court), path: "court")
+            .Act<ProposeClosing, ProposeClosing.Request>("propose-closing", "提请结案", Permission.CloseCases, From(Closable))
+            .Act<CloseCase, Plain>("close", "批准结案", Permission.DecideCases, From(Closable).To(Closed));
 }

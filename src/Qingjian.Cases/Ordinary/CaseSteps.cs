@@ -106,7 +106,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
 
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapGet("/api/case-conditions", (CaseSteps steps) => TypedResults.Ok(steps.All()))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithTags("cases")
             .WithSummary("办案各步骤的条件和依据");
 
@@ -115,13 +115,13 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
     {
         List<StepConditions> steps =
         [
-            .. openings.Select(each => Described(each.Stage, new(each.Kind, each.Word, each.Class, Duty.InvestigateCases, [], null))),
+            .. openings.Select(each => Described(each.Stage, new(each.Kind, each.Word, each.Class, Permission.InvestigateCases, [], null))),
         ];
         var stage = CaseStage.Filing;
         foreach (var act in life.Declared)
         {
             stage = StageFrom.GetValueOrDefault(act.Kind, stage);
-            if (act.Duty is not null)
+            if (act.Permission is not null)
                 steps.Add(Described(stage, act));
         }
         return [.. steps.OrderBy(step => step.Stage)];
@@ -165,7 +165,7 @@ internal sealed class CaseSteps(Life<Case> life, IEnumerable<FirstStep> openings
             act.Kind,
             act.Word,
             stage,
-            [.. Enum.GetValues<Role>().Where(role => Duties.Of(role).Any(duty => duty == act.Duty || duty == act.Also))],
+            [.. Enum.GetValues<Role>().Where(role => Permissions.Of(role).Any(permission => permission == act.Permission || permission == act.Also))],
             [.. act.From.Cast<CaseState>().Distinct().Order()],
             [
                 .. from rule in (services.GetRequiredService(act.Class) as ICaseStep)?.Conditions.DistinctBy(rule => rule.Condition) ?? []

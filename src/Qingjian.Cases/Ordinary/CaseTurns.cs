@@ -20,11 +20,11 @@ internal static class CaseTurns
     public static IEnumerable<Turn> Of(Case file)
     {
         if (file.Extension is { Open: true } && CaseLife.Undecided.Contains(file.State))
-            yield return file.Approves(Duty.DecideCases, CaseRoleKind.Decider, "审批延期");
+            yield return file.Approves(Permission.DecideCases, CaseRoleKind.Decider, "审批延期");
         if (file.Recusal is { Granted: null } recusal && CaseLife.Underway.Contains(file.State))
-            yield return file.Approves(Duty.DecideCases, CaseRoleKind.FilingApprover, "决定回避", recusal.PersonId);
+            yield return file.Approves(Permission.DecideCases, CaseRoleKind.FilingApprover, "决定回避", recusal.PersonId);
         if (file.PartyChange is not null && PartyChange.Open.Contains(file.State))
-            yield return file.Approves(Duty.ApproveFiling, CaseRoleKind.FilingApprover, "审批更正当事人");
+            yield return file.Approves(Permission.ApproveFiling, CaseRoleKind.FilingApprover, "审批更正当事人");
         // A statement falls to the officers of the case wherever it reaches the file.
         if (file.Defence?.Unanswered == true && CaseLife.Answers.Contains(file.State))
             yield return file.ByOfficers("复核陈述申辩");
@@ -32,19 +32,19 @@ internal static class CaseTurns
         if (file is { Hearing: { RecordedAt: null } hearing, State: CaseState.Notified or CaseState.Hearing or CaseState.LegalReview or CaseState.Collective })
             yield return new Turn("登记听证笔录", file.ActedAt)
             {
-                Of = Duty.LegalReview,
+                Permission = Permission.LegalReview,
                 People = [hearing.ChairId],
                 ShowsFrom = hearing.At,
             };
         if (CaseLife.Underway.Contains(file.State) && PenaltyKinds.CurbDue(file))
-            yield return file.By(Duty.DecideCases, CaseRoleKind.Decider, PenaltyKinds.CurbStep);
+            yield return file.By(Permission.DecideCases, CaseRoleKind.Decider, PenaltyKinds.CurbStep);
         if (CaseLife.Underway.Contains(file.State) && file.Rectification is { PlannedOn: { } planned, ReinspectedOn: null })
             yield return file.ByOfficers("暗查、登记复查", WorkGroup.Visit) with
             {
                 ShowsFrom = BeijingTime.StartOf(planned),
             };
         if (file is { Execution.Deferral.AnsweredOn: null, State: CaseState.Served or CaseState.InExecution })
-            yield return file.By(Duty.DecideCases, CaseRoleKind.Decider, "答复延期（分期）缴纳申请");
+            yield return file.By(Permission.DecideCases, CaseRoleKind.Decider, "答复延期（分期）缴纳申请");
         if (file is { Execution.Objections: [.., { AnsweredOn: null }], State: CaseState.Demanded })
             yield return file.ByOfficers("复核催告后的申辩");
         if (file is { SentBack: true, State: CaseState.Investigating })
@@ -53,7 +53,7 @@ internal static class CaseTurns
                 Box = InboxBox.Returned,
             };
         if (UnitOpinion.IsOwedAfterFiling(file))
-            yield return file.Approves(Duty.DispatchTasks, null, "补签机构意见");
+            yield return file.Approves(Permission.DispatchTasks, null, "补签机构意见");
         if (file.LacksPaperFile())
             yield return file.ByOfficers("登记原案卷的证据、依据和裁量");
         foreach (var turn in OfStage(file).Concat(OfCourtWindow(file)))
@@ -70,7 +70,7 @@ internal static class CaseTurns
             ShowsFrom = BeijingTime.StartOf(last.AddDays(-DeadlineInstance.WarnDays)),
             Due = file.WorkDue(),
         };
-        yield return file.By(Duty.DispatchTasks, null, "法定期限已到") with
+        yield return file.By(Permission.DispatchTasks, null, "法定期限已到") with
         {
             Box = InboxBox.Urged,
             ShowsFrom = BeijingTime.StartOf(last),
@@ -95,10 +95,10 @@ internal static class CaseTurns
             case CaseState.Investigating:
                 yield return file.ByOfficers("调查取证、提交调查报告");
                 if (file.Deviating() is not null)
-                    yield return file.Approves(Duty.DecideCases, CaseRoleKind.Decider, "批准偏离");
+                    yield return file.Approves(Permission.DecideCases, CaseRoleKind.Decider, "批准偏离");
                 break;
             case CaseState.Suspended:
-                yield return file.By(Duty.DecideCases, null, "恢复调查");
+                yield return file.By(Permission.DecideCases, null, "恢复调查");
                 break;
             case CaseState.UnderReview or CaseState.LegalReview when file.LacksPaperFile():
                 break;
@@ -108,14 +108,14 @@ internal static class CaseTurns
             case CaseState.UnderReview:
                 yield return file.Stands(file.Review)
                     ? file.ByOfficers(file.AwaitsConfirmation() ? "提请法制审核（自填依据）" : HearingRules.NoticeServed.Todo!)
-                    : file.Approves(Duty.ReviewCases, CaseRoleKind.Reviewer, "案件审查");
+                    : file.Approves(Permission.ReviewCases, CaseRoleKind.Reviewer, "案件审查");
                 break;
             case CaseState.Notified or CaseState.Hearing:
                 foreach (var turn in OfHearing(file))
                     yield return turn;
                 break;
             case CaseState.LegalReview when !file.LegalReviewStands():
-                yield return file.Approves(Duty.LegalReview, CaseRoleKind.LegalReviewer, "法制审核");
+                yield return file.Approves(Permission.LegalReview, CaseRoleKind.LegalReviewer, "法制审核");
                 break;
             case CaseState.LegalReview:
                 yield return file.ByOfficers(ToHear(file) ?? ToSubmit(file) ?? "期满后作出决定");
@@ -123,7 +123,7 @@ internal static class CaseTurns
                     yield return file.DecidesAfterWindow(ToSubmit(file) ?? "作出决定", WorkGroup.Approve);
                 break;
             case CaseState.Collective when !file.DiscussionStands():
-                yield return file.Approves(Duty.DecideCases, null, "集体讨论");
+                yield return file.Approves(Permission.DecideCases, null, "集体讨论");
                 break;
             case CaseState.Collective:
                 if ((ToHear(file) ?? ToSubmit(file)) is { } step)
@@ -142,7 +142,7 @@ internal static class CaseTurns
             or CaseState.Revoked
             or CaseState.Transferred:
                 yield return file.Closing is { } closing
-                    ? file.Approves(Duty.DecideCases, CaseRoleKind.CloseApprover, "审批结案", closing.ProposedBy)
+                    ? file.Approves(Permission.DecideCases, CaseRoleKind.CloseApprover, "审批结案", closing.ProposedBy)
                     : file.ByOfficers("执行、结案");
                 break;
         }
@@ -151,9 +151,9 @@ internal static class CaseTurns
     // The agency head hears of a filing that waits for the head of the unit once its time is nearly over: he may have to refuse it, or the post is gone.
     private static IEnumerable<Turn> OfFiling(Case file)
     {
-        var approve = file.Approves(Duty.ApproveFiling, CaseRoleKind.FilingApprover, "审批立案");
+        var approve = file.Approves(Permission.ApproveFiling, CaseRoleKind.FilingApprover, "审批立案");
         if (file.Filing.Unit?.Standing == UnitStanding.Asked)
-            yield return file.Approves(Duty.DispatchTasks, null, "签署机构意见");
+            yield return file.Approves(Permission.DispatchTasks, null, "签署机构意见");
         if (file.Filing.Unit?.Standing == UnitStanding.SentBack)
             yield return file.ByOfficers("修改后重新提请立案") with
             {
@@ -210,7 +210,7 @@ internal static class CaseTurns
         if (file is not { CourtBy: { } last, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded })
             yield break;
         const string step = "申请强制执行的期限将满";
-        foreach (var turn in new[] { file.ByOfficers(step), file.By(Duty.DecideCases, null, step) })
+        foreach (var turn in new[] { file.ByOfficers(step), file.By(Permission.DecideCases, null, step) })
             yield return turn with
             {
                 Box = InboxBox.Urged,
@@ -226,7 +226,7 @@ internal static class CaseTurns
         DateTimeOffset? over = file.HeardUntil is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
         var party = new Turn("查看文书、陈述申辩", file.ActedAt)
         {
-            Of = Duty.StateDefence,
+            Permission = Permission.StateDefence,
             Path = $"/my-cases/{file.Id}",
             Due = file is { Decision: null, HeardUntil: { } heard } ? BeijingTime.EndOf(heard) : file.Due(),
         };
@@ -263,14 +263,14 @@ internal static class CaseTurns
     private static Turn ByOfficers(this Case file, string step, WorkGroup? group = null) =>
         new(step, file.ActedAt, group)
         {
-            Of = Duty.ReadCases,
+            Permission = Permission.ReadCases,
             People = [.. file.Investigators.Select(each => each.PersonId)],
             Due = file.Due(),
         };
 
     // The party's last day is no deadline of the heads: theirs is the time to decide.
     private static Turn Decides(this Case file, string step, WorkGroup? group = null) =>
-        file.By(Duty.DecideCases, CaseRoleKind.Decider, step) with
+        file.By(Permission.DecideCases, CaseRoleKind.Decider, step) with
         {
             Due = file.WorkDue(),
             Group = group,
@@ -282,17 +282,17 @@ internal static class CaseTurns
         : file.DueOn > last ? file.Due()
         : BeijingTime.EndOf(last);
 
-    private static Turn Approves(this Case file, Duty duty, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
-        file.By(duty, role, step, except) with
+    private static Turn Approves(this Case file, Permission permission, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
+        file.By(permission, role, step, except) with
         {
             Group = WorkGroup.Approve,
         };
 
     // Everybody with the duty whose part in the case does not exclude the role.
-    private static Turn By(this Case file, Duty duty, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
+    private static Turn By(this Case file, Permission permission, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
         new(step, file.ActedAt)
         {
-            Of = duty,
+            Permission = permission,
             Except = [.. role is { } wanted ? CaseSeparation.Barred(file.Roles, wanted) : [], .. except],
             Due = file.Due(),
         };

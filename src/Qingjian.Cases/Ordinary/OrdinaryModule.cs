@@ -95,7 +95,7 @@ internal static class OrdinaryModule
         SuggestFine.Map(cases);
         CaseLabelActs.Map(cases, app.MapGroup("/api/case-labels").WithTags("cases"));
         cases.MapLife(life, Done);
-        cases.MapPreview(life, Duty.ReadCases);
+        cases.MapPreview(life, Permission.ReadCases);
         PartRoutes.Map(cases);
         ReadBlankReceipt.Map(app.MapGroup("/api/papers").WithTags("papers"));
         app.MapInterviews();
@@ -113,7 +113,7 @@ internal static class OrdinaryModule
         PartyPapers.Map(mine);
         PartRoutes.MapOfParty(mine);
         ReadPlainPage.Map(app.MapGroup("/api/papers").WithTags("papers"), mine);
-        mine.MapLife(life, Duty.StateDefence, Done);
+        mine.MapLife(life, Permission.StateDefence, Done);
 
         static Task<CaseDone> Done(Case file, Work work) => Task.FromResult(CaseDone.Of(file, work));
     }

@@ -7,26 +7,26 @@ internal static class PartRoutes
 {
     public static void Map(RouteGroupBuilder cases)
     {
-        cases.MapPost("/{id}/papers/{paper}/serve", Serve).Requires(Duty.ServeDocuments).WithSummary("登记文书送达");
-        cases.MapPost("/{id}/papers/{paper}/deliver", Deliver).Requires(Duty.ServeDocuments).WithSummary("把盖章的文书送达到当事人的企业端");
+        cases.MapPost("/{id}/papers/{paper}/serve", Serve).Requires(Permission.ServeDocuments).WithSummary("登记文书送达");
+        cases.MapPost("/{id}/papers/{paper}/deliver", Deliver).Requires(Permission.ServeDocuments).WithSummary("把盖章的文书送达到当事人的企业端");
         cases
             .MapPost("/{id}/papers/{paper}/prove", OnPaper<ProveService, ProveService.Request>)
-            .Requires(Duty.ServeDocuments)
+            .Requires(Permission.ServeDocuments)
             .WithSummary("上传或更换送达凭证");
-        cases.MapPost("/{id}/papers/{paper}/announce", OnPaper<AnnouncePaper, AnnouncePaper.Request>).Requires(Duty.ServeDocuments).WithSummary("公告送达文书");
-        cases.MapPost("/{id}/papers/{paper}/cancel", OnPaper<CancelPaper, Reasoned>).Requires(Duty.InvestigateCases).WithSummary("作废文书");
-        cases.MapPost("/{id}/papers/{paper}/correct", OnPaper<CorrectPaper, CorrectPaper.Request>).Requires(Duty.InvestigateCases).WithSummary("补正文书");
+        cases.MapPost("/{id}/papers/{paper}/announce", OnPaper<AnnouncePaper, AnnouncePaper.Request>).Requires(Permission.ServeDocuments).WithSummary("公告送达文书");
+        cases.MapPost("/{id}/papers/{paper}/cancel", OnPaper<CancelPaper, Reasoned>).Requires(Permission.InvestigateCases).WithSummary("作废文书");
+        cases.MapPost("/{id}/papers/{paper}/correct", OnPaper<CorrectPaper, CorrectPaper.Request>).Requires(Permission.InvestigateCases).WithSummary("补正文书");
         cases
             .MapPost("/{id}/papers/{paper}/correct-decision", OnPaper<CorrectDecision, CorrectPaper.Request>)
-            .Requires(Duty.DecideCases)
+            .Requires(Permission.DecideCases)
             .WithSummary("补正处罚决定");
-        cases.MapPost("/{id}/tell-result", Tell).Requires(Duty.InvestigateCases).WithSummary("告知监测结果");
+        cases.MapPost("/{id}/tell-result", Tell).Requires(Permission.InvestigateCases).WithSummary("告知监测结果");
     }
 
     public static void MapOfParty(RouteGroupBuilder mine)
     {
-        mine.MapPost("/{id}/papers/{paper}/acknowledge", OnPaper<AcknowledgePaper, Plain>).Requires(Duty.StateDefence).WithSummary("确认收到网上送达的文书");
-        mine.MapPost("/{id}/confirm-online", Confirm).Requires(Duty.StateDefence).WithSummary("在网上签订送达地址确认书");
+        mine.MapPost("/{id}/papers/{paper}/acknowledge", OnPaper<AcknowledgePaper, Plain>).Requires(Permission.StateDefence).WithSummary("确认收到网上送达的文书");
+        mine.MapPost("/{id}/confirm-online", Confirm).Requires(Permission.StateDefence).WithSummary("在网上签订送达地址确认书");
     }
 
     private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Confirm(

@@ -133,7 +133,7 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
                 continue;
             var source = known.GetValueOrDefault(file.EnterpriseId ?? "");
             List<string> officers = [.. file.Investigators.Select(one => one.PersonId)];
-            var matter = new ReportedMatter(file.Id, file.Division, file.Number, $"/cases/{file.Id}", Duty.InvestigateCases, officers);
+            var matter = new ReportedMatter(file.Id, file.Division, file.Number, $"/cases/{file.Id}", Permission.InvestigateCases, officers);
             yield return new(matter, file.Party.Name, name => Table[name](file, source));
         }
     }

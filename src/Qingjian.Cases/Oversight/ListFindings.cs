@@ -64,7 +64,7 @@ internal static class ListFindings
 
     private static readonly Register<OversightFinding, Row> Register = new(
         "稽查问题",
-        Duty.ReadCases,
+        Permission.ReadCases,
         ("oversight-finding.export", "oversight-finding", "list"),
         WithTabs
     )
@@ -96,7 +96,7 @@ internal static class ListFindings
     public static void Map(RouteGroupBuilder findings)
     {
         Register.Map<Filter>(findings);
-        findings.MapGet("/spread", Count).Requires(Duty.ReadCases).WithSummary("稽查问题的分布");
+        findings.MapGet("/spread", Count).Requires(Permission.ReadCases).WithSummary("稽查问题的分布");
     }
 
     /// <summary>The agency owes it, and its day has passed.</summary>

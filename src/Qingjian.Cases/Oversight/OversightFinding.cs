@@ -109,12 +109,12 @@ internal sealed class OversightFinding : ILiving<OversightFindingState>, IOverse
         State switch
         {
             OversightFindingState.Open => [.. Heads("明确责任人"), Late()],
-            OversightFindingState.Mending => [Owed("报告整改") with { Of = Duty.HandleTasks, People = [OwnerId ?? ""] }, .. Heads("报告整改"), Late()],
+            OversightFindingState.Mending => [Owed("报告整改") with { Permission = Permission.HandleTasks, People = [OwnerId ?? ""] }, .. Heads("报告整改"), Late()],
             OversightFindingState.Reported =>
             [
                 new("验收", ActedAt)
                 {
-                    Of = Duty.ScoreFiles,
+                    Permission = Permission.ScoreFiles,
                     In = ByDivision,
                     Except = [.. Involved, OwnerId ?? ""],
                 },
@@ -125,13 +125,13 @@ internal sealed class OversightFinding : ILiving<OversightFindingState>, IOverse
     private Turn Owed(string step) => new(step, ActedAt) { Due = DueAt, Urges = true };
 
     private IEnumerable<Turn> Heads(string step) =>
-        Units.DefaultIfEmpty(OrganisationId).Select(unit => Owed(step) with { Of = Duty.DispatchTasks, Organisation = unit, Except = [OwnerId ?? ""] });
+        Units.DefaultIfEmpty(OrganisationId).Select(unit => Owed(step) with { Permission = Permission.DispatchTasks, Organisation = unit, Except = [OwnerId ?? ""] });
 
     private Turn Late() =>
         new("整改逾期", DueAt ?? ActedAt)
         {
             Box = InboxBox.Urged,
-            Of = Duty.ReadCases,
+            Permission = Permission.ReadCases,
             People = Team,
             Due = DueAt,
             ShowsFrom = DueAt,

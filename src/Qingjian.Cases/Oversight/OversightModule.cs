@@ -11,7 +11,7 @@ internal static class OversightModule
         services
             .AddLife<MattersDb, OversightRound>(OversightLives.OfRound)
             .Corrects<OversightRound>(it =>
-                it.By(Duty.ScoreFiles)
+                it.By(Permission.ScoreFiles)
                     .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "稽查由组织它的机关更正。")
                     .NotWhen(x => x.State != OversightState.Planned, "已经抽取案卷，稽查的范围不再改。")
                     .Field(x => x.Subject)
@@ -23,20 +23,20 @@ internal static class OversightModule
             .Corrects<OversightFinding>(it =>
                 it.NotCorrected("问题写在稽查意见书里，被稽查单位据此整改。记错的请撤销后重新记录。").CorrectedBy("assign", "send-back").WithdrawnBy("drop")
             )
-            .AddAttachments<MattersDb, OversightFinding>(nameof(OversightFinding.Files), Duty.ReadCases);
+            .AddAttachments<MattersDb, OversightFinding>(nameof(OversightFinding.Files), Permission.ReadCases);
         services.AddMessageKind(IssueOpinion.Notice, "稽查意见书下达", "稽查意见书").AddMessageKind(RemindOfFinding.Notice, "稽查整改逾期");
     }
 
     public static void MapOversight(this IEndpointRouteBuilder app)
     {
         var rounds = app.MapGroup("/api/oversights").WithTags("oversight");
-        rounds.MapPost("/", PlanOversight.Handle).Requires(Duty.ScoreFiles).WithSummary("计划执法稽查");
+        rounds.MapPost("/", PlanOversight.Handle).Requires(Permission.ScoreFiles).WithSummary("计划执法稽查");
         rounds.MapLife(OversightLives.OfRound, ListOversights.Register);
         ReadOversight.Map(rounds);
 
         var findings = app.MapGroup("/api/oversight-findings").WithTags("oversight");
         ListFindings.Map(findings);
-        findings.MapFile<OversightFinding, ListFindings.Row>(Duty.ReadCases, ListFindings.Row.Of, ListFindings.Runs);
+        findings.MapFile<OversightFinding, ListFindings.Row>(Permission.ReadCases, ListFindings.Row.Of, ListFindings.Runs);
         findings.MapLife(OversightLives.OfFinding);
     }
 

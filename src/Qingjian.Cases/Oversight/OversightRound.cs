@@ -121,9 +121,9 @@ internal sealed class OversightRound : ILiving<OversightState>, IOverseen
         };
         return State switch
         {
-            OversightState.Planned => [team with { Step = "抽取", Of = Duty.ScoreFiles, ShowsFrom = Draw is null ? null : BeijingTime.StartOf(Draw.ValueOn) }],
-            OversightState.Examining => [team with { Of = Duty.ReadCases }],
-            OversightState.Concluded => [new("签发稽查意见书", ActedAt) { Of = Duty.DecideCases, In = ByDivision }],
+            OversightState.Planned => [team with { Step = "抽取", Permission = Permission.ScoreFiles, ShowsFrom = Draw is null ? null : BeijingTime.StartOf(Draw.ValueOn) }],
+            OversightState.Examining => [team with { Permission = Permission.ReadCases }],
+            OversightState.Concluded => [new("签发稽查意见书", ActedAt) { Permission = Permission.DecideCases, In = ByDivision }],
             _ => [],
         };
     }

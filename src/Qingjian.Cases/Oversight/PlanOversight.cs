@@ -90,7 +90,7 @@ internal static class PlanOversight
 
     /// <summary>Why findings would lie before nobody of an agency, or null.</summary>
     public static async Task<Refusal?> Headless(IPostHolders holders, IEnumerable<string> units, string name, CancellationToken ct) =>
-        (await holders.Staffed(Duty.DispatchTasks, ct)).Overlaps(units)
+        (await holders.Staffed(Permission.DispatchTasks, ct)).Overlaps(units)
             ? null
             : Refusal.Of(
                 "oversight-no-head",

@@ -34,15 +34,15 @@ internal static class ReadOversight
 
     public static void Map(RouteGroupBuilder oversights)
     {
-        oversights.MapGet("/choices", Offer).Requires(Duty.ReadPeople).WithSummary("执法稽查的可选项");
-        oversights.MapGet("/{id}/samples", Read).Requires(Duty.ReadCases).WithSummary("稽查的样本和发现的问题");
-        oversights.MapGet("/{id}/file", Download).Requires(Duty.ReadCases).WithSummary("下载稽查抽样的核验文件");
+        oversights.MapGet("/choices", Offer).Requires(Permission.ReadPeople).WithSummary("执法稽查的可选项");
+        oversights.MapGet("/{id}/samples", Read).Requires(Permission.ReadCases).WithSummary("稽查的样本和发现的问题");
+        oversights.MapGet("/{id}/file", Download).Requires(Permission.ReadCases).WithSummary("下载稽查抽样的核验文件");
     }
 
     private static async Task<Ok<Choices>> Offer(IPersonnel personnel, IPostHolders holders, CallerContext context, CancellationToken ct)
     {
         var (caller, all) = (context.Current, (await personnel.Employers(ct)).Select(each => each.Card).ToList());
-        var readers = await holders.Holding(Duty.ReadCases, ct);
+        var readers = await holders.Holding(Permission.ReadCases, ct);
         return TypedResults.Ok(
             new Choices(
                 [

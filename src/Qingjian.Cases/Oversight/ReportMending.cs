@@ -11,7 +11,7 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
 
     public override Task<Refusal?> Not(OversightFinding entity, Work work) =>
         Task.FromResult(
-            work.Caller.Is(entity.OwnerId) || (entity.IsOfAgency(work.Caller) && work.Caller.May(Duty.DispatchTasks))
+            work.Caller.Is(entity.OwnerId) || (entity.IsOfAgency(work.Caller) && work.Caller.May(Permission.DispatchTasks))
                 ? null
                 : Refusal.OfCaller("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。")
         );

@@ -25,7 +25,7 @@ internal static class ListPaperChecks
         DateTimeOffset UploadedAt
     );
 
-    private static readonly Register<PaperCheck, Row> Register = new("文书核查", Duty.CheckPapers, ("paper-check.export", "list", PaperCheck.Topic), Rows)
+    private static readonly Register<PaperCheck, Row> Register = new("文书核查", Permission.CheckPapers, ("paper-check.export", "list", PaperCheck.Topic), Rows)
     {
         Topic = PaperCheck.Topic,
         Numbers = [check => check.Number],

@@ -54,7 +54,7 @@ internal sealed class PaperCheck : IScoped, IVersioned
     {
         string[] own = [db.Caller.PersonId, db.Caller.FirstPersonId];
         var all = db.Set<PaperCheck>();
-        return db.Caller.May(Duty.ScoreFiles) || db.Caller.May(Duty.DecideCases) ? all : all.Where(check => own.Contains(check.UploaderId));
+        return db.Caller.May(Permission.ScoreFiles) || db.Caller.May(Permission.DecideCases) ? all : all.Where(check => own.Contains(check.UploaderId));
     }
 
     /// <summary>Takes a new report. What was said of a finding stands only where the report has the very same finding again.</summary>

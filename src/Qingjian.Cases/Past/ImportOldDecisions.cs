@@ -25,7 +25,7 @@ internal sealed class ImportOldDecisions(
     public override PastKind Kind => PastKind.Decision;
     public override string Key => "old-decisions";
     public override string Name => "历史处罚决定";
-    public override Duty Duty => Duty.Publish;
+    public override Permission Duty => Permission.Publish;
     protected override (string Key, string Party) Titles => (Number, Party);
     protected override IQueryable<string> ListedNumbers => Db.Set<BroughtIn>().Where(each => each.Kind == PastKind.Decision).Select(each => each.Number);
 

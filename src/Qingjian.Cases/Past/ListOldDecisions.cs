@@ -11,9 +11,9 @@ internal static class ListOldDecisions
 
     public static void Map(RouteGroupBuilder old)
     {
-        old.MapGet("/left", ListLeft).Requires(Duty.ReadCases).WithSummary("列出升级时没有归入案件的历史处罚决定");
-        old.MapGet("/doubtful", ListDoubtfulFines.Handle).Requires(Duty.ReadCases).WithSummary("列出罚款金额与导入的文字不符的历史处罚决定");
-        old.MapPost("/{id}/remove", Remove).Requires(Duty.Publish).WithSummary("删除没有归入案件的历史处罚决定");
+        old.MapGet("/left", ListLeft).Requires(Permission.ReadCases).WithSummary("列出升级时没有归入案件的历史处罚决定");
+        old.MapGet("/doubtful", ListDoubtfulFines.Handle).Requires(Permission.ReadCases).WithSummary("列出罚款金额与导入的文字不符的历史处罚决定");
+        old.MapPost("/{id}/remove", Remove).Requires(Permission.Publish).WithSummary("删除没有归入案件的历史处罚决定");
     }
 
     private static async Task<Ok<List<Left>>> ListLeft(MattersDb db, CancellationToken ct)

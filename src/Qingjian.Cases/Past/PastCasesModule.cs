@@ -19,7 +19,7 @@ internal static class PastCasesModule
         life.Act<RecordService, RecordService.Request>(
                 "record-service",
                 "登记送达日期",
-                Duty.ServeDocuments,
+                Permission.ServeDocuments,
                 Way.From(CaseState.Decided, CaseState.NoPenalty).To(CaseState.Served)
             )
             .AlsoWhile(

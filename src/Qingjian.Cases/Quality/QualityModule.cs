@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Quality;
 internal static class QualityModule
 {
     public static void AddQualityActs(this Life<Case, CaseState> life) =>
-        life.Act<LinkEvidence, LinkEvidence.Request>("link-evidence", "对应证据", Duty.InvestigateCases, Way.From(CaseState.Investigating));
+        life.Act<LinkEvidence, LinkEvidence.Request>("link-evidence", "对应证据", Permission.InvestigateCases, Way.From(CaseState.Investigating));
 
     public static IServiceCollection AddQuality(this IServiceCollection services)
     {
@@ -42,7 +42,7 @@ internal static class QualityModule
         ListUndone.Map(Group("/api/undone-decisions"));
 
         var rounds = Group("/api/review-rounds");
-        rounds.MapPost("/", SealRound.Handle).Requires(Duty.ScoreFiles).WithSummary("建立案卷评查批次");
+        rounds.MapPost("/", SealRound.Handle).Requires(Permission.ScoreFiles).WithSummary("建立案卷评查批次");
         rounds.MapLife(ScoringLives.Round, ListRounds.Register);
         ListRounds.Map(rounds);
 
@@ -50,7 +50,7 @@ internal static class QualityModule
         ListFileReviews.Map(reviews);
         ScoresByCounty.Map(reviews);
         ReadScoreSheet.Map(reviews);
-        reviews.MapFile<FileReview, ListFileReviews.Row>(Duty.ReadCases, ListFileReviews.Row.Of);
+        reviews.MapFile<FileReview, ListFileReviews.Row>(Permission.ReadCases, ListFileReviews.Row.Of);
         reviews.MapLife(ScoringLives.File);
 
         RouteGroupBuilder Group(string path) => app.MapGroup(path).WithTags("case-quality");

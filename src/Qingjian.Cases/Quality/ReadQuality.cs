@@ -20,7 +20,7 @@ internal static class ReadQuality
         IReadOnlyList<ListFileReviews.Row> Reviews
     );
 
-    public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/quality", Handle).Requires(Duty.ReadCases).WithSummary("案件的案卷质量");
+    public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/quality", Handle).Requires(Permission.ReadCases).WithSummary("案件的案卷质量");
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, FileReader reader, MattersDb db, CancellationToken ct)
     {

@@ -34,7 +34,7 @@ internal static class ListRemedies
         bool OnTheSpot
     );
 
-    public static readonly Register<Remedy, Row> Register = new("行政复议和行政诉讼", Duty.ReadCases, r => r.BegunAt)
+    public static readonly Register<Remedy, Row> Register = new("行政复议和行政诉讼", Permission.ReadCases, r => r.BegunAt)
     {
         Numbers = [each => each.Number, each => each.CaseNumber, each => each.DecisionNumber, each => each.OutcomeNumber],
         ["decisionNumber"] = new("决定书文号", 24),

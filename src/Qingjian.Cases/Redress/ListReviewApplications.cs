@@ -20,7 +20,7 @@ internal static class ListReviewApplications
         bool OnTheSpot
     );
 
-    public static readonly Register<ReviewApplication, Row> Register = new("经本机关提交的复议申请", Duty.ReadCases, each => each.BegunAt)
+    public static readonly Register<ReviewApplication, Row> Register = new("经本机关提交的复议申请", Permission.ReadCases, each => each.BegunAt)
     {
         Numbers = [each => each.CaseNumber, each => each.DecisionNumber],
         ["decisionNumber"] = new("决定书文号", 24),

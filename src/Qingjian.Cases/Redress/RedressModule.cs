@@ -12,10 +12,10 @@ internal static class RedressModule
     public static readonly Life<Remedy, RemedyState> Life = new Life<Remedy, RemedyState>("remedy", "复议诉讼", topic: "cases")
         .AllSingly("复议诉讼须逐件办理。")
         .House<AwaitAnswer, Plain>("await-answer", "起算答复期限", From(Answering))
-        .Act<AnswerRemedy, AnswerRemedy.Request>("answer", "提交答复", Duty.LegalReview, From(Answering).To(Pending))
-        .Act<StayExecution, StayExecution.Request>("stay", "登记停止执行", Duty.LegalReview, From(Answering, Pending))
-        .Act<RecordAppeal, RecordAppeal.Request>("appeal", "登记上诉", Duty.LegalReview, From(Pending))
-        .Act<ConcludeRemedy, ConcludeRemedy.Request>("conclude", "登记结果", Duty.LegalReview, From(Answering, Pending).To(Ended))
+        .Act<AnswerRemedy, AnswerRemedy.Request>("answer", "提交答复", Permission.LegalReview, From(Answering).To(Pending))
+        .Act<StayExecution, StayExecution.Request>("stay", "登记停止执行", Permission.LegalReview, From(Answering, Pending))
+        .Act<RecordAppeal, RecordAppeal.Request>("appeal", "登记上诉", Permission.LegalReview, From(Pending))
+        .Act<ConcludeRemedy, ConcludeRemedy.Request>("conclude", "登记结果", Permission.LegalReview, From(Answering, Pending).To(Ended))
         .House<ReopenRemedy, Plain>("reopen", "撤回登记错的结果", From(Ended).Or(Answering, Pending));
 
     private static readonly Way<ReviewApplicationState> Waiting = From(ReviewApplicationState.Received);
@@ -26,21 +26,21 @@ internal static class RedressModule
         topic: "cases"
     )
         .House<AwaitPassingOn, Plain>("await", "起算转送期限", Waiting)
-        .Act<PassReviewOn, PassReviewOn.Request>("pass-on", "转送复议机关", Duty.LegalReview, Waiting.To(ReviewApplicationState.PassedOn))
-        .Act<RecordOwnCorrection, RecordOwnCorrection.Request>("correct", "登记自行纠正", Duty.LegalReview, Waiting.To(ReviewApplicationState.Corrected))
-        .Act<WithdrawReviewApplication, Reasoned>("withdraw", "登记撤回", Duty.LegalReview, Waiting.To(ReviewApplicationState.Withdrawn));
+        .Act<PassReviewOn, PassReviewOn.Request>("pass-on", "转送复议机关", Permission.LegalReview, Waiting.To(ReviewApplicationState.PassedOn))
+        .Act<RecordOwnCorrection, RecordOwnCorrection.Request>("correct", "登记自行纠正", Permission.LegalReview, Waiting.To(ReviewApplicationState.Corrected))
+        .Act<WithdrawReviewApplication, Reasoned>("withdraw", "登记撤回", Permission.LegalReview, Waiting.To(ReviewApplicationState.Withdrawn));
 
     public static void Acts(Life<Case, CaseState> life)
     {
         CaseState[] standing = [Served, InExecution, Demanded, Court, Closed];
-        life.Act<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Duty.LegalReview, From(standing))
-            .Act<ReceiveReview, ReceiveReview.Request>("receive-review", "收到复议申请", Duty.LegalReview, From(standing))
-            .Act<BeginSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Duty.LegalReview, From(standing))
-            .Act<RevokeDecision, RevokeDecision.Request>("revoke-decision", "撤销决定", Duty.DecideCases, From([Decided, .. standing]).To(Revoked))
-            .AsksAgain()
-            .Act<ChangeDecision, ChangeDecision.Request>("change-decision", "变更决定", Duty.DecideCases, From(standing).To(Decided))
-            .AsksAgain()
-            .Act<Reinvestigate, Reasoned>("reinvestigate", "重新调查", Duty.DecideCases, From(Revoked).To(Investigating))
+        life.Act<BeginReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(standing))
+            .Act<ReceiveReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(standing))
+            .Act<BeginSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(standing))
+            .Act<RevokeDecision, RevokeDecision.Request>("revoke-decision", "撤销决定", Permission.DecideCases, From([Decided, .. standing]).To(Revoked))
+            .RequiresReauthentication()
+            .Act<ChangeDecision, ChangeDecision.Request>("change-decision", "变更决定", Permission.DecideCases, From(standing).To(Decided))
+            .RequiresReauthentication()
+            .Act<Reinvestigate, Reasoned>("reinvestigate", "重新调查", Permission.DecideCases, From(Revoked).To(Investigating))
             .House<ResumeExecution, Plain>("resume-execution", "随更正恢复执行", From(InExecution, Closed).Or(Served, InExecution, Demanded, Court))
             .House<RestoreDecision, Plain>("restore-decision", "随更正恢复原决定", From([Decided, Revoked, .. standing]).Or(standing))
             .House<FollowOutcome, FollowOutcome.Told>("follow-outcome", "履行复议决定或者判决", From(standing).Or(Decided, Revoked, Investigating));
@@ -50,10 +50,10 @@ internal static class RedressModule
         services
             .AddRows(model => model.Entity<Remedy>().Property(r => r.FileIds).AsJson())
             .AddScoped<Undoing>()
-            .AddAttachments<MattersDb, Remedy>(nameof(Remedy.FileIds), Duty.ReadCases)
+            .AddAttachments<MattersDb, Remedy>(nameof(Remedy.FileIds), Permission.ReadCases)
             .AddTrack(Life)
             .Corrects<Remedy>(it =>
-                it.By(Duty.LegalReview)
+                it.By(Permission.LegalReview)
                     .Field(x => x.Body)
                     .Field(x => x.Number)
                     .Field(x => x.Claim)
@@ -72,9 +72,9 @@ internal static class RedressModule
                     .WithdrawnBy("conclude")
             )
             .AddRows(model => model.Entity<ReviewApplication>().Property(each => each.FileIds).AsJson())
-            .AddAttachments<MattersDb, ReviewApplication>(nameof(ReviewApplication.FileIds), Duty.ReadCases)
+            .AddAttachments<MattersDb, ReviewApplication>(nameof(ReviewApplication.FileIds), Permission.ReadCases)
             .AddTrack(Applications)
-            .Corrects<ReviewApplication>(it => it.By(Duty.LegalReview).Field(x => x.Claim).WithdrawnBy("withdraw"));
+            .Corrects<ReviewApplication>(it => it.By(Permission.LegalReview).Field(x => x.Claim).WithdrawnBy("withdraw"));
 
     public static void MapRedress(this IEndpointRouteBuilder app)
     {

@@ -93,7 +93,7 @@ internal sealed class Remedy : SideTrack, ILiving<RemedyState>
             Body,
             Outcome?.InChinese() ?? State.InChinese(),
             $"/remedies/{Id}",
-            State == RemedyState.Ended ? [] : [By(Duty.LegalReview, State == RemedyState.Answering ? "提交答复" : "登记结果")]
+            State == RemedyState.Ended ? [] : [By(Permission.LegalReview, State == RemedyState.Answering ? "提交答复" : "登记结果")]
         );
 }
 

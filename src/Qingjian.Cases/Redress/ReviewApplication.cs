@@ -33,7 +33,7 @@ internal sealed class ReviewApplication : SideTrack, ILiving<ReviewApplicationSt
             "",
             State.InChinese(),
             $"/review-applications/{Id}",
-            State == ReviewApplicationState.Received ? [By(Duty.LegalReview, "转送复议机关或者自行纠正")] : []
+            State == ReviewApplicationState.Received ? [By(Permission.LegalReview, "转送复议机关或者自行纠正")] : []
         )
         {
             Group = WorkGroup.Cases,

@@ -11,7 +11,7 @@ internal sealed class AddSpecialMember(CaseOffice office, IOfficers officers) : 
     internal sealed record Candidate(string PersonId, string Name, string Post);
 
     public static void Map(RouteGroupBuilder specials) =>
-        specials.MapGet("/{id}/candidates", Candidates).Requires(Duty.DecideCases).WithSummary("可以加入专案组的人员");
+        specials.MapGet("/{id}/candidates", Candidates).Requires(Permission.DecideCases).WithSummary("可以加入专案组的人员");
 
     protected override async Task<Refusal?> Not(SpecialCase track, CaseWork work) => track.IsSealed ? await work.NoStake() : null;
 

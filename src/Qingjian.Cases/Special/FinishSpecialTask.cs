@@ -21,5 +21,5 @@ internal sealed class FinishSpecialTask(CaseOffice office) : ActOnTrack<SpecialC
         return Task.FromResult<Refusal?>(null);
     }
 
-    private static bool IsHis(SpecialTask task, Caller caller) => task.DoneOn is null && (caller.Is(task.PersonId) || caller.May(Duty.DecideCases));
+    private static bool IsHis(SpecialTask task, Caller caller) => task.DoneOn is null && (caller.Is(task.PersonId) || caller.May(Permission.DecideCases));
 }

@@ -29,7 +29,7 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
                 .Where(each => each.Id == team.CaseId)
                 .Select(each => new Stake.Ties(each.EnterpriseId, each.Roles, each.Recusal))
                 .SingleAsync(ct);
-            var (heads, bound) = (await holders.HoldingIn(Duty.DecideCases, team.Division, ct), await Stake.Holders(file, db, ct));
+            var (heads, bound) = (await holders.HoldingIn(Permission.DecideCases, team.Division, ct), await Stake.Holders(file, db, ct));
             if (!db.Caller.IsAmong(bound) && !team.Members.Any(member => heads.Contains(member.PersonId) && !bound.Contains(member.PersonId)))
                 found.Add(team);
         }
@@ -38,7 +38,7 @@ internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInb
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.DecideCases))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases))
             return InboxSlice.Empty;
         var lines = (await ForCaller(ct)).ConvertAll(team => new InboxItem(
             Kind,

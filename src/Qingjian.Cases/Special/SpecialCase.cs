@@ -67,7 +67,7 @@ internal sealed class SpecialCase : SideTrack, ILiving<SpecialState>
             orderby task.DueOn
             select new Turn($"专案任务：{task.What}", ActedAt)
             {
-                Of = Duty.ReadCases,
+                Permission = Permission.ReadCases,
                 People = [task.PersonId],
                 Due = BeijingTime.EndOf(task.DueOn),
                 Urges = true,
@@ -75,6 +75,6 @@ internal sealed class SpecialCase : SideTrack, ILiving<SpecialState>
         ];
         return open.Count > 0
             ? open
-            : [new Turn("安排任务或者作出总结", ActedAt) { Of = Duty.DecideCases, People = [.. Members.Select(each => each.PersonId)] }];
+            : [new Turn("安排任务或者作出总结", ActedAt) { Permission = Permission.DecideCases, People = [.. Members.Select(each => each.PersonId)] }];
     }
 }

@@ -11,13 +11,13 @@ internal static class SpecialModule
 {
     private static readonly Life<SpecialCase, SpecialState> Life = new Life<SpecialCase, SpecialState>("special-case", "专案")
         .AllSingly("专案须逐件办理。")
-        .Act<PlanSpecialTask, PlanSpecialTask.Request>("plan", "安排任务", Duty.ReadCases, From(Working))
-        .Act<FinishSpecialTask, FinishSpecialTask.Request>("finish", "登记任务结果", Duty.ReadCases, From(Working))
-        .Act<AddSpecialMember, AddSpecialMember.Request>("add-member", "增加成员", Duty.DecideCases, From(Working))
-        .Act<RemoveSpecialMember, RemoveSpecialMember.Request>("remove-member", "调出成员", Duty.DecideCases, From(Working))
-        .Act<SealCase, Reasoned>("seal", "设为保密", Duty.DecideCases, From(Working))
-        .Act<UnsealCase, Reasoned>("unseal", "解除保密", Duty.DecideCases, From(Working))
-        .Act<EndSpecialCase, EndSpecialCase.Request>("end", "专案总结", Duty.DecideCases, From(Working).To(Ended));
+        .Act<PlanSpecialTask, PlanSpecialTask.Request>("plan", "安排任务", Permission.ReadCases, From(Working))
+        .Act<FinishSpecialTask, FinishSpecialTask.Request>("finish", "登记任务结果", Permission.ReadCases, From(Working))
+        .Act<AddSpecialMember, AddSpecialMember.Request>("add-member", "增加成员", Permission.DecideCases, From(Working))
+        .Act<RemoveSpecialMember, RemoveSpecialMember.Request>("remove-member", "调出成员", Permission.DecideCases, From(Working))
+        .Act<SealCase, Reasoned>("seal", "设为保密", Permission.DecideCases, From(Working))
+        .Act<UnsealCase, Reasoned>("unseal", "解除保密", Permission.DecideCases, From(Working))
+        .Act<EndSpecialCase, EndSpecialCase.Request>("end", "专案总结", Permission.DecideCases, From(Working).To(Ended));
 
     public static IServiceCollection AddSpecial(this IServiceCollection services) =>
         services
@@ -26,11 +26,11 @@ internal static class SpecialModule
             .AddRows(Map)
             .AddTrack(Life)
             .Corrects<SpecialCase>(it =>
-                it.By(Duty.DecideCases).Field(x => x.Name).Field(x => x.Aim).Later(x => x.Result).CorrectedBy("add-member", "remove-member").WithdrawnBy("end")
+                it.By(Permission.DecideCases).Field(x => x.Name).Field(x => x.Aim).Later(x => x.Result).CorrectedBy("add-member", "remove-member").WithdrawnBy("end")
             );
 
     public static void Acts(Life<Case, CaseState> life) =>
-        life.Act<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Duty.DecideCases, From(Sealing.Open));
+        life.Act<BeginSpecialCase, BeginSpecialCase.Request>("begin-special", "成立专案组", Permission.DecideCases, From(Sealing.Open));
 
     public static void MapSpecial(this IEndpointRouteBuilder app)
     {

@@ -132,9 +132,9 @@ internal sealed class DecideOnSpot(
     {
         clues
             .MapGet("/{clue}/spot-penalty", (string clue, DateOnly? actTo, DecideOnSpot act, CancellationToken ct) => act.Read(clue, actTo, ct))
-            .Requires(Duty.InvestigateCases)
+            .Requires(Permission.InvestigateCases)
             .WithSummary("由线索预填的当场处罚内容");
-        clues.MapPost("/{clue}/spot-penalty", Handle).Requires(Duty.InvestigateCases).WithSummary("作出当场处罚");
+        clues.MapPost("/{clue}/spot-penalty", Handle).Requires(Permission.InvestigateCases).WithSummary("作出当场处罚");
     }
 
     private static async Task<Results<Created<Decided>, ProblemHttpResult>> Handle(

@@ -30,7 +30,7 @@ internal static class ListSpotPenalties
         DateTimeOffset? DueAt
     );
 
-    public static readonly Register<SpotPenalty, Row> Register = new("当场处罚", Duty.ReadCases, s => s.DecidedAt)
+    public static readonly Register<SpotPenalty, Row> Register = new("当场处罚", Permission.ReadCases, s => s.DecidedAt)
     {
         Numbers = [each => each.Number, each => each.ClueNumber],
         ["number"] = new("决定书文号", 26),

@@ -3,8 +3,8 @@ namespace Qingjian.Cases.Summary;
 /// <summary>Shows penalties on the spot, with each of their steps, in the file of the enterprise.</summary>
 internal sealed class SpotHappenings : ISourceHappenings
 {
-    public IReadOnlyDictionary<string, Duty> Matters { get; } = new Dictionary<string, Duty> { ["spot-penalty"] = Duty.ReadCases };
-    public IReadOnlyDictionary<string, Duty> Stepwise => Matters;
+    public IReadOnlyDictionary<string, Permission> Matters { get; } = new Dictionary<string, Permission> { ["spot-penalty"] = Permission.ReadCases };
+    public IReadOnlyDictionary<string, Permission> Stepwise => Matters;
 
     public Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<SourceHappening>>([]);

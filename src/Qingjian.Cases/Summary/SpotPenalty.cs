@@ -109,7 +109,7 @@ internal sealed class SpotPenalty : ILiving<SpotState>, INumbered, IOfEnterprise
         string[] officers = [.. Officers.Select(each => each.PersonId)];
         var turn = new Turn("", ActedAt)
         {
-            Of = Duty.ExecuteDecisions,
+            Permission = Permission.ExecuteDecisions,
             Due = DueAt,
             Urges = true,
         };
@@ -123,14 +123,14 @@ internal sealed class SpotPenalty : ILiving<SpotState>, INumbered, IOfEnterprise
             yield return turn with
             {
                 Step = "答复延期（分期）缴纳申请",
-                Of = Duty.DecideCases,
+                Permission = Permission.DecideCases,
                 Except = officers,
             };
         if (CourtBy is { } last)
             yield return new Turn("申请强制执行的期限将满", ActedAt)
             {
                 Box = InboxBox.Urged,
-                Of = Duty.ExecuteDecisions,
+                Permission = Permission.ExecuteDecisions,
                 People = officers,
                 Due = BeijingTime.EndOf(last),
                 ShowsFrom = BeijingTime.StartOf(last.AddDays(-CourtWindow.WarnedDays)),
@@ -151,7 +151,7 @@ internal sealed class SpotPenalty : ILiving<SpotState>, INumbered, IOfEnterprise
             yield return turn with
             {
                 Step = "批准结案",
-                Of = Duty.DecideCases,
+                Permission = Permission.DecideCases,
                 Except = officers,
             };
     }

@@ -36,9 +36,9 @@ internal static class SpotPenaltyParts
 
     public static void Map(RouteGroupBuilder penalties)
     {
-        penalties.MapGet("/{id}/account", Read).Requires(Duty.ReadCases).WithSummary("当场处罚的罚款、期限和文书");
-        penalties.MapPost("/{id}/papers/{paper}/serve", Serve).Requires(Duty.ServeDocuments).WithSummary("登记当场处罚文书的送达");
-        penalties.MapPost("/{id}/papers/{paper}/prove", Prove).Requires(Duty.ServeDocuments).WithSummary("上传或更换当场处罚文书的送达凭证");
+        penalties.MapGet("/{id}/account", Read).Requires(Permission.ReadCases).WithSummary("当场处罚的罚款、期限和文书");
+        penalties.MapPost("/{id}/papers/{paper}/serve", Serve).Requires(Permission.ServeDocuments).WithSummary("登记当场处罚文书的送达");
+        penalties.MapPost("/{id}/papers/{paper}/prove", Prove).Requires(Permission.ServeDocuments).WithSummary("上传或更换当场处罚文书的送达凭证");
     }
 
     private static async Task<Results<Ok<Standing>, ProblemHttpResult>> Read(

@@ -18,35 +18,35 @@ internal static class SummaryModule
 
     public static readonly Life<SpotPenalty, SpotState> Life = new Life<SpotPenalty, SpotState>("spot-penalty", "当场处罚", topic: "cases")
         .AllSingly("当场处罚须逐件办理。")
-        .Act<FileSpotPenalty, Plain>("file", "报机关备案", Duty.ExecuteDecisions, From(SpotState.Issued).To(Filed))
-        .Act<ReceiveCash, ReceiveCash.Request>("receive-cash", "收到交来的罚款", Duty.ExecuteDecisions, From(SpotState.Issued, Filed, Revoked))
-        .Act<BankCash, BankCash.Request>("bank-cash", "罚款缴付银行", Duty.ExecuteDecisions, From(SpotState.Issued, Filed, Revoked))
-        .Act<PaySpotPenalty, PaySpotPenalty.Request>("record-payment", "登记缴款", Duty.ExecuteDecisions, From(InForce))
-        .Act<CloseSpotPenalty, CloseSpotPenalty.Request>("close", "批准结案", Duty.DecideCases, From(Open).To(Closed))
+        .Act<FileSpotPenalty, Plain>("file", "报机关备案", Permission.ExecuteDecisions, From(SpotState.Issued).To(Filed))
+        .Act<ReceiveCash, ReceiveCash.Request>("receive-cash", "收到交来的罚款", Permission.ExecuteDecisions, From(SpotState.Issued, Filed, Revoked))
+        .Act<BankCash, BankCash.Request>("bank-cash", "罚款缴付银行", Permission.ExecuteDecisions, From(SpotState.Issued, Filed, Revoked))
+        .Act<PaySpotPenalty, PaySpotPenalty.Request>("record-payment", "登记缴款", Permission.ExecuteDecisions, From(InForce))
+        .Act<CloseSpotPenalty, CloseSpotPenalty.Request>("close", "批准结案", Permission.DecideCases, From(Open).To(Closed))
         .House<TakeEffect, Plain>("take-effect", "起算复议、诉讼的期限", From(InForce))
-        .OnPart<ServeSpotPaper, ServePaper.Request>("serve-paper", "送达文书", Duty.ServeDocuments, From([.. InForce, Revoked]))
-        .OnPart<ServeSpotChange, ServePaper.Request>("serve-decision", "送达变更后的缴款通知", Duty.ServeDocuments, From(Open))
+        .OnPart<ServeSpotPaper, ServePaper.Request>("serve-paper", "送达文书", Permission.ServeDocuments, From([.. InForce, Revoked]))
+        .OnPart<ServeSpotChange, ServePaper.Request>("serve-decision", "送达变更后的缴款通知", Permission.ServeDocuments, From(Open))
         .House<KeepSpotReceipt, KeepReceipt.Further>("keep-receipt", "手机签收的回证留卷", From([.. InForce, Revoked]))
-        .OnPart<ProveSpotService, ProveService.Request>("prove-service", "上传送达凭证", Duty.ServeDocuments, From([.. InForce, Revoked]))
+        .OnPart<ProveSpotService, ProveService.Request>("prove-service", "上传送达凭证", Permission.ServeDocuments, From([.. InForce, Revoked]))
         // 延期、催告、强制执行
-        .Act<ApplyForSpotDeferral, ApplyForDeferral.Request>("apply-for-deferral", "申请延期（分期）缴纳", Duty.ExecuteDecisions, From(SpotState.Issued, Filed))
-        .Act<ApproveSpotDeferral, ApproveDeferral.Request>("approve-deferral", "同意延期（分期）缴纳", Duty.DecideCases, From(SpotState.Issued, Filed))
-        .Act<RefuseSpotDeferral, Ticked>("refuse-deferral", "不同意延期（分期）缴纳", Duty.DecideCases, From(SpotState.Issued, Filed))
-        .Act<DemandSpotPayment, Plain>("demand", "催告", Duty.ExecuteDecisions, From(Filed).To(Demanded))
-        .Act<ObjectToSpotDemand, ObjectToDemand.Request>("object-to-demand", "催告后陈述申辩", Duty.ExecuteDecisions, From(Demanded))
-        .Act<AnswerSpotObjection, AnswerObjectionToDemand.Request>("answer-objection", "复核催告后的申辩", Duty.ExecuteDecisions, From(Demanded))
-        .Act<ApplySpotToCourt, ApplySpotToCourt.Request>("apply-to-court", "申请强制执行", Duty.ExecuteDecisions, From(Demanded).To(Court))
-        .Act<RecordSpotAcceptance, RecordAcceptance.Request>("record-acceptance", "登记法院受理", Duty.ExecuteDecisions, From(Demanded, Court).To(Court))
-        .Act<RecordSpotRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Duty.ExecuteDecisions, From(Court).To(Demanded))
-        .Act<RecordSpotRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Duty.ExecuteDecisions, From(Court, Closed))
+        .Act<ApplyForSpotDeferral, ApplyForDeferral.Request>("apply-for-deferral", "申请延期（分期）缴纳", Permission.ExecuteDecisions, From(SpotState.Issued, Filed))
+        .Act<ApproveSpotDeferral, ApproveDeferral.Request>("approve-deferral", "同意延期（分期）缴纳", Permission.DecideCases, From(SpotState.Issued, Filed))
+        .Act<RefuseSpotDeferral, Ticked>("refuse-deferral", "不同意延期（分期）缴纳", Permission.DecideCases, From(SpotState.Issued, Filed))
+        .Act<DemandSpotPayment, Plain>("demand", "催告", Permission.ExecuteDecisions, From(Filed).To(Demanded))
+        .Act<ObjectToSpotDemand, ObjectToDemand.Request>("object-to-demand", "催告后陈述申辩", Permission.ExecuteDecisions, From(Demanded))
+        .Act<AnswerSpotObjection, AnswerObjectionToDemand.Request>("answer-objection", "复核催告后的申辩", Permission.ExecuteDecisions, From(Demanded))
+        .Act<ApplySpotToCourt, ApplySpotToCourt.Request>("apply-to-court", "申请强制执行", Permission.ExecuteDecisions, From(Demanded).To(Court))
+        .Act<RecordSpotAcceptance, RecordAcceptance.Request>("record-acceptance", "登记法院受理", Permission.ExecuteDecisions, From(Demanded, Court).To(Court))
+        .Act<RecordSpotRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Permission.ExecuteDecisions, From(Court).To(Demanded))
+        .Act<RecordSpotRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Permission.ExecuteDecisions, From(Court, Closed))
         // 复议、诉讼、撤销
-        .Act<ReceiveSpotReview, ReceiveReview.Request>("receive-review", "收到复议申请", Duty.LegalReview, From(InForce))
-        .Act<BeginSpotReview, BeginReview.Request>("begin-review", "登记行政复议", Duty.LegalReview, From(InForce))
-        .Act<BeginSpotSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Duty.LegalReview, From(InForce))
+        .Act<ReceiveSpotReview, ReceiveReview.Request>("receive-review", "收到复议申请", Permission.LegalReview, From(InForce))
+        .Act<BeginSpotReview, BeginReview.Request>("begin-review", "登记行政复议", Permission.LegalReview, From(InForce))
+        .Act<BeginSpotSuit, BeginSuit.Request>("begin-suit", "登记行政诉讼", Permission.LegalReview, From(InForce))
         .House<FollowOnSpot, FollowOnSpot.Told>("follow-outcome", "履行复议决定或者判决", From(InForce).Or(Filed, Revoked))
-        .Act<RevokeSpotPenalty, RevokeDecision.Request>("revoke", "撤销决定", Duty.DecideCases, From(InForce).To(Revoked))
-        .AsksAgain()
-        .Act<RefundSpotPenalty, RecordRefund.Request>("record-refund", "登记退款", Duty.ExecuteDecisions, From([.. InForce, Revoked]));
+        .Act<RevokeSpotPenalty, RevokeDecision.Request>("revoke", "撤销决定", Permission.DecideCases, From(InForce).To(Revoked))
+        .RequiresReauthentication()
+        .Act<RefundSpotPenalty, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. InForce, Revoked]));
 
     public static IServiceCollection AddSummary(this IServiceCollection services)
     {
@@ -55,13 +55,13 @@ internal static class SummaryModule
             .AddSingleton<SummaryLaw>()
             .AddLife<MattersDb, SpotPenalty>(Life)
             .Corrects<SpotPenalty>(it =>
-                it.By(Duty.ExecuteDecisions)
+                it.By(Permission.ExecuteDecisions)
                     .Parts<CorrectCase>((finder, x, ct) => finder.Parts(x, ct))
                     .Then(slip => slip.Get<CorrectCase>().Correct(slip))
                     .NotCorrected("决定书已经当场交给当事人，它和当场收缴的记录不能改写。有错的请撤销决定，重新作出。")
                     .WithdrawnBy("revoke")
             )
-            .AddAttachments<MattersDb, SpotPenalty>(nameof(SpotPenalty.Execution), Duty.ReadCases);
+            .AddAttachments<MattersDb, SpotPenalty>(nameof(SpotPenalty.Execution), Permission.ReadCases);
         services.AddSingleton(new FirstStep("spot-penalty.decide", "当场处罚", typeof(DecideOnSpot), CaseStage.OnTheSpot));
         services.AddScoped<SpotCases>().AddScoped<IStandIns>(all => all.GetRequiredService<SpotCases>()).AddScoped<IFollowsOnTheSpot, FollowsOnTheSpot>();
         services.AddKeyedScoped<IDataMigration, CatchUpSpotPenalties>(DataMigration.SpotPenaltyClocks);

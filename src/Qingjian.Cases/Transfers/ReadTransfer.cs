@@ -16,7 +16,7 @@ internal static class ReadTransfer
     /// <summary>Those of the agency's own level, where the house knows them.</summary>
     internal sealed record Addressees(string? Police, string? Procuratorate);
 
-    public static void Map<T>(RouteGroupBuilder transfers, Duty reads)
+    public static void Map<T>(RouteGroupBuilder transfers, Permission reads)
         where T : Transfer
     {
         transfers.MapGet("/{id}/parts", Handle<T>).Requires(reads).WithSummary("移送的材料、期限和交接");
@@ -24,9 +24,9 @@ internal static class ReadTransfer
     }
 
     public static void MapAddressees<T>(RouteGroupBuilder transfers)
-        where T : Transfer => transfers.MapGet("/{id}/addressees", Address<T>).Requires(Duty.ReadCases).WithSummary("可选的接收机关");
+        where T : Transfer => transfers.MapGet("/{id}/addressees", Address<T>).Requires(Permission.ReadCases).WithSummary("可选的接收机关");
 
-    public static void MapEnclosures<T>(RouteGroupBuilder tracks, Duty reads)
+    public static void MapEnclosures<T>(RouteGroupBuilder tracks, Permission reads)
         where T : Correspondence => tracks.MapGet("/{id}/enclosures/{item}", Open<T>).Requires(reads).WithSummary("下载附件");
 
     private static async Task<Results<Ok<Parts>, ProblemHttpResult>> Handle<T>(string id, MattersDb db, Materials materials, CancellationToken ct)

@@ -38,7 +38,7 @@ internal abstract class Transfer : Correspondence
         [
             new(step, ActedAt)
             {
-                Of = Duty.ReadTransfers,
+                Permission = Permission.ReadTransfers,
                 Roles = [role],
                 In = AddressedTo,
                 Due = DueAt,

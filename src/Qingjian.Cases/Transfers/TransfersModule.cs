@@ -36,7 +36,7 @@ internal static class TransfersModule
             .AddSingleton(CountedKind.Of<CrimeTransfer>("crime", "移送涉嫌犯罪", "已移送公安机关的涉嫌犯罪案件，按移送日期", nameof(Transfer.DeliveredAt)))
             .AddTrack(CrimeLife.Table)
             .Corrects<CrimeTransfer>(it =>
-                it.By(Duty.InvestigateCases)
+                it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Charge)
                     .While(x => x.State == CrimeState.Proposed)
@@ -55,7 +55,7 @@ internal static class TransfersModule
             )
             .AddTrack(DemandLife.Table)
             .Corrects<TransferDemand>(it =>
-                it.By(Duty.InvestigateCases)
+                it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Procuratorate)
                     .Field(x => x.Number)
@@ -66,7 +66,7 @@ internal static class TransfersModule
             )
             .AddTrack(DetentionLife.Table)
             .Corrects<DetentionTransfer>(it =>
-                it.By(Duty.InvestigateCases)
+                it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Persons)
                     .While(x => x.State is DetentionState.Proposed or DetentionState.SentBack)
@@ -85,7 +85,7 @@ internal static class TransfersModule
             )
             .AddTrack(ReferralLife.Table)
             .Corrects<Referral>(it =>
-                it.By(Duty.InvestigateCases)
+                it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Why)
                     .While(x => x.State == ReferralState.Proposed)
@@ -98,7 +98,7 @@ internal static class TransfersModule
             )
             .AddTrack(DamageLife.Table)
             .Corrects<DamageClaim>(it =>
-                it.By(Duty.InvestigateCases)
+                it.By(Permission.InvestigateCases)
                     .NotFor(TrackDoors.IsStranger, TrackDoors.Handlers)
                     .Field(x => x.Harm)
                     .Field(x => x.Liable)
@@ -114,18 +114,18 @@ internal static class TransfersModule
         CaseState[] open = [.. CaseLife.Underway, CaseState.Terminated, CaseState.Transferred],
             any = [.. open, .. ProposeCrimeTransfer.OnDemand],
             undecided = [.. CaseLife.Undecided, CaseState.Suspended];
-        life.Act<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Duty.InvestigateCases, From(HintsOfCase.Answered))
-            .Act<DismissCrimeHints, Reasoned>("dismiss-crime-hints", "认定不涉嫌犯罪", Duty.InvestigateCases, From(HintsOfCase.Answered))
-            .Act<ApproveNoCrime, Reasoned>("approve-no-crime", "批准不移送涉嫌犯罪", Duty.DecideCases, From(HintsOfCase.Answered))
-            .Act<RejectNoCrime, Reasoned>("reject-no-crime", "退回不涉嫌犯罪的认定", Duty.DecideCases, From(HintsOfCase.Answered))
-            .Act<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Duty.InvestigateCases, From(any))
-            .Act<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Duty.InvestigateCases, From(any))
-            .Act<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Duty.InvestigateCases, From(open))
-            .Act<ForgoDetention, Reasoned>("forgo-detention", "说明不移送拘留的理由", Duty.InvestigateCases, From(CaseLife.Underway))
-            .Act<ProposeReferral, ProposeReferral.Request>("propose-referral", "移送其他机关", Duty.InvestigateCases, From(open))
-            .Act<RaiseDamageClue, RaiseDamageClue.Request>("raise-damage-clue", "登记损害赔偿线索", Duty.InvestigateCases, From(open))
-            .Act<EndByTransfer, Ticked>(EndByTransfer.Name, "移送后不再处罚", Duty.DecideCases, From(undecided).To(CaseState.Transferred))
-            .Act<ResumeAfterTransfer, Reasoned>("resume-after-transfer", "恢复办理", Duty.DecideCases, From(CaseState.Transferred).Or(undecided));
+        life.Act<EnterCrimeFigures, EnterCrimeFigures.Request>("enter-crime-figures", "核对是否涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
+            .Act<DismissCrimeHints, Reasoned>("dismiss-crime-hints", "认定不涉嫌犯罪", Permission.InvestigateCases, From(HintsOfCase.Answered))
+            .Act<ApproveNoCrime, Reasoned>("approve-no-crime", "批准不移送涉嫌犯罪", Permission.DecideCases, From(HintsOfCase.Answered))
+            .Act<RejectNoCrime, Reasoned>("reject-no-crime", "退回不涉嫌犯罪的认定", Permission.DecideCases, From(HintsOfCase.Answered))
+            .Act<ProposeCrimeTransfer, ProposeCrimeTransfer.Request>("propose-crime-transfer", "提请移送涉嫌犯罪", Permission.InvestigateCases, From(any))
+            .Act<EnterDemand, EnterDemand.Request>("enter-demand", "登记检察意见", Permission.InvestigateCases, From(any))
+            .Act<ProposeDetention, ProposeDetention.Request>("propose-detention", "移送行政拘留", Permission.InvestigateCases, From(open))
+            .Act<ForgoDetention, Reasoned>("forgo-detention", "说明不移送拘留的理由", Permission.InvestigateCases, From(CaseLife.Underway))
+            .Act<ProposeReferral, ProposeReferral.Request>("propose-referral", "移送其他机关", Permission.InvestigateCases, From(open))
+            .Act<RaiseDamageClue, RaiseDamageClue.Request>("raise-damage-clue", "登记损害赔偿线索", Permission.InvestigateCases, From(open))
+            .Act<EndByTransfer, Ticked>(EndByTransfer.Name, "移送后不再处罚", Permission.DecideCases, From(undecided).To(CaseState.Transferred))
+            .Act<ResumeAfterTransfer, Reasoned>("resume-after-transfer", "恢复办理", Permission.DecideCases, From(CaseState.Transferred).Or(undecided));
     }
 
     public static void MapTransfers(this IEndpointRouteBuilder app)
@@ -136,26 +136,26 @@ internal static class TransfersModule
 
         var crimes = app.MapGroup("/api/crime-transfers").WithTags("transfers");
         crimes.MapLife(CrimeLife.Table, ListCrimeTransfers.Register);
-        ReadTransfer.Map<CrimeTransfer>(crimes, Duty.ReadTransfers);
+        ReadTransfer.Map<CrimeTransfer>(crimes, Permission.ReadTransfers);
         ReadTransfer.MapAddressees<CrimeTransfer>(crimes);
 
         var demands = app.MapGroup("/api/transfer-demands").WithTags("transfers");
         demands.MapLife(DemandLife.Table, ListDemands.Register);
         SendDemand.Map(demands);
-        ReadTransfer.MapEnclosures<TransferDemand>(demands, Duty.ReadTransfers);
+        ReadTransfer.MapEnclosures<TransferDemand>(demands, Permission.ReadTransfers);
 
         var detentions = app.MapGroup("/api/detention-transfers").WithTags("transfers");
         detentions.MapLife(DetentionLife.Table, ListDetentions.Register);
-        ReadTransfer.Map<DetentionTransfer>(detentions, Duty.ReadTransfers);
+        ReadTransfer.Map<DetentionTransfer>(detentions, Permission.ReadTransfers);
         ReadTransfer.MapAddressees<DetentionTransfer>(detentions);
 
         var referrals = app.MapGroup("/api/referrals").WithTags("transfers");
         referrals.MapLife(ReferralLife.Table, ListReferrals.Register);
-        ReadTransfer.Map<Referral>(referrals, Duty.ReadCases);
+        ReadTransfer.Map<Referral>(referrals, Permission.ReadCases);
 
         var claims = app.MapGroup("/api/damage-claims").WithTags("transfers");
         claims.MapLife(DamageLife.Table, ListDamageClaims.Register);
-        claims.MapGet("/{id}/files/{file}", ListDamageClaims.Open).Requires(Duty.ReadCases).WithSummary("下载损害赔偿的材料");
+        claims.MapGet("/{id}/files/{file}", ListDamageClaims.Open).Requires(Permission.ReadCases).WithSummary("下载损害赔偿的材料");
     }
 
     private static void Map(ModelBuilder model)

@@ -23,7 +23,7 @@ internal sealed class CaseActSet(MattersDb db) : IDataset
         Review = new("review", "法制审核"),
         Crime = new("crime", "涉嫌犯罪移送");
 
-    private static readonly DatasetModel Described = new("case-acts", "强制、法制审核和移送（年报口径）", "实施日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("case-acts", "强制、法制审核和移送（年报口径）", "实施日期", Permission.ReadCases)
     {
         Dimensions = [Dimension.One<Row>("kind", "种类", row => row.Kind)],
         Measures =

@@ -18,7 +18,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
     // By these the number of an imported decision says that it was made on the spot.
     private static readonly string[] SummaryMarks = ["当罚", "简罚", "现罚"];
 
-    private static readonly DatasetModel Described = new("penalties", "行政处罚（年报口径）", "决定日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("penalties", "行政处罚（年报口径）", "决定日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         Imported = "Decision",

@@ -29,7 +29,7 @@ internal static class ReadUpwardBatches
         string? Partner
     );
 
-    public static readonly Register<UpwardBatch, Row> Register = new("上报批次", Duty.ReadReports, batch => batch.MadeAt, batch => Of(batch))
+    public static readonly Register<UpwardBatch, Row> Register = new("上报批次", Permission.ReadReports, batch => batch.MadeAt, batch => Of(batch))
     {
         Numbers = [each => each.Number],
         ["number"] = new("批次", 23),

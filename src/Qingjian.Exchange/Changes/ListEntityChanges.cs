@@ -6,23 +6,23 @@ internal static class ListEntityChanges
     private const string Episode = "episode";
 
     /// <summary>The kinds that are told, each with the duty that opens one. Staff files, drafts and examinations are for fewer eyes.</summary>
-    public static readonly IReadOnlyDictionary<string, Duty> Told = new Dictionary<string, Duty>
+    public static readonly IReadOnlyDictionary<string, Permission> Told = new Dictionary<string, Permission>
     {
-        ["mark"] = Duty.ReadReadings,
-        ["card"] = Duty.ReadVerdicts,
-        ["order"] = Duty.ReadOrders,
-        ["clue"] = Duty.ReadClues,
-        ["task"] = Duty.ReadClues,
-        ["inspection"] = Duty.ReadClues,
-        ["complaint"] = Duty.ReadCases,
-        ["problem"] = Duty.ReadOrders,
-        ["emergency"] = Duty.ReadDuty,
-        ["case"] = Duty.ReadCases,
-        ["spot-penalty"] = Duty.ReadCases,
-        ["tracing"] = Duty.ReadReports,
-        ["offsite-finding"] = Duty.ReadReports,
-        ["forecast-warning"] = Duty.ReadReports,
-        [Episode] = Duty.ReadReports,
+        ["mark"] = Permission.ReadReadings,
+        ["card"] = Permission.ReadVerdicts,
+        ["order"] = Permission.ReadOrders,
+        ["clue"] = Permission.ReadClues,
+        ["task"] = Permission.ReadClues,
+        ["inspection"] = Permission.ReadClues,
+        ["complaint"] = Permission.ReadCases,
+        ["problem"] = Permission.ReadOrders,
+        ["emergency"] = Permission.ReadDuty,
+        ["case"] = Permission.ReadCases,
+        ["spot-penalty"] = Permission.ReadCases,
+        ["tracing"] = Permission.ReadReports,
+        ["offsite-finding"] = Permission.ReadReports,
+        ["forecast-warning"] = Permission.ReadReports,
+        [Episode] = Permission.ReadReports,
     };
 
     /// <param name="Act">The action, such as <c>order.accept</c>.</param>

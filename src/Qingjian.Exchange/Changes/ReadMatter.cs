@@ -39,8 +39,8 @@ internal static class ReadMatter
         // Titles and deadlines are written for the bureau. Enterprises and other authorities have pages that show them less.
         if (
             caller.Current is not { EnterpriseId: null, IsOutside: false }
-            || !ListEntityChanges.Told.TryGetValue(kind, out var duty)
-            || !caller.Current.May(duty)
+            || !ListEntityChanges.Told.TryGetValue(kind, out var permission)
+            || !caller.Current.May(permission)
         )
             return Problems.NotFound();
         if (await services.GetServices<EntityLookup>().Single(lookup => lookup.Type == kind).Find(services, id, ct) is not var (entity, state, history))

@@ -18,11 +18,11 @@ internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimePro
     public static void Add(IServiceCollection services)
     {
         services
-            .AddSingleton(new WebhookKind(Verdict, "超标和预警", Duty.ReadVerdicts))
-            .AddSingleton(new WebhookKind(Alarm, "报警条件触发", Duty.ReadDuty))
-            .AddSingleton(new WebhookKind(Silence, "传输中断和恢复", Duty.ReadReadings));
-        foreach (var (kind, duty) in ListEntityChanges.Told)
-            services.AddSingleton(all => new WebhookKind(kind, all.GetRequiredService<ObjectWords>().All[kind], duty));
+            .AddSingleton(new WebhookKind(Verdict, "超标和预警", Permission.ReadVerdicts))
+            .AddSingleton(new WebhookKind(Alarm, "报警条件触发", Permission.ReadDuty))
+            .AddSingleton(new WebhookKind(Silence, "传输中断和恢复", Permission.ReadReadings));
+        foreach (var (kind, permission) in ListEntityChanges.Told)
+            services.AddSingleton(all => new WebhookKind(kind, all.GetRequiredService<ObjectWords>().All[kind], permission));
         services.Hears<VerdictReached, TellWebhooks>().Hears<ExceedanceEnded, TellWebhooks>().Hears<AlarmConditionRaised, TellWebhooks>();
         services.Hears<LinkSilent, TellWebhooks>().Hears<LinkBack, TellWebhooks>();
     }

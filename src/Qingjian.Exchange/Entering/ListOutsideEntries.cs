@@ -26,7 +26,7 @@ internal static class ListOutsideEntries
 
     private static readonly Register<OutsideEntry, Row> Register = new(
         "外部系统录入",
-        Duty.ReadCases,
+        Permission.ReadCases,
         ("outside-entry.export", OutsideEntry.Type, "list"),
         Rows
     )
@@ -64,12 +64,12 @@ internal static class ListOutsideEntries
     public static void Map(RouteGroupBuilder entries)
     {
         Register.Map<Filter>(entries).WithSummary("列出要录入外部系统的事项");
-        entries.MapFile<OutsideEntry, Row>(Duty.ReadCases, Of, one => one.State is OutsideEntryState.Waiting or OutsideEntryState.Changed);
+        entries.MapFile<OutsideEntry, Row>(Permission.ReadCases, Of, one => one.State is OutsideEntryState.Waiting or OutsideEntryState.Changed);
     }
 
     private static IQueryable<OutsideEntry> Rows(ExchangeDb db, Filter filter)
     {
-        var (me, reports) = (NameList.Of([db.Caller.PersonId]), db.Caller.May(Duty.ReportUpward));
+        var (me, reports) = (NameList.Of([db.Caller.PersonId]), db.Caller.May(Permission.ReportUpward));
         var rows = db.Entries.AsNoTracking().Being(one => one.MatterId, filter.MatterId);
         return filter.Mine ? rows.Where(one => one.People.Contains(me) || (reports && one.People == "")) : rows;
     }

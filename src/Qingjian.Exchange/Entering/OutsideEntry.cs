@@ -32,11 +32,11 @@ internal sealed class OutsideEntry : ILiving<OutsideEntryState>
     public const string Type = "outside-entry";
 
     public static readonly Life<OutsideEntry, OutsideEntryState> Life = new Life<OutsideEntry, OutsideEntryState>(Type, "录入事项", topic: "outside-entries")
-        .Act<EnterOutside, EnterOutside.Request>("enter", "登记已录入", Duty.MendReturns, From(Waiting, Changed).To(Entered))
-        .Act<RenumberOutside, RenumberOutside.Request>("renumber", "更正对方编号", Duty.MendReturns, From(Entered, Changed))
+        .Act<EnterOutside, EnterOutside.Request>("enter", "登记已录入", Permission.MendReturns, From(Waiting, Changed).To(Entered))
+        .Act<RenumberOutside, RenumberOutside.Request>("renumber", "更正对方编号", Permission.MendReturns, From(Entered, Changed))
         .Singly("每个事项有自己的编号，请逐个更正。")
-        .Act<Reasoned>("waive", "不录入", Duty.ReportUpward, From(Waiting).To(Waived))
-        .Act<ReopenOutside, Reasoned>("reopen", "重新列入待录", Duty.MendReturns, From(Entered, Changed, Waived).To(Waiting))
+        .Act<Reasoned>("waive", "不录入", Permission.ReportUpward, From(Waiting).To(Waived))
+        .Act<ReopenOutside, Reasoned>("reopen", "重新列入待录", Permission.MendReturns, From(Entered, Changed, Waived).To(Waiting))
         .House<EnterByBatch, EnterByBatch.Sent>("upload", "随表格上传", From(Waiting, Changed).To(Entered))
         .House<FollowMatter, FollowMatter.Found>("follow", "随事项变动", From(Waiting, Changed, Entered, Lapsed).Or(Waiting, Changed, Entered, Lapsed));
 
@@ -107,14 +107,14 @@ internal sealed class OutsideEntry : ILiving<OutsideEntryState>
             yield break;
         var turn = new Turn("登记已录入", BeijingTime.StartOf(RunsFrom))
         {
-            Of = Duty.ReportUpward,
+            Permission = Permission.ReportUpward,
             Due = DueAt,
             Urges = true,
         };
         if (People.Length > 0)
             yield return turn with
             {
-                Of = Duty.MendReturns,
+                Permission = Permission.MendReturns,
                 People = [.. NameList.In(People)],
             };
         yield return People.Length == 0 ? turn : turn with { Box = InboxBox.Urged, ShowsFrom = DueAt, Urges = false, Except = [.. NameList.In(People)] };

@@ -17,7 +17,7 @@ internal sealed class Parcel : ILiving<ParcelState>
     public static readonly Life<Parcel, ParcelState> Life = new Life<Parcel, ParcelState>("parcel", "交换包").Act<Plain>(
         "finish",
         "办结",
-        Duty.ReportUpward,
+        Permission.ReportUpward,
         Way.From(ParcelState.Arrived).To(ParcelState.Finished)
     );
 
@@ -63,7 +63,7 @@ internal sealed class Parcel : ILiving<ParcelState>
             Sender,
             State.InChinese(),
             $"/parcels/{Id}",
-            State == ParcelState.Arrived ? [new Turn("办结", ReceivedAt) { Of = Duty.ReportUpward, People = [ReceiverId] }] : []
+            State == ParcelState.Arrived ? [new Turn("办结", ReceivedAt) { Permission = Permission.ReportUpward, People = [ReceiverId] }] : []
         );
 }
 

@@ -23,7 +23,7 @@ internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows 
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ReportUpward))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ReportUpward))
             return InboxSlice.Empty;
         var (division, items) = (db.Caller.DivisionCode, new List<InboxItem>());
         foreach (var one in await db.Senders.AsNoTracking().Where(one => one.Division == division).OrderBy(one => one.SenderDivision).ToListAsync(ct))

@@ -17,7 +17,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
 
     public string Key => "receipts";
     public string Name => "上报回执";
-    public Duty Duty => Duty.ReportUpward;
+    public Permission Duty => Permission.ReportUpward;
     public int Order => 95;
     public ModuleDb Db => db;
 

@@ -52,7 +52,7 @@ internal sealed class ReturnedRow : ILiving<ReturnedRowState>
             FormName,
             State.InChinese(),
             $"/returned-rows/{Id}",
-            State == Open ? [new Turn("更正后再报", ReturnedAt) { Of = Matter.Mends, People = Matter.People }] : []
+            State == Open ? [new Turn("更正后再报", ReturnedAt) { Permission = Matter.Mends, People = Matter.People }] : []
         );
 }
 
@@ -60,14 +60,14 @@ internal sealed class ReturnedRow : ILiving<ReturnedRowState>
 internal static class ReturnedRowLife
 {
     public static readonly Life<ReturnedRow, ReturnedRowState> Table = new Life<ReturnedRow, ReturnedRowState>("returned-row", "退回事项")
-        .Act<MendReturnedRow, Plain>("mend", "更正后再报", Duty.MendReturns, From(Open).To(Mended).Or(Resent))
-        .Act<Reasoned>("waive", "不再上报", Duty.ReportUpward, From(Open).To(Waived), not: (row, caller) => row.Matter.NotFor(caller))
+        .Act<MendReturnedRow, Plain>("mend", "更正后再报", Permission.MendReturns, From(Open).To(Mended).Or(Resent))
+        .Act<Reasoned>("waive", "不再上报", Permission.ReportUpward, From(Open).To(Waived), not: (row, caller) => row.Matter.NotFor(caller))
         .House<CloseReturnedRow, string>("resend", "再报", From(Open, Mended).To(Resent));
 
     /// <summary>Why this caller may not mend a matter; null when he may. Whoever reports stands in for officers who have left,
     /// but not for those who publish.</summary>
     public static Refusal? NotFor(this ReportedMatter matter, Caller caller) =>
-        (caller.May(Duty.ReportUpward) && matter.Mends != Duty.Publish)
+        (caller.May(Permission.ReportUpward) && matter.Mends != Permission.Publish)
         || (caller.May(matter.Mends) && (matter.People.Count == 0 || caller.IsAmong(matter.People)))
             ? null
             : Refusal.Of("not-mender", "这一条由它的承办人员或者负责上报的人员更正。");

@@ -23,7 +23,7 @@ internal sealed class Places(IStations stations, ISources sources, ISourceRules 
     /// <param name="only">Id of the one that is wanted; null for all.</param>
     public async Task<List<Place>> Sites(string? only, CancellationToken ct)
     {
-        if (!caller.Current.May(Duty.ReadReports))
+        if (!caller.Current.May(Permission.ReadReports))
             return [];
         var known = (await sites.All(ct)).Where(site => only is null || site.Id == only);
         return [.. known.Select(site => new SitePlace(site, [.. sites.FactorsOf(site.Kind).Select(each => new PlaceFactor(each.Code, each.Name, each.Unit))]))];

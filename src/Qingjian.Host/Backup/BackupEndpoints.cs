@@ -103,14 +103,14 @@ internal static class BackupEndpoints
     public static void MapBackups(this IEndpointRouteBuilder app)
     {
         var backups = app.MapGroup("/api/backups").WithTags("running").ForWholeInstallation();
-        backups.MapGet("/", List).Requires(Duty.ManageSettings).WithSummary("备份记录和当前状态");
-        backups.MapPost("/", Make).Requires(Duty.ManageSettings).WithSummary("立即备份");
-        backups.MapPost("/{id}/check", Check).Requires(Duty.ManageSettings).WithSummary("校验一份备份");
-        backups.MapPost("/drills", BeginDrill).Requires(Duty.ManageSettings).WithSummary("发起恢复演练");
+        backups.MapGet("/", List).Requires(Permission.ManageSettings).WithSummary("备份记录和当前状态");
+        backups.MapPost("/", Make).Requires(Permission.ManageSettings).WithSummary("立即备份");
+        backups.MapPost("/{id}/check", Check).Requires(Permission.ManageSettings).WithSummary("校验一份备份");
+        backups.MapPost("/drills", BeginDrill).Requires(Permission.ManageSettings).WithSummary("发起恢复演练");
         backups
             .MapPost("/confirm-restore", ConfirmRestore.OnPage)
-            .Requires(Duty.ManageSettings)
-            .WithMetadata(AskAgain.ByPolicy)
+            .Requires(Permission.ManageSettings)
+            .WithMetadata(Reauthentication.ByPolicy)
             .WithSummary("把恢复出的只读副本确认为正式系统");
     }
 

@@ -24,15 +24,15 @@ internal static class CallAccess
     public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken ct)
     {
         var call = context.Description;
-        if (call.ActionDescriptor.EndpointMetadata.OfType<AccessRule>().LastOrDefault()?.Duty is not { } duty)
+        if (call.ActionDescriptor.EndpointMetadata.OfType<AccessRule>().LastOrDefault()?.Permission is not { } permission)
         {
             operation.Description = "无须登录。";
             return Task.CompletedTask;
         }
-        var keys = SignInModule.OpensToKeys(FormatCall(call), duty);
-        operation.Description = duty == Duty.SignedIn ? "须登录，不要求其他职责。" : $"所需职责：{DutyWords.All.First(each => each.Duty == duty).Words}。";
+        var keys = SignInModule.OpensToKeys(FormatCall(call), permission);
+        operation.Description = permission == Permission.SignedIn ? "须登录，不要求其他职责。" : $"所需职责：{PermissionLabels.All.First(each => each.Duty == permission).Words}。";
         (operation.Extensions ??= new Dictionary<string, IOpenApiExtension>())["x-duty"] = new JsonNodeExtension(
-            JsonValue.Create(JsonNamingPolicy.CamelCase.ConvertName(duty.ToString()))
+            JsonValue.Create(JsonNamingPolicy.CamelCase.ConvertName(permission.ToString()))
         );
         if (SignInModule.IsForBrowsers(call.ActionDescriptor.EndpointMetadata))
             operation.Description += "只能登录后在页面上办理，不接受令牌。";

@@ -40,11 +40,11 @@ internal static class BackupSettings
     public static void Map(RouteGroupBuilder settings)
     {
         var backup = settings.MapGroup("/backup");
-        backup.MapGet("/", Show).Requires(Duty.ManageSettings).WithSummary("查看备份设置");
-        backup.MapPut("/", SetFolders).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("设置备份目录");
-        backup.MapPost("/try", TryFolder).Requires(Duty.ManageSettings).WithSummary("试写备份目录");
-        backup.MapPost("/key", MakeKey).Requires(Duty.ManageSettings).WithSummary("生成备份密钥，尚不启用");
-        backup.MapPut("/key", UseKey).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("启用已经保管好的备份密钥");
+        backup.MapGet("/", Show).Requires(Permission.ManageSettings).WithSummary("查看备份设置");
+        backup.MapPut("/", SetFolders).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置备份目录");
+        backup.MapPost("/try", TryFolder).Requires(Permission.ManageSettings).WithSummary("试写备份目录");
+        backup.MapPost("/key", MakeKey).Requires(Permission.ManageSettings).WithSummary("生成备份密钥，尚不启用");
+        backup.MapPut("/key", UseKey).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("启用已经保管好的备份密钥");
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, FolderTrial trial, IOptions<BackupOptions> options, CancellationToken ct)

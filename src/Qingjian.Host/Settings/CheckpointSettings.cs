@@ -19,8 +19,8 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
 
     public static void Map(RouteGroupBuilder settings)
     {
-        settings.MapGet("/checkpoint", Show).Requires(Duty.ManageSettings).WithSummary("查看存证检查点的第二存放处");
-        settings.MapPut("/checkpoint", Set).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("设置存证检查点的第二存放处");
+        settings.MapGet("/checkpoint", Show).Requires(Permission.ManageSettings).WithSummary("查看存证检查点的第二存放处");
+        settings.MapPut("/checkpoint", Set).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置存证检查点的第二存放处");
     }
 
     public Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>

@@ -26,12 +26,12 @@ internal sealed class ServerOpening(SiteReadiness site, SettingsDesk desk, Backu
         ];
         var lacks = all.OfType<OpeningLack>().ToList();
         var summary = good is null ? "" : $"最近一次备份在{BeijingTime.ClockOf(good.At):M月d日 HH:mm}";
-        return [new(OpeningStep.Server, all.Length - lacks.Count, all.Length, "项", summary, "/settings", Duty.ManageSettings, lacks)];
+        return [new(OpeningStep.Server, all.Length - lacks.Count, all.Length, "项", summary, "/settings", Permission.ManageSettings, lacks)];
     }
 
     private async Task<OpeningLack?> Backup(BackupNote? good, CancellationToken ct) =>
         await book.Latest(1, ct) is [var last] && last.Id != good?.Id
-            ? new("最近一次备份没有成功", "原因写在备份记录里，排除后请再备份一次。", "查看原因", "/backups", Duty.ManageSettings)
+            ? new("最近一次备份没有成功", "原因写在备份记录里，排除后请再备份一次。", "查看原因", "/backups", Permission.ManageSettings)
         : !await backups.IsOnOtherDisk(ct) ? SiteReadiness.Lack("备份未存到另一块磁盘", "磁盘损坏时，案卷和监测数据都无法找回。", "设置备份", "backup")
         : null;
 }

@@ -24,6 +24,6 @@ internal static class ServerSettingsModule
         var settings = app.SettingRoutes();
         BackupSettings.Map(settings);
         CheckpointSettings.Map(settings);
-        settings.MapGet("/start", StartSettings.List).Requires(Duty.ManageSettings).WithSummary("列出启动之前就要确定的设置");
+        settings.MapGet("/start", StartSettings.List).Requires(Permission.ManageSettings).WithSummary("列出启动之前就要确定的设置");
     }
 }

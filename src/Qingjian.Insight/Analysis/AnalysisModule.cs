@@ -13,8 +13,8 @@ internal static class AnalysisModule
     public static void MapAnalysis(this IEndpointRouteBuilder app)
     {
         var analysis = app.MapGroup("/api/analysis").WithTags("analysis");
-        analysis.MapGet("/", Answer).Requires(Duty.ReadReports).WithSummary("自助分析：按所选维度和指标统计");
-        analysis.MapGet("/file", File).Requires(Duty.ReadReports).WithSummary("下载自助分析的结果");
+        analysis.MapGet("/", Answer).Requires(Permission.ReadReports).WithSummary("自助分析：按所选维度和指标统计");
+        analysis.MapGet("/file", File).Requires(Permission.ReadReports).WithSummary("下载自助分析的结果");
     }
 
     private static async Task<Results<Ok<AnalysisAnswer>, ProblemHttpResult>> Answer(

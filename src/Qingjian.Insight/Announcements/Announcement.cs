@@ -57,7 +57,7 @@ internal sealed class Announcement : ILiving<AnnouncementState>
         if (State == Ran)
             yield return new Turn("登记送达", BeijingTime.EndOf(LastDay))
             {
-                Of = Duty.ServeDocuments,
+                Permission = Permission.ServeDocuments,
                 People = [PostedBy],
                 Path = $"/cases/{CaseId}",
             };
@@ -68,6 +68,6 @@ internal sealed class Announcement : ILiving<AnnouncementState>
 internal static class AnnouncementLife
 {
     public static readonly Life<Announcement, AnnouncementState> Table = new Life<Announcement, AnnouncementState>("announcement", "公告")
-        .Act<Reasoned>("take-down", "撤下", Duty.ServeDocuments, From(Shown).To(TakenDown))
+        .Act<Reasoned>("take-down", "撤下", Permission.ServeDocuments, From(Shown).To(TakenDown))
         .House<EndAnnouncement, EndAnnouncement.Why>("end", "公告结束", From(Shown, Ran).To(Ended).Or(Ran, TakenDown));
 }

@@ -16,13 +16,13 @@ internal sealed class PostAnnouncement(InsightDb db, Desk<Announcement> desk, IC
     {
         ofCase
             .MapPost("/{id}/hearing", (string id, OfHearing request, PostAnnouncement act, CancellationToken ct) => act.Hearing(id, request, ct))
-            .Requires(Duty.ServeDocuments)
+            .Requires(Permission.ServeDocuments)
             .WithSummary("发布听证公告");
         ofCase
             .MapPost("/{id}/papers/{paper}", (string id, string paper, OfService request, PostAnnouncement act, CancellationToken ct) =>
                 act.Service(id, paper, request, ct)
             )
-            .Requires(Duty.ServeDocuments)
+            .Requires(Permission.ServeDocuments)
             .WithSummary("发布送达公告");
     }
 

@@ -26,7 +26,7 @@ internal static class ReadAnnouncements
         string Sha256
     );
 
-    public static readonly Register<Announcement, Row> Register = new("公告", Duty.ReadCases, a => a.PostedAt)
+    public static readonly Register<Announcement, Row> Register = new("公告", Permission.ReadCases, a => a.PostedAt)
     {
         ["title"] = new("标题", 60),
         ["kind"] = new("种类", 16),

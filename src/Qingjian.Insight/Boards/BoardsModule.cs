@@ -26,7 +26,7 @@ internal static class BoardsModule
     {
         var boards = app.MapGroup("/api/boards").WithTags("boards");
         KeepBoards.Map(boards);
-        boards.MapGet("/{id}/file", PutOutBoard.Handle).Requires(Duty.ReadReports).WithSummary("下载看板");
+        boards.MapGet("/{id}/file", PutOutBoard.Handle).Requires(Permission.ReadReports).WithSummary("下载看板");
         ChooseHome.Map(app.MapGroup("/api/home-board").WithTags("boards"));
         KeepSchedules.Map(app.MapGroup("/api/board-schedules").WithTags("boards"));
         ReadIssues.Map(app.MapGroup("/api/board-issues").WithTags("boards"));

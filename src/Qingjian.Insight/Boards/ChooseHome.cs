@@ -8,8 +8,8 @@ internal static class ChooseHome
 
     public static void Map(RouteGroupBuilder home)
     {
-        home.MapGet("/", Read).Requires(Duty.ReadReports).WithSummary("本人设为首页的看板");
-        home.MapPut("/", Choose).Requires(Duty.ReadReports).WithSummary("把看板设为首页");
+        home.MapGet("/", Read).Requires(Permission.ReadReports).WithSummary("本人设为首页的看板");
+        home.MapPut("/", Choose).Requires(Permission.ReadReports).WithSummary("把看板设为首页");
     }
 
     private static async Task<Ok<Choice>> Read(InsightDb db, CancellationToken ct)

@@ -16,11 +16,11 @@ internal static class KeepBoards
 
     public static void Map(RouteGroupBuilder boards)
     {
-        boards.MapGet("/", List).Requires(Duty.ReadReports).WithSummary("列出看板");
-        boards.MapGet("/{id}", Read).Requires(Duty.ReadReports).WithSummary("看板详情");
-        boards.MapPost("/", Make).Requires(Duty.ReadReports).WithSummary("新建看板");
-        boards.MapPut("/{id}", Arrange).Requires(Duty.ReadReports).WithSummary("修改看板");
-        boards.MapDelete("/{id}", Remove).Requires(Duty.ReadReports).WithSummary("删除看板");
+        boards.MapGet("/", List).Requires(Permission.ReadReports).WithSummary("列出看板");
+        boards.MapGet("/{id}", Read).Requires(Permission.ReadReports).WithSummary("看板详情");
+        boards.MapPost("/", Make).Requires(Permission.ReadReports).WithSummary("新建看板");
+        boards.MapPut("/{id}", Arrange).Requires(Permission.ReadReports).WithSummary("修改看板");
+        boards.MapDelete("/{id}", Remove).Requires(Permission.ReadReports).WithSummary("删除看板");
     }
 
     private static async Task<Ok<IEnumerable<View>>> List(InsightDb db, CancellationToken ct) =>

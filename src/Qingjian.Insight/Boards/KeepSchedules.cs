@@ -12,9 +12,9 @@ internal static class KeepSchedules
 
     public static void Map(RouteGroupBuilder schedules)
     {
-        schedules.MapGet("/", List).Requires(Duty.ReadReports).WithSummary("列出定时报告的订阅");
-        schedules.MapPost("/", Begin).Requires(Duty.ReadReports).WithSummary("订阅定时报告");
-        schedules.MapDelete("/{id}", End).Requires(Duty.ReadReports).WithSummary("取消定时报告的订阅");
+        schedules.MapGet("/", List).Requires(Permission.ReadReports).WithSummary("列出定时报告的订阅");
+        schedules.MapPost("/", Begin).Requires(Permission.ReadReports).WithSummary("订阅定时报告");
+        schedules.MapDelete("/{id}", End).Requires(Permission.ReadReports).WithSummary("取消定时报告的订阅");
     }
 
     private static async Task<Ok<List<View>>> List(InsightDb db, CancellationToken ct) =>

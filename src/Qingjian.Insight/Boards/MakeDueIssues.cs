@@ -29,7 +29,7 @@ internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IService
         var own = scope.ServiceProvider.GetRequiredService<InsightDb>();
         own.Attach(schedule);
         Refusal? why = Refusal.Of("schedule-post", "设定时所在的岗位已经结束，或者账号已停用。请取消这项定时，在现在的岗位上重新设定。");
-        if (await holders.Of(schedule.PostId, ct) is { } owner && owner.May(Duty.ReadReports))
+        if (await holders.Of(schedule.PostId, ct) is { } owner && owner.May(Permission.ReadReports))
         {
             scope.ServiceProvider.GetRequiredService<CallerContext>().Current = owner;
             why = await scope.ServiceProvider.GetRequiredService<MakeIssue>().Of(schedule, ct);

@@ -11,10 +11,10 @@ internal static class CountingModule
     public static void MapCounting(this IEndpointRouteBuilder app)
     {
         var datasets = app.MapGroup("/api/datasets").WithTags("datasets");
-        datasets.MapGet("/", Describe).Requires(Duty.ReadReports).WithSummary("列出可统计的数据集");
-        datasets.MapGet("/{key}/table", Table).Requires(Duty.ReadReports).WithSummary("数据集的统计表");
-        datasets.MapGet("/{key}/rows", ListCounted.Handle).Requires(Duty.ReadReports).WithSummary("列出一个统计数背后的记录");
-        datasets.MapGet("/{key}/rows/export", ListCounted.Export).Requires(Duty.ReadReports);
+        datasets.MapGet("/", Describe).Requires(Permission.ReadReports).WithSummary("列出可统计的数据集");
+        datasets.MapGet("/{key}/table", Table).Requires(Permission.ReadReports).WithSummary("数据集的统计表");
+        datasets.MapGet("/{key}/rows", ListCounted.Handle).Requires(Permission.ReadReports).WithSummary("列出一个统计数背后的记录");
+        datasets.MapGet("/{key}/rows/export", ListCounted.Export).Requires(Permission.ReadReports);
     }
 
     private static Ok<IEnumerable<DatasetHead>> Describe(Counter counter, SharedDimensions shared) =>

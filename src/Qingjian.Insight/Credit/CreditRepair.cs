@@ -43,14 +43,14 @@ internal sealed class CreditRepair : ILiving<CreditRepairState>, IOfEnterprise
         if (State == CreditRepairState.Asked)
             yield return new Turn("准予修复", AskedAt)
             {
-                Of = Duty.Publish,
+                Permission = Permission.Publish,
                 Due = DueAt,
                 Urges = true,
             };
         yield return new Turn("", AskedAt)
         {
             Box = InboxBox.Done,
-            Of = Duty.StateDefence,
+            Permission = Permission.StateDefence,
             Path = $"/my-penalties/{PublicationId}",
         };
     }
@@ -60,6 +60,6 @@ internal sealed class CreditRepair : ILiving<CreditRepairState>, IOfEnterprise
 internal static class RepairLife
 {
     public static readonly Life<CreditRepair, CreditRepairState> Table = new Life<CreditRepair, CreditRepairState>("credit-repair", "信用修复申请")
-        .Act<GrantRepair, Plain>("grant", "准予修复", Duty.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Granted))
-        .Act<RefuseRepair, Reasoned>("refuse", "不予修复", Duty.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Refused));
+        .Act<GrantRepair, Plain>("grant", "准予修复", Permission.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Granted))
+        .Act<RefuseRepair, Reasoned>("refuse", "不予修复", Permission.Publish, Way.From(CreditRepairState.Asked).To(CreditRepairState.Refused));
 }

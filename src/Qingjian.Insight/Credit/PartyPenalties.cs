@@ -22,7 +22,7 @@ internal static class PartyPenalties
     /// <param name="Applications">Newest first.</param>
     internal sealed record Outlook(Row Decision, IReadOnlyList<RepairCondition> Conditions, string? Blocked, IReadOnlyList<ReadRepairs.Row> Applications);
 
-    private static readonly Register<Publication, Row> Register = new("处罚公示", Duty.StateDefence, ("publication.export", "publication", "list"), Found, p =>
+    private static readonly Register<Publication, Row> Register = new("处罚公示", Permission.StateDefence, ("publication.export", "publication", "list"), Found, p =>
         RowOf(p)
     )
     {
@@ -52,10 +52,10 @@ internal static class PartyPenalties
     public static void Map(RouteGroupBuilder mine, RouteGroupBuilder publications)
     {
         Register.Map(mine);
-        mine.MapGet("/{id}", Read).Requires(Duty.StateDefence).WithSummary("本企业一项处罚的公示期和修复条件");
-        mine.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Duty.StateDefence).WithSummary("企业申请信用修复");
-        publications.MapGet("/{id}/repair", Read).Requires(Duty.ReadPublicity).WithSummary("一项处罚的公示期和修复条件");
-        publications.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Duty.Publish).WithSummary("登记信用修复申请");
+        mine.MapGet("/{id}", Read).Requires(Permission.StateDefence).WithSummary("本企业一项处罚的公示期和修复条件");
+        mine.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Permission.StateDefence).WithSummary("企业申请信用修复");
+        publications.MapGet("/{id}/repair", Read).Requires(Permission.ReadPublicity).WithSummary("一项处罚的公示期和修复条件");
+        publications.MapPost("/{id}/repair", ApplyForRepair.Handle).Requires(Permission.Publish).WithSummary("登记信用修复申请");
     }
 
     private static IQueryable<Publication> Found(InsightDb db, ListQuery query) =>

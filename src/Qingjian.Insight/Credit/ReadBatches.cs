@@ -25,7 +25,7 @@ internal static class ReadBatches
 
     private sealed record Filled(CreditEntry Entry, string? AgencyCode, string? Identity);
 
-    public static readonly Register<CreditBatch, Row> Register = new("信用报送", Duty.ReadPublicity, b => b.OpenedAt)
+    public static readonly Register<CreditBatch, Row> Register = new("信用报送", Permission.ReadPublicity, b => b.OpenedAt)
     {
         ["formatName"] = new("报送到", 29),
         ["purpose"] = new("事项", 11),
@@ -40,8 +40,8 @@ internal static class ReadBatches
     public static void Map(RouteGroupBuilder batches)
     {
         batches.MapLife(BatchLife.Table, Register);
-        batches.MapGet("/{id}/entries", Entries).Requires(Duty.ReadPublicity).WithSummary("信用报送批次的条目");
-        batches.MapGet("/{id}/file", Download).Requires(Duty.Publish).WithSummary("下载信用报送文件");
+        batches.MapGet("/{id}/entries", Entries).Requires(Permission.ReadPublicity).WithSummary("信用报送批次的条目");
+        batches.MapGet("/{id}/file", Download).Requires(Permission.Publish).WithSummary("下载信用报送文件");
     }
 
     private static async Task<Results<Ok<IReadOnlyList<Line>>, ProblemHttpResult>> Entries(
@@ -89,7 +89,7 @@ internal static class ReadBatches
             return Refusal.Of("batch-not-sealed", "请先定稿，再下载报送文件。").ToProblem();
         var (list, rows) = (formats.Of(batch, day), await Fill(batch, batch.AgencyCode, db, cases, ct));
         var identities = list.Columns.Any(column => column.Value == CreditValue.IdentityNumber) ? rows.Count(row => row.Identity is not null) : 0;
-        if (identities > 0 && !db.Caller.May(Duty.ExportIdentities))
+        if (identities > 0 && !db.Caller.May(Permission.ExportIdentities))
             return Refusal.Of("batch-identities", "这批文件含有自然人的证件号码，请由法制审核人员下载。").ToProblem();
         var said = $"下载{batch.FormatName}报送文件 {rows.Count} 条{(identities > 0 ? $"，含证件号码 {identities} 个" : "")}";
         await trail.Note(new Act("credit-batch.export", "credit-batch", id, said), ct);

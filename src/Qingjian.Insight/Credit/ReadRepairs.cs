@@ -17,7 +17,7 @@ internal static class ReadRepairs
         CreditRepairState State
     );
 
-    public static readonly Register<CreditRepair, Row> Register = new("信用修复", Duty.ReadPublicity, r => r.AskedAt, r => RowOf(r))
+    public static readonly Register<CreditRepair, Row> Register = new("信用修复", Permission.ReadPublicity, r => r.AskedAt, r => RowOf(r))
     {
         Numbers = [each => each.Number],
         ["party"] = new("申请人", 34),

@@ -14,7 +14,7 @@ internal sealed class SentDecisions(InsightDb db, CreditFormats formats) : ISent
 
     public async Task<IReadOnlyList<SentRow>> Read(string form, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.Publish))
+        if (!db.Caller.May(Permission.Publish))
             return [];
         var told =
             from entry in db.Set<CreditEntry>()
@@ -33,7 +33,7 @@ internal sealed class SentDecisions(InsightDb db, CreditFormats formats) : ISent
             row.Id,
             row.Facts.Number,
             $"{BeijingTime.InChinese(row.SentOn!.Value)}报送的一批",
-            new(row.PublicationId, row.Division, row.Facts.Number, $"/publication/{row.PublicationId}", Duty.Publish, [])
+            new(row.PublicationId, row.Division, row.Facts.Number, $"/publication/{row.PublicationId}", Permission.Publish, [])
         ));
     }
 }

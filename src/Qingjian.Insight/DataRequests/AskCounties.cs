@@ -53,7 +53,7 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
             );
 
         var areas = below.Where(area => request.Areas.Count == 0 || request.Areas.Contains(area.Code)).ToList();
-        var (offices, staffed) = (new Dictionary<string, List<string>>(), await holders.Staffed(Duty.HandleTasks, ct));
+        var (offices, staffed) = (new Dictionary<string, List<string>>(), await holders.Staffed(Permission.HandleTasks, ct));
         foreach (var area in areas)
             offices[area.Code] = (await OfficesOf(area.Code, ct)).FindAll(staffed.Contains);
         var canvass = new Canvass
@@ -84,7 +84,7 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
         if (asked?.Kind is CanvassKind.Counted)
             return
                 counter
-                    .Models.FirstOrDefault(model => model.Key == asked.Dataset && Duties.Of(Role.SuperiorReader).Contains(model.Needs))
+                    .Models.FirstOrDefault(model => model.Key == asked.Dataset && Permissions.Of(Role.SuperiorReader).Contains(model.Needs))
                     ?.Measures.FirstOrDefault(each => each.Key == asked.Measure)
                     is { } measure
                 ? new(measure.Title, asked.Kind, measure.Unit, asked.Dataset, measure.Key, measure.Definition, measure.How)

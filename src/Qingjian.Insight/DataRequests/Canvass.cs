@@ -27,7 +27,7 @@ internal sealed class Canvass : ILiving<CanvassState>, IShared
     {
         var close = new Turn("截止并汇总", DueAt)
         {
-            Of = Duty.DispatchTasks,
+            Permission = Permission.DispatchTasks,
             People = [AskerId],
             ShowsFrom = DueAt,
         };

@@ -46,7 +46,7 @@ internal sealed class CanvassReply : ILiving<CanvassReplyState>
             yield break;
         var owed = new Turn("填报", StandsSince)
         {
-            Of = Duty.HandleTasks,
+            Permission = Permission.HandleTasks,
             Due = DueAt,
             Urges = UrgedAt is null,
         };

@@ -9,7 +9,7 @@ internal static class CanvassingModule
         services
             .AddLife<InsightDb, Canvass>(CanvassLife.Table)
             .Corrects<Canvass>(it =>
-                it.By(Duty.DispatchTasks)
+                it.By(Permission.DispatchTasks)
                     .Field(x => x.Note)
                     .NotCorrected("名称、列和期限已经发到各单位的填报表上。设错的请截止后重新发出。")
                     .WithdrawnBy("close")
@@ -32,13 +32,13 @@ internal static class CanvassingModule
     public static void MapCanvassing(this IEndpointRouteBuilder app)
     {
         var canvasses = app.MapGroup("/api/canvasses").WithTags("canvasses");
-        canvasses.MapPost("/", AskCounties.Handle).Requires(Duty.DispatchTasks).WithSummary("下发调度表");
-        canvasses.MapGet("/areas", AskCounties.Areas).Requires(Duty.DispatchTasks).WithSummary("可以下发调度表的地区");
-        canvasses.MapGet("/{id}/table", MergeReplies.Read).Requires(Duty.ReadReports).WithSummary("调度表的汇总表");
-        canvasses.MapGet("/{id}/table/export", MergeReplies.Export).Requires(Duty.ReadReports);
+        canvasses.MapPost("/", AskCounties.Handle).Requires(Permission.DispatchTasks).WithSummary("下发调度表");
+        canvasses.MapGet("/areas", AskCounties.Areas).Requires(Permission.DispatchTasks).WithSummary("可以下发调度表的地区");
+        canvasses.MapGet("/{id}/table", MergeReplies.Read).Requires(Permission.ReadReports).WithSummary("调度表的汇总表");
+        canvasses.MapGet("/{id}/table/export", MergeReplies.Export).Requires(Permission.ReadReports);
         canvasses.MapLife(CanvassLife.Table, ListCanvasses.Register);
         var replies = app.MapGroup("/api/canvass-replies").WithTags("canvasses");
-        replies.MapFile<CanvassReply, ListCanvasses.Reply>(Duty.ReadReports, ListCanvasses.Show);
+        replies.MapFile<CanvassReply, ListCanvasses.Reply>(Permission.ReadReports, ListCanvasses.Show);
         replies.MapLife<CanvassReply>(CanvassLife.Replies);
     }
 }

@@ -27,7 +27,7 @@ internal static class ListCanvasses
         DateTimeOffset DueAt
     );
 
-    public static readonly Register<Canvass, Row> Register = new("调度表", Duty.ReadReports, one => one.AskedAt)
+    public static readonly Register<Canvass, Row> Register = new("调度表", Permission.ReadReports, one => one.AskedAt)
     {
         Numbers = [each => each.Number],
         ["title"] = new("调度表", 40),

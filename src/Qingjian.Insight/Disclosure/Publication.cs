@@ -88,11 +88,11 @@ internal sealed class Publication : ILiving<PublicationState>
     private IEnumerable<Turn> Turns()
     {
         if (State == PublicationState.Prepared)
-            yield return new Turn("核对脱敏文本并公开", PreparedAt) { Of = Duty.Publish, Due = End(DueOn) };
+            yield return new Turn("核对脱敏文本并公开", PreparedAt) { Permission = Permission.Publish, Due = End(DueOn) };
         if (State == PublicationState.Withholding)
             yield return new Turn("批准不予公开", PreparedAt)
             {
-                Of = Duty.DecideCases,
+                Permission = Permission.DecideCases,
                 Except = [WithheldAskedBy ?? ""],
                 Due = End(DueOn),
                 Urges = true,
@@ -100,7 +100,7 @@ internal sealed class Publication : ILiving<PublicationState>
         if (State == PublicationState.Fallen)
             yield return new Turn("撤回公开", FellOn is { } fell ? BeijingTime.StartOf(fell) : PreparedAt)
             {
-                Of = Duty.Publish,
+                Permission = Permission.Publish,
                 Due = End(WithdrawBy),
                 Urges = true,
             };

@@ -53,28 +53,28 @@ internal static class PublicationLife
         .Act<EditPublication, EditPublication.Request, EditPublication.Edited>(
             "edit",
             "修改公开文本",
-            Duty.Publish,
+            Permission.Publish,
             From(Prepared, Withdrawn),
             EditPublication.Answer
         )
-        .Act<DecideDoubt, DecideDoubt.Request, EditPublication.Edited>("decide", "决定存疑处", Duty.Publish, From(Prepared, Withdrawn), DecideDoubt.Answer)
+        .Act<DecideDoubt, DecideDoubt.Request, EditPublication.Edited>("decide", "决定存疑处", Permission.Publish, From(Prepared, Withdrawn), DecideDoubt.Answer)
         .Act<PublishDecision, PublishDecision.Request, PublishDecision.Done>(
             "publish",
             "公开",
-            Duty.Publish,
+            Permission.Publish,
             From(Prepared, Withdrawn).To(Published),
             PublishDecision.Answer
         )
         .Act<WithdrawDecision, Reasoned, WithdrawDecision.Done>(
             "withdraw",
             "撤回公开",
-            Duty.Publish,
+            Permission.Publish,
             From(Published, Fallen).To(Withdrawn),
             WithdrawDecision.Answer
         )
-        .Act<ProposeWithholding, ProposeWithholding.Request>("propose-withholding", "提请不予公开", Duty.Publish, From(Prepared, Withdrawn).To(Withholding))
-        .Act<WithholdDecision, Plain>("withhold", "批准不予公开", Duty.DecideCases, From(Withholding).To(PublicationState.Withheld))
-        .Act<EndWithholding, Reasoned>("release", "决定应予公开", Duty.DecideCases, From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn))
+        .Act<ProposeWithholding, ProposeWithholding.Request>("propose-withholding", "提请不予公开", Permission.Publish, From(Prepared, Withdrawn).To(Withholding))
+        .Act<WithholdDecision, Plain>("withhold", "批准不予公开", Permission.DecideCases, From(Withholding).To(PublicationState.Withheld))
+        .Act<EndWithholding, Reasoned>("release", "决定应予公开", Permission.DecideCases, From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn))
         .House<NoteFall, CaseDecisionUndone>("fall", "决定被变更、撤销", From(Enum.GetValues<PublicationState>()).Or(Fallen, Withdrawn, NotPublished))
         .House<RestorePublication, Plain>(
             "restore",

@@ -8,7 +8,7 @@ internal sealed class PublicationSet(InsightDb db) : IStoredDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, PublicationState State, bool? InTime)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("publications", "决定公开", "决定日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("publications", "决定公开", "决定日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.One<Row>("state", "状态", row => Member.Word<PublicationState>(row.State))],

@@ -47,7 +47,7 @@ internal static class ReadPublications
         public string? FallReason { get; init; }
     }
 
-    private static readonly Register<Publication, PublicationRow> Register = new("决定公开", Duty.ReadPublicity, p => p.PreparedAt, p => Row(p))
+    private static readonly Register<Publication, PublicationRow> Register = new("决定公开", Permission.ReadPublicity, p => p.PreparedAt, p => Row(p))
     {
         Numbers = [each => each.Number],
         Orders =
@@ -69,7 +69,7 @@ internal static class ReadPublications
     public static void Map(RouteGroupBuilder publications)
     {
         publications.MapRegister(PublicationLife.Table, Register);
-        publications.MapGet("/{id}", Read).Requires(Duty.ReadPublicity).WithSummary("决定公开的详情");
+        publications.MapGet("/{id}", Read).Requires(Permission.ReadPublicity).WithSummary("决定公开的详情");
     }
 
     private static async Task<Results<Ok<PublicationFile>, ProblemHttpResult>> Read(string id, InsightDb db, Desk<Publication> desk, CancellationToken ct)

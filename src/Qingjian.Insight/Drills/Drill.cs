@@ -53,7 +53,7 @@ internal sealed class Drill : ILiving<DrillState>, IShared
                 [
                     new Turn("公布名次", BeijingTime.EndOf(ToDay))
                     {
-                        Of = Duty.RunTraining,
+                        Permission = Permission.RunTraining,
                         Organisation = OrganiserId,
                         ShowsFrom = BeijingTime.EndOf(ToDay),
                     },

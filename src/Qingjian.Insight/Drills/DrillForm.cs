@@ -16,7 +16,7 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
     /// <summary>What can be scored: every measure of work that names its officers, and that all who see the ranks may read.</summary>
     public IEnumerable<MeasureHead> Measures =>
         from model in counter.Models
-        where model is { OfOfficers: true, DayWord: not null } && Duties.Of(Role.SuperiorReader).Contains(model.Needs)
+        where model is { OfOfficers: true, DayWord: not null } && Permissions.Of(Role.SuperiorReader).Contains(model.Needs)
         from measure in model.Measures
         select MeasureHead.Of(measure) with
         {

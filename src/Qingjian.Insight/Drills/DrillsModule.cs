@@ -9,10 +9,10 @@ namespace Qingjian.Insight.Drills;
 internal static class DrillsModule
 {
     public static readonly Life<Drill, DrillState> Life = new Life<Drill, DrillState>("drill", "练兵比武")
-        .Act<EnterDrillScore, EnterDrillScore.Request>("score", "录入成绩", Duty.RunTraining, From(Running))
-        .Act<CloseDrill, CloseDrill.Request>("close", "公布名次", Duty.RunTraining, From(Running).To(Closed))
-        .Act<AmendDrill, AmendDrill.Request>("amend", "修改方案", Duty.RunTraining, From(Running))
-        .Act<Reasoned>("cancel", "取消活动", Duty.RunTraining, From(Running).To(Cancelled));
+        .Act<EnterDrillScore, EnterDrillScore.Request>("score", "录入成绩", Permission.RunTraining, From(Running))
+        .Act<CloseDrill, CloseDrill.Request>("close", "公布名次", Permission.RunTraining, From(Running).To(Closed))
+        .Act<AmendDrill, AmendDrill.Request>("amend", "修改方案", Permission.RunTraining, From(Running))
+        .Act<Reasoned>("cancel", "取消活动", Permission.RunTraining, From(Running).To(Cancelled));
 
     public static void AddDrills(this IServiceCollection services) =>
         services
@@ -26,7 +26,7 @@ internal static class DrillsModule
     public static void MapDrills(this IEndpointRouteBuilder app)
     {
         var drills = app.MapGroup("/api/drills").WithTags("drills");
-        drills.MapPost("/", BeginDrill.Handle).Requires(Duty.RunTraining).WithSummary("发起练兵比武");
+        drills.MapPost("/", BeginDrill.Handle).Requires(Permission.RunTraining).WithSummary("发起练兵比武");
         drills.MapLife(Life, ReadDrills.Register);
         ReadDrills.Map(drills);
     }

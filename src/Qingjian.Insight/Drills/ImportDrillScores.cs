@@ -18,7 +18,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
 
     public string Key => "drill-scores";
     public string Name => "练兵比武成绩";
-    public Duty Duty => Duty.RunTraining;
+    public Permission Duty => Permission.RunTraining;
     public int Order => 96;
     public ModuleDb Db => db;
 

@@ -11,7 +11,7 @@ internal static class ReadDrills
 
     internal sealed record Candidate(string Id, string Name, string Organisation);
 
-    public static readonly Register<Drill, Row> Register = new("练兵比武", Duty.ReadReports, d => d.BegunAt, d => RowOf(d))
+    public static readonly Register<Drill, Row> Register = new("练兵比武", Permission.ReadReports, d => d.BegunAt, d => RowOf(d))
     {
         ["title"] = new("活动", 34),
         ["fromDay"] = new("开始日期"),
@@ -22,9 +22,9 @@ internal static class ReadDrills
 
     public static void Map(RouteGroupBuilder drills)
     {
-        drills.MapGet("/choices", Offer).Requires(Duty.RunTraining).WithSummary("练兵比武的可选项");
-        drills.MapGet("/{id}/ranks", Ranks).Requires(Duty.ReadReports).WithSummary("练兵比武的排名");
-        drills.MapGet("/{id}/ranks/export", Export).Requires(Duty.ReadReports);
+        drills.MapGet("/choices", Offer).Requires(Permission.RunTraining).WithSummary("练兵比武的可选项");
+        drills.MapGet("/{id}/ranks", Ranks).Requires(Permission.ReadReports).WithSummary("练兵比武的排名");
+        drills.MapGet("/{id}/ranks/export", Export).Requires(Permission.ReadReports);
     }
 
     private static Row RowOf(Drill drill) => new(drill.Id, drill.Title, drill.FromDay, drill.ToDay, drill.Items, drill.Participants.Count, drill.State);

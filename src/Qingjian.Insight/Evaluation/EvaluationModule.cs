@@ -14,7 +14,7 @@ internal static class EvaluationModule
             .Corrects<ConcludedEvaluation>(it => it.NotCorrected("结论和当时的指标一起存档。写错的请作废后重新作出。").WithdrawnBy("withdraw"))
             .AddLife<InsightDb, Improvement>(ImprovementLife.Table)
             .Corrects<Improvement>(it =>
-                it.By(Duty.ApproveReports)
+                it.By(Permission.ApproveReports)
                     .NotFor((x, caller) => !x.ByDivision.StartsWith(caller.Division, StringComparison.Ordinal), "改进事项由交办的机关更正。")
                     .Field(x => x.Title)
                     .Field(x => x.Demand)
@@ -30,7 +30,7 @@ internal static class EvaluationModule
         ReadEvaluation.Map(Group("/api/evaluation"));
 
         var concluded = Group("/api/evaluations");
-        concluded.MapPost("/", ConcludeEvaluation.Handle).Requires(Duty.ApproveReports).WithSummary("作出评估结论");
+        concluded.MapPost("/", ConcludeEvaluation.Handle).Requires(Permission.ApproveReports).WithSummary("作出评估结论");
         concluded.MapLife(EvaluationLife.Table, ReadConcluded.Register);
         ReadConcluded.Map(concluded);
 

@@ -5,9 +5,9 @@ internal static class ReadEvaluation
 {
     public static void Map(RouteGroupBuilder evaluation)
     {
-        evaluation.MapGet("/", Sheet).Requires(Duty.ReadReports).WithSummary("效能评估表");
-        evaluation.MapGet("/export", Export).Requires(Duty.ReadReports);
-        evaluation.MapGet("/hints", Hints).Requires(Duty.KeepStaffFiles).WithSummary("廉政风险提示");
+        evaluation.MapGet("/", Sheet).Requires(Permission.ReadReports).WithSummary("效能评估表");
+        evaluation.MapGet("/export", Export).Requires(Permission.ReadReports);
+        evaluation.MapGet("/hints", Hints).Requires(Permission.KeepStaffFiles).WithSummary("廉政风险提示");
     }
 
     private static async Task<Results<Ok<EvaluationSheet>, ProblemHttpResult>> Sheet(

@@ -30,8 +30,8 @@ internal static class ReadIndicators
     public static void MapIndicators(this IEndpointRouteBuilder app)
     {
         var indicators = app.MapGroup("/api/indicators").WithTags("datasets");
-        indicators.MapGet("/", Handle).Requires(Duty.ReadReports).WithSummary("规划指标及其完成情况");
-        indicators.MapGet("/export", Export).Requires(Duty.ReadReports);
+        indicators.MapGet("/", Handle).Requires(Permission.ReadReports).WithSummary("规划指标及其完成情况");
+        indicators.MapGet("/export", Export).Requires(Permission.ReadReports);
     }
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle([AsParameters] Scope scope, CountIndicators count, CancellationToken ct) =>

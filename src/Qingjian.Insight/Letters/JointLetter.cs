@@ -66,18 +66,18 @@ internal sealed class JointLetter : ILiving<JointLetterState>
     private IEnumerable<Turn> Turns()
     {
         if (State == Drafted)
-            yield return new Turn("签发", DraftedAt) { Of = Duty.DecideCases, Except = [DraftedBy] };
+            yield return new Turn("签发", DraftedAt) { Permission = Permission.DecideCases, Except = [DraftedBy] };
         if (State == Sent)
             yield return new Turn("登记回复", DraftedAt)
             {
-                Of = Duty.Publish,
+                Permission = Permission.Publish,
                 Due = BeijingTime.EndOf(ReplyBy),
                 Urges = true,
             };
         if (State == Recalling)
             yield return new Turn("通知停止", DraftedAt)
             {
-                Of = Duty.Publish,
+                Permission = Permission.Publish,
                 Due = RecallBy is { } day ? BeijingTime.EndOf(day) : null,
                 Urges = true,
             };
@@ -88,9 +88,9 @@ internal sealed class JointLetter : ILiving<JointLetterState>
 internal static class LetterLife
 {
     public static readonly Life<JointLetter, JointLetterState> Table = new Life<JointLetter, JointLetterState>("joint-letter", "联合惩戒函")
-        .Act<SignLetter, Plain>("sign", "签发", Duty.DecideCases, From(Drafted).To(Sent))
-        .Act<Reasoned>("drop", "不予签发", Duty.DecideCases, From(Drafted).To(Dropped))
-        .Act<RecordReply, RecordReply.Request>("reply", "登记回复", Duty.Publish, From(Sent).To(Answered))
-        .Act<RecallLetter, Plain>("recall", "通知停止", Duty.Publish, From(Recalling).To(Recalled))
+        .Act<SignLetter, Plain>("sign", "签发", Permission.DecideCases, From(Drafted).To(Sent))
+        .Act<Reasoned>("drop", "不予签发", Permission.DecideCases, From(Drafted).To(Dropped))
+        .Act<RecordReply, RecordReply.Request>("reply", "登记回复", Permission.Publish, From(Sent).To(Answered))
+        .Act<RecallLetter, Plain>("recall", "通知停止", Permission.Publish, From(Recalling).To(Recalled))
         .House<LoseGround, LoseGround.Why>("lose-ground", "所依据的决定不再公示", From(Drafted, Sent, Answered).To(Recalling).Or(Dropped));
 }

@@ -22,7 +22,7 @@ internal static class ListLetters
         JointLetterState State
     );
 
-    public static readonly Register<JointLetter, Row> Register = new("联合惩戒函", Duty.ReadPublicity, l => l.DraftedAt)
+    public static readonly Register<JointLetter, Row> Register = new("联合惩戒函", Permission.ReadPublicity, l => l.DraftedAt)
     {
         Numbers = [each => each.Number],
         ["party"] = new("当事人", 31),

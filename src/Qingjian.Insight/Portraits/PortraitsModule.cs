@@ -8,7 +8,7 @@ internal static class PortraitsModule
     public static void MapPortraits(this IEndpointRouteBuilder app)
     {
         var portraits = app.MapGroup("/api/portraits").WithTags("portraits");
-        portraits.MapGet("/{kind}", ListPortraits.Handle).Requires(Duty.ReadReports).WithSummary("列出一类对象的画像");
-        portraits.MapGet("/{kind}/{key}", ReadPortrait.Handle).Requires(Duty.ReadReports).WithSummary("一个对象的画像");
+        portraits.MapGet("/{kind}", ListPortraits.Handle).Requires(Permission.ReadReports).WithSummary("列出一类对象的画像");
+        portraits.MapGet("/{kind}/{key}", ReadPortrait.Handle).Requires(Permission.ReadReports).WithSummary("一个对象的画像");
     }
 }

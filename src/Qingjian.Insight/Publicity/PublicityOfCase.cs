@@ -75,13 +75,13 @@ internal static class PublicityOfCase
                 standing.Kind,
                 standing.Title,
                 standing.State,
-                publicationId is null || db.Caller.May(Duty.ReadPublicity) ? standing.Path : null,
+                publicationId is null || db.Caller.May(Permission.ReadPublicity) ? standing.Path : null,
                 publicationId
             )
             {
                 Next =
                     entity is Publication && standing.Turns is [var turn, ..]
-                        ? new(turn.Step, turn.Of == Duty.DecideCases ? "局领导" : "法制审核人员", turn.Due)
+                        ? new(turn.Step, turn.Permission == Permission.DecideCases ? "局领导" : "法制审核人员", turn.Due)
                         : null,
             };
         }

@@ -10,7 +10,7 @@ internal static class MakeReport
 
     internal sealed record Changed(string Id, long Version);
 
-    public static void Map(RouteGroupBuilder reports) => reports.MapPost("/", Handle).Requires(Duty.WriteReports).WithSummary("生成监控报告");
+    public static void Map(RouteGroupBuilder reports) => reports.MapPost("/", Handle).Requires(Permission.WriteReports).WithSummary("生成监控报告");
 
     private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Handle(
         Request request,

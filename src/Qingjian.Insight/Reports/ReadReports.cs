@@ -39,7 +39,7 @@ internal static class ReadReports
         IReadOnlyList<NextAct> Next
     );
 
-    private static readonly Register<Report, Row> Register = new("分析报告", Duty.ReadReports, ("report.export", "list", "reports"), Rows)
+    private static readonly Register<Report, Row> Register = new("分析报告", Permission.ReadReports, ("report.export", "list", "reports"), Rows)
     {
         Topic = "reports",
         Show = Show,
@@ -64,8 +64,8 @@ internal static class ReadReports
     public static void Map(RouteGroupBuilder reports)
     {
         Register.Map<Filter>(reports);
-        reports.MapGet("/{id}", Read).Requires(Duty.ReadReports).WithSummary("监控报告详情");
-        reports.MapGet("/{id}/docx", Docx).Requires(Duty.ReadReports).WithSummary("下载监控报告（Word）");
+        reports.MapGet("/{id}", Read).Requires(Permission.ReadReports).WithSummary("监控报告详情");
+        reports.MapGet("/{id}/docx", Docx).Requires(Permission.ReadReports).WithSummary("下载监控报告（Word）");
     }
 
     private static async Task<Results<Ok<ReportView>, ProblemHttpResult>> Read(

@@ -87,7 +87,7 @@ internal sealed class Report : ILiving<ReportState>
 
     private IEnumerable<Turn> Turns()
     {
-        var write = new Turn("修改并提交审批", StandsSince) { Of = Duty.WriteReports };
+        var write = new Turn("修改并提交审批", StandsSince) { Permission = Permission.WriteReports };
         switch (State)
         {
             case ReportState.Draft:
@@ -99,7 +99,7 @@ internal sealed class Report : ILiving<ReportState>
                     };
                 break;
             case ReportState.Submitted:
-                yield return new Turn("审批", StandsSince) { Of = Duty.ApproveReports, Except = Writers };
+                yield return new Turn("审批", StandsSince) { Permission = Permission.ApproveReports, Except = Writers };
                 break;
             case ReportState.Approved:
                 yield return write with
@@ -110,7 +110,7 @@ internal sealed class Report : ILiving<ReportState>
             case ReportState.Sent:
                 yield return new Turn("阅读", StandsSince)
                 {
-                    Of = Duty.ReadReports,
+                    Permission = Permission.ReadReports,
                     Box = InboxBox.Forwarded,
                     ShowsUntil = StandsSince.AddDays(7),
                 };

@@ -18,8 +18,8 @@ internal static class ReportSettings
     public static void Map(IEndpointRouteBuilder app)
     {
         var settings = app.SettingRoutes();
-        settings.MapGet("/reports", Show).Requires(Duty.ManageSettings).WithSummary("查看自动起草报告的区域");
-        settings.MapPut("/reports", Set).Requires(Duty.ManageSettings).WithSummary("设置自动起草报告的区域");
+        settings.MapGet("/reports", Show).Requires(Permission.ManageSettings).WithSummary("查看自动起草报告的区域");
+        settings.MapPut("/reports", Set).Requires(Permission.ManageSettings).WithSummary("设置自动起草报告的区域");
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<ReportOptions> options, IDivisions divisions, CancellationToken ct) =>

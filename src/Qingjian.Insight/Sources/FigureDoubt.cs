@@ -59,7 +59,7 @@ internal sealed class FigureDoubt : ILiving<DoubtState>
                 [
                     new Turn("答复", RaisedAt)
                     {
-                        Of = Duty.ReviewData,
+                        Permission = Permission.ReviewData,
                         Due = DueAt,
                         Urges = true,
                     },
@@ -72,6 +72,6 @@ internal sealed class FigureDoubt : ILiving<DoubtState>
 internal static class DoubtLife
 {
     public static readonly Life<FigureDoubt, DoubtState> Table = new Life<FigureDoubt, DoubtState>("doubt", "公众质疑")
-        .Act<AnswerDoubt, AnswerDoubt.Request>("answer", "答复", Duty.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Answered))
-        .Act<Reasoned>("dismiss", "不予答复", Duty.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Dismissed));
+        .Act<AnswerDoubt, AnswerDoubt.Request>("answer", "答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Answered))
+        .Act<Reasoned>("dismiss", "不予答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Dismissed));
 }

@@ -17,7 +17,7 @@ internal static class ListDoubts
         string Shown
     );
 
-    public static readonly Register<FigureDoubt, Row> Register = new("公众质疑", Duty.ReadClues, d => d.RaisedAt)
+    public static readonly Register<FigureDoubt, Row> Register = new("公众质疑", Permission.ReadClues, d => d.RaisedAt)
     {
         ["enterpriseName"] = new("企业", 29),
         ["figure"] = new("数据", 29),

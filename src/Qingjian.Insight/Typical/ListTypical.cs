@@ -17,7 +17,7 @@ internal static class ListTypical
 
     internal sealed record Text(string Id, string PublicationId, string Title, string Number, IReadOnlyList<PublicField> Fields, TypicalCaseState State);
 
-    private static readonly Register<TypicalCase, Row> Register = new("典型案例", Duty.ReadPublicity, t => t.BegunAt)
+    private static readonly Register<TypicalCase, Row> Register = new("典型案例", Permission.ReadPublicity, t => t.BegunAt)
     {
         Numbers = [each => each.Number],
         ["title"] = new("标题", 51),
@@ -30,7 +30,7 @@ internal static class ListTypical
     public static void Map(RouteGroupBuilder typical)
     {
         typical.MapRegister(TypicalLife.Table, Register);
-        typical.MapFile(Duty.ReadPublicity, (TypicalCase t) => new Text(t.Id, t.PublicationId, t.Title, t.Number, t.Fields, t.State));
+        typical.MapFile(Permission.ReadPublicity, (TypicalCase t) => new Text(t.Id, t.PublicationId, t.Title, t.Number, t.Fields, t.State));
         typical.MapLife<TypicalCase>(TypicalLife.Table);
     }
 }

@@ -61,9 +61,9 @@ internal sealed class TypicalCase : ILiving<TypicalCaseState>
     private IEnumerable<Turn> Turns()
     {
         if (State == Drafted)
-            yield return new Turn("提交审定", BegunAt) { Of = Duty.Publish, People = Editors };
+            yield return new Turn("提交审定", BegunAt) { Permission = Permission.Publish, People = Editors };
         if (State == Submitted)
-            yield return new Turn("审定发布", BegunAt) { Of = Duty.ApproveReports, Except = Editors };
+            yield return new Turn("审定发布", BegunAt) { Permission = Permission.ApproveReports, Except = Editors };
     }
 }
 
@@ -89,10 +89,10 @@ internal sealed class PublicTypicalCase
 internal static class TypicalLife
 {
     public static readonly Life<TypicalCase, TypicalCaseState> Table = new Life<TypicalCase, TypicalCaseState>("typical-case", "典型案例")
-        .Act<EditTypical, EditTypical.Request>("edit", "编写", Duty.Publish, From(Drafted, Withdrawn).To(Drafted))
-        .Act<DecideTypicalDoubt, DecideDoubt.Request>("decide", "决定存疑处", Duty.Publish, From(Drafted))
-        .Act<SubmitTypical, SubmitTypical.Request>("submit", "提交审定", Duty.Publish, From(Drafted).To(Submitted))
-        .Act<ApproveTypical, Plain>("approve", "审定发布", Duty.ApproveReports, From(Submitted).To(Published))
-        .Act<Reasoned>("send-back", "退回修改", Duty.ApproveReports, From(Submitted).To(Drafted))
-        .Act<WithdrawTypical, Reasoned>("withdraw", "撤下", Duty.Publish, From(Drafted, Submitted, Published).To(Withdrawn));
+        .Act<EditTypical, EditTypical.Request>("edit", "编写", Permission.Publish, From(Drafted, Withdrawn).To(Drafted))
+        .Act<DecideTypicalDoubt, DecideDoubt.Request>("decide", "决定存疑处", Permission.Publish, From(Drafted))
+        .Act<SubmitTypical, SubmitTypical.Request>("submit", "提交审定", Permission.Publish, From(Drafted).To(Submitted))
+        .Act<ApproveTypical, Plain>("approve", "审定发布", Permission.ApproveReports, From(Submitted).To(Published))
+        .Act<Reasoned>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Drafted))
+        .Act<WithdrawTypical, Reasoned>("withdraw", "撤下", Permission.Publish, From(Drafted, Submitted, Published).To(Withdrawn));
 }

@@ -36,7 +36,7 @@ internal static class ReadYearly
 
     internal sealed record Shown(string Id, string Title, DateOnly PublishedOn, IReadOnlyList<ShownSheet> Sheets, string Words, string Remarks);
 
-    public static readonly Register<YearlyReport, Row> Register = new(YearlyReport.Word, Duty.ReadReports, one => one.CountedAt)
+    public static readonly Register<YearlyReport, Row> Register = new(YearlyReport.Word, Permission.ReadReports, one => one.CountedAt)
     {
         ["agency"] = new("机关", 34),
         ["year"] = new("年度", row => $"{row.Year}年", 10),

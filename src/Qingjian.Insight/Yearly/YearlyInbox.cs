@@ -15,7 +15,7 @@ internal sealed class YearlyInbox(InsightDb db, YearlyLaw law) : IInboxSource
         var (since, due) = (BeijingTime.StartOf(new DateOnly(year + 1, 1, 1)), law.DueOn(year));
         if (
             box != InboxBox.Todo
-            || !db.Caller.May(Duty.Publish)
+            || !db.Caller.May(Permission.Publish)
             || db.Today > due.AddMonths(1)
             || await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == year, ct)
             || !((await db.FirstDay(ct))?.Year <= year)

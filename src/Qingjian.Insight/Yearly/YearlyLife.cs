@@ -9,16 +9,16 @@ internal static class YearlyLife
     private const string OwnFigures = "每份年报有自己的内容，请逐份办理。";
 
     public static readonly Life<YearlyReport, YearlyState> Table = new Life<YearlyReport, YearlyState>(YearlyReport.Type, YearlyReport.Word)
-        .Act<FillYearly, FillYearly.Request>("fill", "填写数字", Duty.Publish, From(Draft))
+        .Act<FillYearly, FillYearly.Request>("fill", "填写数字", Permission.Publish, From(Draft))
         .Singly(OwnFigures)
-        .Act<EditYearly, EditYearly.Request>("edit", "补充文字", Duty.Publish, From(Draft))
+        .Act<EditYearly, EditYearly.Request>("edit", "补充文字", Permission.Publish, From(Draft))
         .Singly(OwnFigures)
-        .Act<RecountYearly, RecountYearly.Request>("recount", "重新统计", Duty.Publish, From(Draft))
-        .Act<SubmitYearly, Plain>("submit", "提交批准", Duty.Publish, From(Draft).To(Submitted))
-        .Act<PublishYearly, Plain>("publish", "批准并公开", Duty.ApproveReports, From(Submitted).To(Published))
-        .Act<Reasoned>("send-back", "退回修改", Duty.ApproveReports, From(Submitted).To(Draft))
-        .Act<SendYearly, SendYearly.Request>("send", "登记报送", Duty.Publish, From(Published))
-        .Act<WithdrawYearly, Reasoned>("withdraw", "撤下更正", Duty.ApproveReports, From(Published).To(Draft))
+        .Act<RecountYearly, RecountYearly.Request>("recount", "重新统计", Permission.Publish, From(Draft))
+        .Act<SubmitYearly, Plain>("submit", "提交批准", Permission.Publish, From(Draft).To(Submitted))
+        .Act<PublishYearly, Plain>("publish", "批准并公开", Permission.ApproveReports, From(Submitted).To(Published))
+        .Act<Reasoned>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
+        .Act<SendYearly, SendYearly.Request>("send", "登记报送", Permission.Publish, From(Published))
+        .Act<WithdrawYearly, Reasoned>("withdraw", "撤下更正", Permission.ApproveReports, From(Published).To(Draft))
         .House<RenameYearly, string>("rename", "更正编制机关", From(Draft, Submitted, Published).To(Draft));
 }
 

@@ -110,7 +110,7 @@ internal sealed class YearlyReport : ILiving<YearlyState>
         var from = BeijingTime.StartOf(new DateOnly(DueOn.Year, 1, 1));
         var turn = new Turn("核对并提交", from)
         {
-            Of = Duty.Publish,
+            Permission = Permission.Publish,
             Due = BeijingTime.EndOf(DueOn),
             Urges = true,
             ShowsFrom = from,
@@ -122,7 +122,7 @@ internal sealed class YearlyReport : ILiving<YearlyState>
             yield return turn with
             {
                 Step = "批准并公开",
-                Of = Duty.ApproveReports,
+                Permission = Permission.ApproveReports,
                 Except = [SubmittedBy!],
                 ShowsUntil = null,
             };

@@ -14,7 +14,7 @@ internal static class AskForAssist
 
     internal sealed record Sent(string Id, string Number);
 
-    public static void Map(RouteGroupBuilder requests) => requests.MapPost("/", Handle).Requires(Duty.HandleTasks).WithSummary("请求协助调查");
+    public static void Map(RouteGroupBuilder requests) => requests.MapPost("/", Handle).Requires(Permission.HandleTasks).WithSummary("请求协助调查");
 
     private static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(
         Request request,

@@ -87,7 +87,7 @@ internal sealed class AssistRequest : ILiving<AssistState>, IShared
         if (State is AssistState.Asked or AssistState.Taken)
             yield return new Turn(State == AssistState.Asked ? "签收" : "交回证据", AskedAt)
             {
-                Of = Duty.HandleTasks,
+                Permission = Permission.HandleTasks,
                 In = HelperDivision,
                 People = HelperDivision is null ? [AskedById] : [],
                 Except = HelperDivision is null ? [] : [AskedById],
@@ -95,6 +95,6 @@ internal sealed class AssistRequest : ILiving<AssistState>, IShared
                 Urges = true,
             };
         if (State == AssistState.Answered)
-            yield return new Turn("核对并接收", Custodies is [.., var last] ? last.HandedAt : AskedAt) { Of = Duty.HandleTasks, People = [AskedById] };
+            yield return new Turn("核对并接收", Custodies is [.., var last] ? last.HandedAt : AskedAt) { Permission = Permission.HandleTasks, People = [AskedById] };
     }
 }

@@ -23,7 +23,7 @@ internal static class AssistanceModule
 
     private static readonly Register<AssistRequest, Row> Register = new(
         "协助调查",
-        Duty.ReadCases,
+        Permission.ReadCases,
         r => r.AskedAt,
         r => new Row(
             r.Id,
@@ -58,20 +58,20 @@ internal static class AssistanceModule
             .AddRows(Map)
             .AddLife<MattersDb, AssistRequest>(AssistLife.Table)
             .Corrects<AssistRequest>(it =>
-                it.By(Duty.HandleTasks)
+                it.By(Permission.HandleTasks)
                     .NotWhen(x => x.State != AssistState.Asked, "对方已经签收。内容有误的，请撤回后重新发函，或者请求补充。")
                     .Field(x => x.Matter)
                     .Field(x => x.Contact)
                     .Field(x => x.DueOn)
                     .WithdrawnBy("withdraw")
             )
-            .AddAttachments<MattersDb, AssistRequest>(nameof(AssistRequest.Custodies), Duty.ReadCases, "fileId");
+            .AddAttachments<MattersDb, AssistRequest>(nameof(AssistRequest.Custodies), Permission.ReadCases, "fileId");
 
     public static void MapAssistance(this IEndpointRouteBuilder app)
     {
         var requests = app.MapGroup("/api/assist-requests").WithTags("clues");
         AskForAssist.Map(requests);
-        requests.MapGet("/{id}/exhibits/{file}", Open).Requires(Duty.ReadCases).WithSummary("下载协助调查的证据材料");
+        requests.MapGet("/{id}/exhibits/{file}", Open).Requires(Permission.ReadCases).WithSummary("下载协助调查的证据材料");
         requests.MapLife(AssistLife.Table, Register);
     }
 

@@ -8,7 +8,7 @@ internal static class AnswerCall
     /// <param name="TakeOver">The caller knows that somebody else has answered.</param>
     internal sealed record Request(bool TakeOver = false);
 
-    public static void Map(RouteGroupBuilder calls) => calls.MapPost("/{callId}/answer", Handle).Requires(Duty.ReadCases).WithSummary("接听视频连线");
+    public static void Map(RouteGroupBuilder calls) => calls.MapPost("/{callId}/answer", Handle).Requires(Permission.ReadCases).WithSummary("接听视频连线");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,

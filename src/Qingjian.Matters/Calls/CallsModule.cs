@@ -15,7 +15,7 @@ internal static class CallsModule
             .AddScoped<IBesideRecord, CallsOfRecord>()
             .AddRecurring<WatchCalls>(TimeSpan.FromSeconds(30))
             .AddRecurring<KeepCallClips>(TimeSpan.FromSeconds(30))
-            .AddAttachments<MattersDb>(Duty.ReadCases, (db, file) =>
+            .AddAttachments<MattersDb>(Permission.ReadCases, (db, file) =>
                 db.Set<CallClip>().Where(clip => clip.FileId == file && db.Tasks.Any(task => task.Id == clip.TaskId))
             );
 

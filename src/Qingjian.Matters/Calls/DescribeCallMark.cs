@@ -13,7 +13,7 @@ internal static class DescribeCallMark
     internal sealed record Request(long Version, string Note, string? WithdrawnFor = null);
 
     public static void Map(RouteGroupBuilder calls) =>
-        calls.MapPut("/marks/{markId}", Handle).Requires(Duty.ReadCases).WithSummary("说明或者撤回视频连线的片段");
+        calls.MapPut("/marks/{markId}", Handle).Requires(Permission.ReadCases).WithSummary("说明或者撤回视频连线的片段");
 
     public static bool May(FieldTask task, CallMark mark, Caller caller) =>
         caller.Is(mark.PersonId) || task.NotOfCrew(caller) is null || Outing.Watches(task, caller);

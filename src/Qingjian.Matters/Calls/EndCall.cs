@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Calls;
 /// <summary>Either side hangs up. Hanging up a call that has ended changes nothing.</summary>
 internal static class EndCall
 {
-    public static void Map(RouteGroupBuilder calls) => calls.MapPost("/{callId}/end", Handle).Requires(Duty.ReadCases).WithSummary("挂断视频连线");
+    public static void Map(RouteGroupBuilder calls) => calls.MapPost("/{callId}/end", Handle).Requires(Permission.ReadCases).WithSummary("挂断视频连线");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string callId, MattersDb db, VideoCalls calls, CancellationToken ct)
     {

@@ -8,7 +8,7 @@ internal static class MarkMoment
     internal sealed record Answer(string Id);
 
     public static void Map(RouteGroupBuilder calls) =>
-        calls.MapPost("/{callId}/marks", Handle).Requires(Duty.ReadCases).WithSummary("标记视频连线的此刻，留存前后的录像");
+        calls.MapPost("/{callId}/marks", Handle).Requires(Permission.ReadCases).WithSummary("标记视频连线的此刻，留存前后的录像");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, string callId, MattersDb db, VideoCalls calls, CancellationToken ct)
     {

@@ -37,7 +37,7 @@ internal static class ReadCalls
 
     internal sealed record Answer(IReadOnlyList<Row> Calls);
 
-    public static void Map(RouteGroupBuilder calls) => calls.MapGet("/", Handle).Requires(Duty.ReadCases).WithSummary("任务的视频连线和留存的片段");
+    public static void Map(RouteGroupBuilder calls) => calls.MapGet("/", Handle).Requires(Permission.ReadCases).WithSummary("任务的视频连线和留存的片段");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, Outing outing, CancellationToken ct)
     {

@@ -7,8 +7,8 @@ internal static class RelayCall
 {
     public static void Map(RouteGroupBuilder calls)
     {
-        calls.MapPost("/{callId}/send", Send).Requires(Duty.ReadCases).WithSummary("在视频连线中发送画面或者声音");
-        calls.MapPost("/{callId}/receive", Receive).Requires(Duty.ReadCases).WithSummary("在视频连线中接收对方的画面或者声音");
+        calls.MapPost("/{callId}/send", Send).Requires(Permission.ReadCases).WithSummary("在视频连线中发送画面或者声音");
+        calls.MapPost("/{callId}/receive", Receive).Requires(Permission.ReadCases).WithSummary("在视频连线中接收对方的画面或者声音");
     }
 
     private static async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Send(

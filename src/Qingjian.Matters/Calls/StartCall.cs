@@ -11,7 +11,7 @@ internal static class StartCall
 
     internal sealed record Answer(string Id);
 
-    public static void Map(RouteGroupBuilder calls) => calls.MapPost("/", Handle).Requires(Duty.Inspect).WithSummary("执法人员发起视频连线");
+    public static void Map(RouteGroupBuilder calls) => calls.MapPost("/", Handle).Requires(Permission.Inspect).WithSummary("执法人员发起视频连线");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string id,

@@ -26,7 +26,7 @@ internal static partial class AddPoints
     internal sealed record Place(string Name, double Longitude, double Latitude, string Division);
 
     public static void Map(RouteGroupBuilder campaigns) =>
-        campaigns.MapPost("/{id}/points", Handle).Requires(Duty.DispatchTasks).WithSummary("给专项行动增加点位");
+        campaigns.MapPost("/{id}/points", Handle).Requires(Permission.DispatchTasks).WithSummary("给专项行动增加点位");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string id,

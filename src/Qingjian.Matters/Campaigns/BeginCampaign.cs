@@ -33,7 +33,7 @@ internal static class BeginCampaign
         new("综合保障组", "汇总数据、车辆设备、后勤", ""),
     ];
 
-    public static void Map(RouteGroupBuilder campaigns) => campaigns.MapPost("/", Handle).Requires(Duty.DispatchTasks).WithSummary("发起专项行动");
+    public static void Map(RouteGroupBuilder campaigns) => campaigns.MapPost("/", Handle).Requires(Permission.DispatchTasks).WithSummary("发起专项行动");
 
     private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
         Request request,

@@ -119,21 +119,21 @@ internal sealed class Campaign : ILiving<CampaignState>, IShared, IWithdrawable
     private Turn[] Turns() =>
         State switch
         {
-            CampaignState.Preparing => [new Turn("启动", BegunAt) { Of = Duty.DispatchTasks }],
+            CampaignState.Preparing => [new Turn("启动", BegunAt) { Permission = Permission.DispatchTasks }],
             CampaignState.Running =>
             [
-                new Turn("检查点位", BeijingTime.StartOf(From)) { Of = Duty.CheckOrders, Due = BeijingTime.EndOf(Until) },
+                new Turn("检查点位", BeijingTime.StartOf(From)) { Permission = Permission.CheckOrders, Due = BeijingTime.EndOf(Until) },
                 .. NameList
                     .In(Guests)
                     .Select(county => new Turn("检查点位", BeijingTime.StartOf(From))
                     {
-                        Of = Duty.CheckOrders,
+                        Permission = Permission.CheckOrders,
                         Due = BeijingTime.EndOf(Until),
                         In = county,
                     }),
                 new Turn("结束", BeijingTime.StartOf(Until))
                 {
-                    Of = Duty.DispatchTasks,
+                    Permission = Permission.DispatchTasks,
                     Due = BeijingTime.EndOf(Until),
                     ShowsFrom = BeijingTime.StartOf(Until),
                     Urges = true,
@@ -148,8 +148,8 @@ internal sealed class Campaign : ILiving<CampaignState>, IShared, IWithdrawable
         if (Approval is not { } approval || State == CampaignState.Ended)
             yield break;
         if (Filing is null)
-            yield return new Turn("登记备案", BeijingTime.StartOf(approval.On)) { Of = Duty.DispatchTasks };
+            yield return new Turn("登记备案", BeijingTime.StartOf(approval.On)) { Permission = Permission.DispatchTasks };
         else if (Notice is null && !approval.FromAbove)
-            yield return new Turn("向社会公布", BeijingTime.StartOf(Filing.On)) { Of = Duty.DispatchTasks };
+            yield return new Turn("向社会公布", BeijingTime.StartOf(Filing.On)) { Permission = Permission.DispatchTasks };
     }
 }

@@ -79,7 +79,7 @@ internal static class CampaignBoard
             .Where(each => each.CampaignId == id && each.State != ProblemState.Withdrawn)
             .OrderBy(each => each.Id)
             .ToListAsync(ct);
-        var rechecks = db.Caller.May(Duty.ReadClues) ? await RecheckProblem.Latest(db, id, ct) : [];
+        var rechecks = db.Caller.May(Permission.ReadClues) ? await RecheckProblem.Latest(db, id, ct) : [];
         return TypedResults.Ok(
             new Board(
                 sites.ConvertAll(s => new Ring(
@@ -96,7 +96,7 @@ internal static class CampaignBoard
                 )),
                 spots,
                 problems.ConvertAll(problem => Of(problem, spots, sites, rechecks.GetValueOrDefault(problem.Id))),
-                sites.Count > 0 && db.Caller.May(Duty.ReadClues) ? await Complaints(campaign, sites, spots, db, ct) : null
+                sites.Count > 0 && db.Caller.May(Permission.ReadClues) ? await Complaints(campaign, sites, spots, db, ct) : null
             )
         );
     }

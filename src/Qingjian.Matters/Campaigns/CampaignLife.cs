@@ -6,53 +6,53 @@ namespace Qingjian.Matters.Campaigns;
 internal static class CampaignLife
 {
     public static readonly Life<Campaign, CampaignState> Table = new Life<Campaign, CampaignState>("campaign", "行动")
-        .Act<StartCampaign, Plain>("start", "启动", Duty.DispatchTasks, From(CampaignState.Preparing).To(CampaignState.Running))
-        .Act<RecordApproval, RecordApproval.Request>("approve", "登记批准", Duty.DispatchTasks, From(Enum.GetValues<CampaignState>()))
-        .Act<RecordFiling, RecordFiling.Request>("file", "登记备案", Duty.DispatchTasks, From(Enum.GetValues<CampaignState>()))
-        .Act<PublishCampaign, PublishCampaign.Request>("publish", "向社会公布", Duty.Publish, From(Enum.GetValues<CampaignState>()))
+        .Act<StartCampaign, Plain>("start", "启动", Permission.DispatchTasks, From(CampaignState.Preparing).To(CampaignState.Running))
+        .Act<RecordApproval, RecordApproval.Request>("approve", "登记批准", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
+        .Act<RecordFiling, RecordFiling.Request>("file", "登记备案", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
+        .Act<PublishCampaign, PublishCampaign.Request>("publish", "向社会公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
         .Singly("每次行动公布的内容不同，请逐个公布。")
-        .Act<UnpublishCampaign, Reasoned>("unpublish", "撤下公布", Duty.Publish, From(Enum.GetValues<CampaignState>()))
-        .Act<InviteGuest, InviteGuest.Request>("invite", "邀请外地人员", Duty.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .Act<UnpublishCampaign, Reasoned>("unpublish", "撤下公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
+        .Act<InviteGuest, InviteGuest.Request>("invite", "邀请外地人员", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .Singly("每次行动有自己的分组，请逐个邀请。")
-        .Act<EndGuest, EndGuest.Request>("end-guest", "取消邀请", Duty.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .Act<EndGuest, EndGuest.Request>("end-guest", "取消邀请", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .Singly("每次行动有自己的外地人员，请逐个取消。")
-        .Act<ChangeGroups, ChangeGroups.Request>("group", "编组", Duty.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
-        .Act<AddSites, AddSites.Request>("sites", "添加考点", Duty.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .Act<ChangeGroups, ChangeGroups.Request>("group", "编组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .Act<AddSites, AddSites.Request>("sites", "添加考点", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .Singly("每次行动有自己的考点，请逐个添加。")
-        .Act<SharePoints, SharePoints.Request>("share", "调整点位分组", Duty.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
+        .Act<SharePoints, SharePoints.Request>("share", "调整点位分组", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .Singly("每次行动有自己的分组，请逐个调整。")
-        .Act<IssueBulletin, IssueBulletin.Request>("bulletin", "编发通报", Duty.DispatchTasks, From(CampaignState.Running, CampaignState.Ended))
-        .Act<EndCampaign, EndCampaign.Request>("end", "结束", Duty.DispatchTasks, From(CampaignState.Running).To(CampaignState.Ended));
+        .Act<IssueBulletin, IssueBulletin.Request>("bulletin", "编发通报", Permission.DispatchTasks, From(CampaignState.Running, CampaignState.Ended))
+        .Act<EndCampaign, EndCampaign.Request>("end", "结束", Permission.DispatchTasks, From(CampaignState.Running).To(CampaignState.Ended));
 
     public static readonly Life<CampaignPoint, PointState> Points = new Life<CampaignPoint, PointState>("campaign-point", "点位", topic: "campaigns")
         .Act<RecordPoint, RecordPoint.Request>(
             "record",
             "登记结果",
-            Duty.CheckOrders,
+            Permission.CheckOrders,
             From(PointState.Waiting, PointState.Missed, PointState.Clean).To(PointState.Clean).Or(PointState.Found, PointState.Missed),
-            also: Duty.JoinCampaigns
+            also: Permission.JoinCampaigns
         )
         .House<AccompanyVisit, NoteOnTask.Request>(
             "accompany",
             "登记协同情况",
             From(PointState.Inspecting, PointState.Clean, PointState.Found),
-            Duty.JoinCampaigns
+            Permission.JoinCampaigns
         )
         .Act<DiscoverSource, DiscoverSource.Request>(
             "discover",
             "登记新发现",
-            Duty.CheckOrders,
+            Permission.CheckOrders,
             From(PointState.Waiting, PointState.Missed, PointState.Clean, PointState.Found)
         )
-        .Act<InspectPoint, Plain>("inspect", "派发检查", Duty.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting))
-        .Act<Reasoned>("remove", "移除", Duty.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Removed))
-        .Act<RestorePoint, Plain>("restore", "重新列入", Duty.DispatchTasks, From(PointState.Removed).To(PointState.Waiting))
-        .Act<ReopenPoint, Reasoned>("reopen", "撤回结果", Duty.CheckOrders, From(PointState.Clean, PointState.Found, PointState.Missed).To(PointState.Waiting))
-        .Act<RegroupPoint, RegroupPoint.Request>("regroup", "改分组", Duty.DispatchTasks, From(PointState.Waiting, PointState.Missed))
+        .Act<InspectPoint, Plain>("inspect", "派发检查", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting))
+        .Act<Reasoned>("remove", "移除", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Removed))
+        .Act<RestorePoint, Plain>("restore", "重新列入", Permission.DispatchTasks, From(PointState.Removed).To(PointState.Waiting))
+        .Act<ReopenPoint, Reasoned>("reopen", "撤回结果", Permission.CheckOrders, From(PointState.Clean, PointState.Found, PointState.Missed).To(PointState.Waiting))
+        .Act<RegroupPoint, RegroupPoint.Request>("regroup", "改分组", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed))
         .Act<PledgePoint, PledgePoint.Request>(
             "pledge",
             "登记承诺停工",
-            Duty.CheckOrders,
+            Permission.CheckOrders,
             From(PointState.Waiting, PointState.Inspecting, PointState.Missed, PointState.Clean, PointState.Found)
         )
         .House<LeaveRing, Plain>("leave-ring", "不在禁噪范围内", From(PointState.Waiting).To(PointState.Removed))
@@ -61,6 +61,6 @@ internal static class CampaignLife
         .House<EndPoint, Visit>("inspected", "检查结果", From(PointState.Inspecting).To(PointState.Clean).Or(PointState.Found));
 
     public static readonly Life<ExamSite, ExamSiteState> Sites = new Life<ExamSite, ExamSiteState>("exam-site", "考点", topic: "campaigns")
-        .Act<StaffSite, StaffSite.Request>("staff", "排值守", Duty.DispatchTasks, From(ExamSiteState.InUse))
-        .Act<DropSite, Reasoned>("drop", "撤回考点", Duty.DispatchTasks, From(ExamSiteState.InUse).To(ExamSiteState.Withdrawn));
+        .Act<StaffSite, StaffSite.Request>("staff", "排值守", Permission.DispatchTasks, From(ExamSiteState.InUse))
+        .Act<DropSite, Reasoned>("drop", "撤回考点", Permission.DispatchTasks, From(ExamSiteState.InUse).To(ExamSiteState.Withdrawn));
 }

@@ -20,7 +20,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
     {
         campaigns
             .MapGet("/totals", async (CampaignProgress progress, CancellationToken ct) => TypedResults.Ok(await progress.All(ct)))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("各专项行动的合计");
         campaigns
             .MapGet(
@@ -30,7 +30,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
                         ? TypedResults.Ok(await progress.Of(id, null, null, ct))
                         : Problems.NotFound()
             )
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("专项行动的每日统计");
     }
 

@@ -16,7 +16,7 @@ internal static class CampaignsModule
             .Hears<SourcesMerged, DropDoubledPoints>()
             .AddLife<MattersDb, Campaign>(CampaignLife.Table)
             .Corrects<Campaign>(it =>
-                it.By(Duty.DispatchTasks)
+                it.By(Permission.DispatchTasks)
                     .Field(c => c.Title)
                     .Field(c => c.Scheme)
                     .Field(c => c.From)
@@ -31,7 +31,7 @@ internal static class CampaignsModule
             )
             .AddLife<MattersDb, CampaignPoint>(CampaignLife.Points)
             .Corrects<CampaignPoint>(it =>
-                it.By(Duty.DispatchTasks, Duty.CheckOrders)
+                it.By(Permission.DispatchTasks, Permission.CheckOrders)
                     .Field(p => p.Name)
                     .While(p => p.EnterpriseId is null)
                     .Later(p => p.Note)
@@ -42,7 +42,7 @@ internal static class CampaignsModule
             )
             .AddLife<MattersDb, ExamSite>(CampaignLife.Sites)
             .Corrects<ExamSite>(it =>
-                it.By(Duty.DispatchTasks)
+                it.By(Permission.DispatchTasks)
                     .Field(s => s.Name)
                     .Field(s => s.Longitude)
                     .Field(s => s.Latitude)
@@ -54,7 +54,7 @@ internal static class CampaignsModule
                     .CorrectedBy("staff")
                     .WithdrawnBy("drop")
             )
-            .AddAttachments<MattersDb, CampaignPoint>(nameof(CampaignPoint.FileIds), Duty.ReadCases);
+            .AddAttachments<MattersDb, CampaignPoint>(nameof(CampaignPoint.FileIds), Permission.ReadCases);
 
     public static void MapCampaigns(this IEndpointRouteBuilder app)
     {
@@ -62,11 +62,11 @@ internal static class CampaignsModule
         BeginCampaign.Map(campaigns);
         AddPoints.Map(campaigns);
         CampaignProgress.Map(campaigns);
-        campaigns.MapGet("/{id}/board", CampaignBoard.Handle).Requires(Duty.ReadCases).WithSummary("专项行动的考点、点位和问题");
-        campaigns.MapGet("/{id}/plan", ReadCampaignPlan.Handle).Requires(Duty.ReadCases).WithSummary("专项行动的批准、备案、公布和外地人员");
+        campaigns.MapGet("/{id}/board", CampaignBoard.Handle).Requires(Permission.ReadCases).WithSummary("专项行动的考点、点位和问题");
+        campaigns.MapGet("/{id}/plan", ReadCampaignPlan.Handle).Requires(Permission.ReadCases).WithSummary("专项行动的批准、备案、公布和外地人员");
         app.MapGroup("/api/public/campaigns").WithTags("public").MapGet("/", ReadCampaignPlan.Public).Open().WithSummary("列出公布的专项检查");
         GuestPoints.Map(app);
-        campaigns.MapPost("/{id}/rechecks", RecheckProblem.Handle).Requires(Duty.DispatchTasks).WithSummary("派人复查专项行动发现的问题");
+        campaigns.MapPost("/{id}/rechecks", RecheckProblem.Handle).Requires(Permission.DispatchTasks).WithSummary("派人复查专项行动发现的问题");
         campaigns.MapLife(CampaignLife.Table, ListCampaigns.Register);
         var points = app.MapGroup("/api/campaign-points").WithTags("campaigns");
         ListCampaigns.Map(points);

@@ -11,7 +11,7 @@ internal sealed class ExamInbox(MattersDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.HandleTasks))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.HandleTasks))
             return InboxSlice.Empty;
         var (now, rows) = (db.Now, new List<InboxItem>());
         var running = db.Set<Campaign>().AsNoTracking().Where(each => each.Kind == CampaignKind.Exams && each.State == CampaignState.Running);

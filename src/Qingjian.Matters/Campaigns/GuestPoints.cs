@@ -32,9 +32,9 @@ internal static class GuestPoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var points = app.MapGroup("/api/guest-points").WithTags("campaigns");
-        points.MapGet("/", Read).Requires(Duty.JoinCampaigns).WithSummary("外地参加人员今天参加的行动和点位");
-        points.MapLife(CampaignLife.Points, Duty.JoinCampaigns, (point, _) => Task.FromResult(new Entered(point.Id, point.State)));
-        points.MapPost("/{id}/accompany", Accompany).Requires(Duty.JoinCampaigns).WithSummary("点位：登记协同情况");
+        points.MapGet("/", Read).Requires(Permission.JoinCampaigns).WithSummary("外地参加人员今天参加的行动和点位");
+        points.MapLife(CampaignLife.Points, Permission.JoinCampaigns, (point, _) => Task.FromResult(new Entered(point.Id, point.State)));
+        points.MapPost("/{id}/accompany", Accompany).Requires(Permission.JoinCampaigns).WithSummary("点位：登记协同情况");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Accompany(

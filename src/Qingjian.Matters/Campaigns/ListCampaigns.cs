@@ -19,7 +19,7 @@ internal static class ListCampaigns
         CampaignState State
     );
 
-    public static readonly Register<Campaign, Row> Register = new("专项行动", Duty.ReadCases, c => c.BegunAt)
+    public static readonly Register<Campaign, Row> Register = new("专项行动", Permission.ReadCases, c => c.BegunAt)
     {
         ["title"] = new("名称", 40),
         ["state"] = new("状态"),
@@ -66,7 +66,7 @@ internal static class ListCampaigns
         ExamSiteState State
     );
 
-    public static readonly Register<ExamSite, Site> Sites = new("考点和值守表", Duty.ReadCases, site => site.BeginsAt)
+    public static readonly Register<ExamSite, Site> Sites = new("考点和值守表", Permission.ReadCases, site => site.BeginsAt)
     {
         ["name"] = new("考点", 28),
         ["beginsAt"] = new("开考时间"),
@@ -81,7 +81,7 @@ internal static class ListCampaigns
 
     internal sealed record Filter(string? CampaignId = null);
 
-    private static readonly Register<CampaignPoint, Point> Points = new("点位", Duty.ReadCases, ("campaign-point.export", "campaign-point", "list"), Rows)
+    private static readonly Register<CampaignPoint, Point> Points = new("点位", Permission.ReadCases, ("campaign-point.export", "campaign-point", "list"), Rows)
     {
         Show = View,
         Topic = "campaigns",
@@ -101,8 +101,8 @@ internal static class ListCampaigns
     public static void Map(RouteGroupBuilder points)
     {
         Points.Map<Filter>(points);
-        points.MapGet("/{id}/photos/{file}", Photo).Requires(Duty.ReadCases).WithSummary("下载行动点位的照片");
-        points.MapFile<CampaignPoint, Point>(Duty.ReadCases, View);
+        points.MapGet("/{id}/photos/{file}", Photo).Requires(Permission.ReadCases).WithSummary("下载行动点位的照片");
+        points.MapFile<CampaignPoint, Point>(Permission.ReadCases, View);
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Photo(

@@ -44,7 +44,7 @@ internal static class ReadCampaignPlan
                 campaign.Notice,
                 ofYear.Count(approval => approval is not { FromAbove: true }),
                 guests,
-                db.Caller.May(Duty.DispatchTasks) ? await invite.Offered(campaign, ct) : []
+                db.Caller.May(Permission.DispatchTasks) ? await invite.Offered(campaign, ct) : []
             )
         );
     }

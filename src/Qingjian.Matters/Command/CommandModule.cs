@@ -15,7 +15,7 @@ internal static class CommandModule
             .AddScoped<Attendees>()
             .AddLife<MattersDb, JointSession>(JointSessionLife.Table)
             .Corrects<JointSession>(it =>
-                it.By(Duty.TriageClues)
+                it.By(Permission.TriageClues)
                     .NotWhen(x => x.State != JointSessionState.Open, "会商记录已经形成或取消，不再改写。议定事项可以逐项更正。")
                     .Field(x => x.Topic)
                     .Field(x => x.Place)
@@ -25,7 +25,7 @@ internal static class CommandModule
             )
             .AddLife<MattersDb, Resolution>(ResolutionLife.Table)
             .Corrects<Resolution>(it =>
-                it.By(Duty.TriageClues)
+                it.By(Permission.TriageClues)
                     .Field(x => x.Text)
                     .While(x => x.State == ResolutionState.Open)
                     .Later(x => x.Result)

@@ -248,11 +248,11 @@ internal sealed class Complaint : ILiving<ComplaintState>, INumbered, IWithdrawa
                 ComplaintState.Accepted => [Turn("答复", AcceptedAt ?? ReceivedAt)],
                 ComplaintState.Replied when OpenAppeal is { } open =>
                 [
-                    new Turn($"登记{open.Stage.InChinese()}意见", BeijingTime.StartOf(open.AskedOn)) { Of = Duty.TriageClues, Due = open.AnswerBy },
+                    new Turn($"登记{open.Stage.InChinese()}意见", BeijingTime.StartOf(open.AskedOn)) { Permission = Permission.TriageClues, Due = open.AnswerBy },
                 ],
                 ComplaintState.Replied when Satisfaction == Complaints.Satisfaction.Discontent && CalledBack is null && ImportedOn is null =>
                 [
-                    new Turn("回访", RepliedAt ?? ReceivedAt) { Of = Duty.TriageClues },
+                    new Turn("回访", RepliedAt ?? ReceivedAt) { Permission = Permission.TriageClues },
                 ],
                 _ => [],
             }
@@ -270,7 +270,7 @@ internal sealed class Complaint : ILiving<ComplaintState>, INumbered, IWithdrawa
     private Turn Turn(string step, DateTimeOffset since) =>
         new(step, since)
         {
-            Of = Duty.TriageClues,
+            Permission = Permission.TriageClues,
             Due = DueAt,
             Urges = true,
         };

@@ -99,7 +99,7 @@ internal sealed class ComplaintProgress(
     );
 
     public static void Map(RouteGroupBuilder complaints) =>
-        complaints.MapGet("/{id}/progress", Handle).Requires(Duty.ReadCases).WithSummary("举报件的派发、核查、处理情况和答复稿");
+        complaints.MapGet("/{id}/progress", Handle).Requires(Permission.ReadCases).WithSummary("举报件的派发、核查、处理情况和答复稿");
 
     private static async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string id, MattersDb db, ComplaintProgress progress, CancellationToken ct) =>
         await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one

@@ -16,7 +16,7 @@ internal sealed class ComplaintSet(MattersDb db) : IStoredDataset
         public bool? Filed { get; init; }
     }
 
-    private static readonly DatasetModel Described = new("complaints", "信访举报", "接到日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("complaints", "信访举报", "接到日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Imported = "Complaint",

@@ -58,8 +58,8 @@ internal static class ComplaintTable
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints.MapGet("/monthly", Show).Requires(Duty.ReadCases).WithSummary("信访举报月报：按区县、类别和渠道");
-        complaints.MapGet("/monthly/export", Export).Requires(Duty.ReadCases).WithSummary("导出信访举报月报");
+        complaints.MapGet("/monthly", Show).Requires(Permission.ReadCases).WithSummary("信访举报月报：按区县、类别和渠道");
+        complaints.MapGet("/monthly/export", Export).Requires(Permission.ReadCases).WithSummary("导出信访举报月报");
     }
 
     private static async Task<Ok<Table>> Show([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, IKnownDays days, CancellationToken ct)

@@ -36,7 +36,7 @@ internal static class ComplaintsModule
             .AddLife<MattersDb, Complaint>(ComplaintLife.Table)
             .Corrects<Complaint>(CorrectComplaint.Declare)
             .AddComplaintDues()
-            .AddAttachments<MattersDb, Complaint>(nameof(Complaint.FileIds), Duty.ReadCases)
+            .AddAttachments<MattersDb, Complaint>(nameof(Complaint.FileIds), Permission.ReadCases)
             .AddLife<MattersDb, Reward>(RewardLife.Table)
             .Corrects<Reward>(it => it.CorrectedBy("refuse").NotCorrected("奖励金额按等级和罚款算出。等级选错的，不予批准后重新提出。").WithdrawnBy("refuse"))
             .AddRecurring<LapseRewards>(TimeSpan.FromHours(6));

@@ -5,7 +5,7 @@ internal sealed class ComplaintsOnMap(MattersDb db) : IMapLayer
 {
     public string Key => "complaints";
 
-    public Duty Duty => Duty.ReadCases;
+    public Permission Duty => Permission.ReadCases;
 
     public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {

@@ -11,7 +11,7 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
                 it.Work.Now > it.Complaint.CloseBy ? "最早的届满日已过，能否延长要看当年的工作日历。请系统管理员载入后再试。" : null
             ),
             new("own-approval", "有另一位局领导的，不由经办人自己批准", "", async it =>
-                await IsHis(it.Complaint, it.Work) ? await holders.LeaveToAnother(Duty.ApproveFiling, it.Complaint.Division, it.Work) : null
+                await IsHis(it.Complaint, it.Work) ? await holders.LeaveToAnother(Permission.ApproveFiling, it.Complaint.Division, it.Work) : null
             ),
         ];
 

@@ -98,7 +98,7 @@ internal static class ListComplaints
     /// <param name="Count">Complaints about the same enterprise or place.</param>
     internal sealed record Spot(string Name, int Count, string? EnterpriseId);
 
-    public static readonly Register<Complaint, Row> Register = new("信访举报", Duty.ReadCases, ("complaint.export", "complaint", "list"), Rows)
+    public static readonly Register<Complaint, Row> Register = new("信访举报", Permission.ReadCases, ("complaint.export", "complaint", "list"), Rows)
     {
         Show = Listed,
         Topic = "complaints",
@@ -166,9 +166,9 @@ internal static class ListComplaints
     public static void Map(RouteGroupBuilder complaints)
     {
         Register.Map<Filter>(complaints).WithSummary("列出信访举报");
-        complaints.MapFile(Duty.ReadCases, (Complaint one) => Plain.Value(one), one => Register.Runs(Plain.Value(one)));
-        complaints.MapGet("/{id}/beside", Around).Requires(Duty.ReadCases).WithSummary("举报件的附件、相似举报、线索和奖励");
-        complaints.MapGet("/rates", Sum).Requires(Duty.ReadCases).WithSummary("信访举报的办理比率");
+        complaints.MapFile(Permission.ReadCases, (Complaint one) => Plain.Value(one), one => Register.Runs(Plain.Value(one)));
+        complaints.MapGet("/{id}/beside", Around).Requires(Permission.ReadCases).WithSummary("举报件的附件、相似举报、线索和奖励");
+        complaints.MapGet("/rates", Sum).Requires(Permission.ReadCases).WithSummary("信访举报的办理比率");
     }
 
     private static IQueryable<Complaint> Rows(MattersDb db, Filter filter)

@@ -11,8 +11,8 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints.MapPost("/{id}/informant", Handle).Requires(Duty.TriageClues).WithSummary("写明理由，查看举报人信息");
-        complaints.MapGet("/{id}/originals/{fileId}", Original).Requires(Duty.TriageClues).WithSummary("下载举报附件的原件，留下记录");
+        complaints.MapPost("/{id}/informant", Handle).Requires(Permission.TriageClues).WithSummary("写明理由，查看举报人信息");
+        complaints.MapGet("/{id}/originals/{fileId}", Original).Requires(Permission.TriageClues).WithSummary("下载举报附件的原件，留下记录");
     }
 
     private static async Task<Results<Ok<Person>, ProblemHttpResult>> Handle(string id, Reasoned request, Desk<Complaint> desk, CancellationToken ct) =>

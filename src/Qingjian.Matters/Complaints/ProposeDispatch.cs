@@ -59,7 +59,7 @@ internal sealed partial class ProposeDispatch(
     );
 
     public static void Map(RouteGroupBuilder complaints) =>
-        complaints.MapGet("/{id}/proposal", Handle).Requires(Duty.TriageClues).WithSummary("受理并派发的建议：被反映方、执法人员和期限");
+        complaints.MapGet("/{id}/proposal", Handle).Requires(Permission.TriageClues).WithSummary("受理并派发的建议：被反映方、执法人员和期限");
 
     private static async Task<Results<Ok<Proposal>, ProblemHttpResult>> Handle(
         string id,

@@ -31,7 +31,7 @@ internal sealed class ReportableComplaints(MattersDb db) : IReportable
         var replied = db.Set<Complaint>().AsNoTracking().Where(one => one.RepliedAt >= first && one.OuterNumber != null && one.ImportedOn == null);
         replied = (only is null ? replied : replied.Where(one => only.Contains(one.Id))).OrderBy(one => one.RepliedAt).ThenBy(one => one.Id);
         await foreach (var one in replied.AsAsyncEnumerable().WithCancellation(ct))
-            yield return new(new(one.Id, one.Division, one.Number, $"/complaints/{one.Id}", Duty.TriageClues, []), one.EnterpriseName ?? "", name =>
+            yield return new(new(one.Id, one.Division, one.Number, $"/complaints/{one.Id}", Permission.TriageClues, []), one.EnterpriseName ?? "", name =>
                 Table[name](one)
             )
             {

@@ -35,8 +35,8 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
 
     public static void Map(RouteGroupBuilder complaints)
     {
-        complaints.MapPost("/suggestion", ForTyped).Requires(Duty.TriageClues).WithSummary("请智能助手为正在登记的举报建议类别、区县和企业");
-        complaints.MapPost("/{id}/suggestion", ForStored).Requires(Duty.TriageClues).WithSummary("请智能助手为已登记的举报建议类别、区县和企业");
+        complaints.MapPost("/suggestion", ForTyped).Requires(Permission.TriageClues).WithSummary("请智能助手为正在登记的举报建议类别、区县和企业");
+        complaints.MapPost("/{id}/suggestion", ForStored).Requires(Permission.TriageClues).WithSummary("请智能助手为已登记的举报建议类别、区县和企业");
     }
 
     private static Results<Assisted<Suggestion>, ProblemHttpResult> ForTyped(Request request, LanguageModel model, SuggestForComplaint suggest)

@@ -16,7 +16,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
 
     public static void Declare(CorrectionRules<Clue> it)
     {
-        it.By(Duty.RegisterClues, Duty.TriageClues);
+        it.By(Permission.RegisterClues, Permission.TriageClues);
         it.NotWhen(clue => clue.CaseId is not null || clue.State == ClueState.Punished, "线索已经提请立案或当场处罚，当事人和事实请在案件里更正。");
         it.NotFor((clue, caller) => caller.OnlyReports && IsInHand(clue), "线索已经在办理。有错的请告诉承办机构，由它更正。");
         it.Firm(clue => clue.EnterpriseId, clue => clue.Target).While(IsOpenToChange);
@@ -26,12 +26,12 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         it.Field(clue => clue.Content).Guarded().While(IsTyped);
         it.Field(clue => clue.Element).Among((all, _, _) => CorrectTask.Elements(all)).While(IsOpenToChange);
         it.Field(clue => clue.FoundAt).While(clue => IsTyped(clue) && clue.FilingDone is null);
-        it.Field(clue => clue.SourceCode).Among((all, _, _) => Sources(all)).Only(Duty.ReadClues);
+        it.Field(clue => clue.SourceCode).Among((all, _, _) => Sources(all)).Only(Permission.ReadClues);
         it.While(clue => IsTyped(clue) && clue.SourceCode != FromPublic && clue.PatrolId is null);
         // It says how a planned visit is to be made, and the time line of the clue would show it.
-        it.Later(clue => clue.Opinion).Guarded().Only(Duty.TriageClues).While(clue => clue.State != ClueState.Inspecting);
-        it.Later(clue => clue.Reply).Guarded().Only(Duty.ReadClues);
-        it.Later(clue => clue.TransferOutcome).Only(Duty.ReadClues);
+        it.Later(clue => clue.Opinion).Guarded().Only(Permission.TriageClues).While(clue => clue.State != ClueState.Inspecting);
+        it.Later(clue => clue.Reply).Guarded().Only(Permission.ReadClues);
+        it.Later(clue => clue.TransferOutcome).Only(Permission.ReadClues);
         it.Meets<ClueRules>((rules, clue) => rules.Stored(clue));
         it.ReliedOn(clue => clue.FindingsAt is not null, "线索已经核查");
         it.Then(slip => slip.Get<CorrectClue>().Correct(slip));
@@ -180,7 +180,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
                 .Set(each => each.EnterpriseId, clue.EnterpriseId)
                 .Set(each => each.EnterpriseName, clue.EnterpriseId is null ? null : clue.Target);
             slip.With(complaint).Set(each => each.Division, clue.Division);
-            slip.Follows(db.Caller.May(Duty.ReadCases) ? $"举报件 {complaint.Number}" : "举报件", $"被反映方改为{clue.Target}");
+            slip.Follows(db.Caller.May(Permission.ReadCases) ? $"举报件 {complaint.Number}" : "举报件", $"被反映方改为{clue.Target}");
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class CorrectComplaint(
 {
     public static void Declare(CorrectionRules<Complaint> it)
     {
-        it.By(Duty.CheckOrders, Duty.TriageClues);
+        it.By(Permission.CheckOrders, Permission.TriageClues);
         it.Firm(one => one.EnterpriseId, one => one.EnterpriseName);
         it.While(one => one.State is ComplaintState.Accepted or ComplaintState.Replied);
         it.Field(one => one.Kind);
@@ -34,8 +34,8 @@ internal sealed class CorrectComplaint(
         it.Later(one => one.ForwardedTo);
         it.Later(one => one.ExtendedFor);
         it.Later(one => one.CalledBack).Guarded();
-        it.Secret("name", "举报人姓名", 50).Only(Duty.TriageClues).While(IsTyped);
-        it.Secret("phone", "举报人电话", 60, phone: true).Only(Duty.TriageClues).While(IsTyped);
+        it.Secret("name", "举报人姓名", 50).Only(Permission.TriageClues).While(IsTyped);
+        it.Secret("phone", "举报人电话", 60, phone: true).Only(Permission.TriageClues).While(IsTyped);
         it.Meets<ComplaintRules>((rules, _) => rules.Stored);
         it.ReliedOn(one => one.RepliedAt is not null, "已经答复举报人");
         it.Then(slip => slip.Get<CorrectComplaint>().Correct(slip));

@@ -7,7 +7,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
 {
     public static void Declare(CorrectionRules<Problem> it)
     {
-        it.By(Duty.CheckOrders, Duty.TriageClues);
+        it.By(Permission.CheckOrders, Permission.TriageClues);
         it.NotWhen(one => one.State == ProblemState.Withdrawn, "问题已经撤销，需要的请重新列入清单。");
         it.NotFor(
             (one, caller) => one.AssignedIn?.StartsWith(caller.Division, StringComparison.Ordinal) == false,

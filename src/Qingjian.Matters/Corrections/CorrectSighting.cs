@@ -10,7 +10,7 @@ internal sealed class CorrectSighting(MattersDb db)
 
     public static void Declare(CorrectionRules<Sighting> it)
     {
-        it.By(Duty.HandleTasks, Duty.TriageClues);
+        it.By(Permission.HandleTasks, Permission.TriageClues);
         it.Field(x => x.PartyForm);
         it.Field(x => x.PartyName);
         it.Field(x => x.CreditCode);

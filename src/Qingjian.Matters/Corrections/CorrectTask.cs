@@ -22,7 +22,7 @@ internal sealed class CorrectTask(
 
     public static void Declare(CorrectionRules<FieldTask> it)
     {
-        it.By(Duty.HandleTasks, Duty.TriageClues);
+        it.By(Permission.HandleTasks, Permission.TriageClues);
         it.Firm(task => task.EnterpriseId, task => task.Target).While(task => IsComing(task) && task.ClueId is null && !IsOrdered(task));
         it.Field(task => task.Place).Guarded().While(IsComing);
         it.Field(task => task.Facts).Guarded().While(IsComing);

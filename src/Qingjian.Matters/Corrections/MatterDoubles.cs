@@ -13,10 +13,10 @@ internal static class MatterDoubles
 
     public static IServiceCollection AddDoubles(this IServiceCollection services) =>
         services
-            .AddSingleton(new DoubleSource("complaint", Duty.ReadCases, (all, what, ct) => Complaints(Db(all), what, ct)))
-            .AddSingleton(new DoubleSource("clue", Duty.ReadOwnReports, (all, what, ct) => Clues(Db(all), what, ct)))
-            .AddSingleton(new DoubleSource("task", Duty.ReadClues, (all, what, ct) => Tasks(Db(all), what, ct)) { FirmSuffices = true })
-            .AddSingleton(new DoubleSource("problem", Duty.CheckOrders, (all, what, ct) => Problems(Db(all), what, ct)));
+            .AddSingleton(new DoubleSource("complaint", Permission.ReadCases, (all, what, ct) => Complaints(Db(all), what, ct)))
+            .AddSingleton(new DoubleSource("clue", Permission.ReadOwnReports, (all, what, ct) => Clues(Db(all), what, ct)))
+            .AddSingleton(new DoubleSource("task", Permission.ReadClues, (all, what, ct) => Tasks(Db(all), what, ct)) { FirmSuffices = true })
+            .AddSingleton(new DoubleSource("problem", Permission.CheckOrders, (all, what, ct) => Problems(Db(all), what, ct)));
 
     private static MattersDb Db(IServiceProvider services) => services.GetRequiredService<MattersDb>();
 

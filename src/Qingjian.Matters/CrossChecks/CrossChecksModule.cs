@@ -51,7 +51,7 @@ internal static class CrossChecksModule
     public static void MapCrossChecks(this IEndpointRouteBuilder app)
     {
         var checks = app.MapGroup("/api/cross-checks").WithTags("数据碰撞");
-        checks.MapGet("/", ListCrossChecks.Handle).Requires(Duty.ReadClues).WithSummary("各项比对的情况和待核实的结果");
+        checks.MapGet("/", ListCrossChecks.Handle).Requires(Permission.ReadClues).WithSummary("各项比对的情况和待核实的结果");
         ChangeChecks.Map(checks);
         ReadCrossHits.Map(app.MapGroup("/api/cross-hits").WithTags("数据碰撞"));
     }

@@ -103,7 +103,7 @@ internal sealed class Draw : ILiving<DrawState>
         if (State is DrawState.Sealed)
             yield return new Turn("录入公开随机数", PreparedAt)
             {
-                Of = Duty.TriageClues,
+                Permission = Permission.TriageClues,
                 ShowsFrom = ValueAt ?? BeijingTime.StartOf(ValueOn),
                 Due = BeijingTime.EndOf(ValueOn),
                 Urges = true,
@@ -111,11 +111,11 @@ internal sealed class Draw : ILiving<DrawState>
         if (State is DrawState.Entered)
             yield return new Turn("复核并抽取", EnteredAt ?? BeijingTime.StartOf(ValueOn))
             {
-                Of = Duty.TriageClues,
+                Permission = Permission.TriageClues,
                 Except = EnteredBy is { } first ? [first] : [],
             };
         if (State is DrawState.Drawn && BlockedSince is { } since)
-            yield return new Turn("递补或重新排期", since) { Of = Duty.DispatchTasks };
+            yield return new Turn("递补或重新排期", since) { Permission = Permission.DispatchTasks };
     }
 }
 

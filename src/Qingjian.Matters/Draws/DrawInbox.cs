@@ -15,7 +15,7 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var (caller, now, today) = (db.Caller, db.Now, db.Today);
-        if (box != InboxBox.Todo || !(caller.May(Duty.HandleTasks) || caller.May(Duty.TriageClues)))
+        if (box != InboxBox.Todo || !(caller.May(Permission.HandleTasks) || caller.May(Permission.TriageClues)))
             return InboxSlice.Empty;
         var me = caller.PersonId;
         var tasks = await db
@@ -37,9 +37,9 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
                     Draw: task.DrawId!,
                     Step: task.State switch
                     {
-                        TaskState.Triaged => caller.May(Duty.DispatchTasks) ? TaskState.Triaged : (TaskState?)null,
+                        TaskState.Triaged => caller.May(Permission.DispatchTasks) ? TaskState.Triaged : (TaskState?)null,
                         TaskState.Dispatched => task.Mine && task.VisitOn > today ? TaskState.Dispatched : null,
-                        _ => task is { Found: false, Mine: false } && caller.May(Duty.TriageClues) ? TaskState.Feedback : null,
+                        _ => task is { Found: false, Mine: false } && caller.May(Permission.TriageClues) ? TaskState.Feedback : null,
                     }
                 )
             )
@@ -64,7 +64,7 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
             return new InboxItem(Kind, $"{draw.Id}-{same.Key.Step}", $"{draw.Number}：{same.Count()}家{words}", step, draw.Agency, since, due, "检查中", path)
             {
                 Group = group,
-                OfAnotherPost = group == WorkGroup.Verify && !caller.May(Duty.DispatchTasks),
+                OfAnotherPost = group == WorkGroup.Verify && !caller.May(Permission.DispatchTasks),
             };
         });
         return new([.. rows.OrderBy(row => row.DueAt).Take(most)], rows.Count);

@@ -18,7 +18,7 @@ internal static class DrawsModule
             .AddScoped<IDataset, KeyCheckSet>()
             .AddLife<MattersDb, Draw>(DrawLife.Table)
             .Corrects<Draw>(it =>
-                it.By(Duty.DispatchTasks)
+                it.By(Permission.DispatchTasks)
                     .Field(draw => draw.VisitBy)
                     .Field(draw => draw.PublishBy)
                     .NotWhen(draw => draw.State is DrawState.Published or DrawState.Voided, "这次抽查已经结束，不再更正。")

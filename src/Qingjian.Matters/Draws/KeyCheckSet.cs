@@ -7,7 +7,7 @@ internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDatas
 {
     private sealed record Row(string Title, string Path, string Division, bool ByCity, bool ByCounty) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("key-checks", "重点单位抽查", "反馈日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("key-checks", "重点单位抽查", "反馈日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Grain = Grain.Whole,

@@ -34,7 +34,7 @@ internal static class ListDraws
         DateTimeOffset? PartlyAt
     );
 
-    public static readonly Register<Draw, Row> Register = new("双随机抽查", Duty.ReadClues, d => d.PreparedAt)
+    public static readonly Register<Draw, Row> Register = new("双随机抽查", Permission.ReadClues, d => d.PreparedAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("编号", 29),
@@ -70,7 +70,7 @@ internal static class ListDraws
     /// <param name="NextWorkday">The first working day after today, offered for the first visits.</param>
     internal sealed record Inside(IReadOnlyList<Pick> Picks, IReadOnlyList<LeftOut> LeftOut, DateOnly NextWorkday);
 
-    public static void Map(RouteGroupBuilder draws) => draws.MapGet("/{id}/lists", Show).Requires(Duty.DispatchTasks).WithSummary("抽查的名录和抽取结果");
+    public static void Map(RouteGroupBuilder draws) => draws.MapGet("/{id}/lists", Show).Requires(Permission.DispatchTasks).WithSummary("抽查的名录和抽取结果");
 
     private static async Task<Results<Ok<Inside>, ProblemHttpResult>> Show(string id, MattersDb db, Rulebook book, CancellationToken ct)
     {

@@ -81,9 +81,9 @@ internal static class PrepareDraw
 
     public static void Map(RouteGroupBuilder draws)
     {
-        draws.MapGet("/proposal", Propose).Requires(Duty.DispatchTasks).WithSummary("双随机抽查的建议方案");
-        draws.MapGet("/choices", Offer).Requires(Duty.DispatchTasks).WithSummary("定向抽查可选的标签、行业、种类和抽查事项");
-        draws.MapPost("/", Handle).Requires(Duty.DispatchTasks).WithSummary("准备双随机抽查");
+        draws.MapGet("/proposal", Propose).Requires(Permission.DispatchTasks).WithSummary("双随机抽查的建议方案");
+        draws.MapGet("/choices", Offer).Requires(Permission.DispatchTasks).WithSummary("定向抽查可选的标签、行业、种类和抽查事项");
+        draws.MapPost("/", Handle).Requires(Permission.DispatchTasks).WithSummary("准备双随机抽查");
     }
 
     private static async Task<Ok<Proposal>> Propose(

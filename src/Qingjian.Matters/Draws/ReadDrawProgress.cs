@@ -72,8 +72,8 @@ internal static class ReadDrawProgress
 
     public static void Map(RouteGroupBuilder draws)
     {
-        draws.MapGet("/{id}/progress", Handle).Requires(Duty.ReadClues).WithSummary("抽查的进度和受阻的原因");
-        draws.MapGet("/{id}/recomputed", Recompute).Requires(Duty.ReadClues).WithSummary("按封存的名单复算抽取结果");
+        draws.MapGet("/{id}/progress", Handle).Requires(Permission.ReadClues).WithSummary("抽查的进度和受阻的原因");
+        draws.MapGet("/{id}/recomputed", Recompute).Requires(Permission.ReadClues).WithSummary("按封存的名单复算抽取结果");
     }
 
     private static async Task<Results<Ok<Recomputed>, ProblemHttpResult>> Recompute(string id, MattersDb db, SecretBox secrets, CancellationToken ct) =>

@@ -25,7 +25,7 @@ internal static class SendDrawn
     /// <param name="PerDay">The number for a day by which they were spread.</param>
     internal sealed record Sent(int Count, IReadOnlyList<LeftOut> Left, int Remote = 0, int Rest = 0, int? PerDay = null);
 
-    public static void Map(RouteGroupBuilder draws) => draws.MapPost("/{id}/send", Handle).Requires(Duty.DispatchTasks).WithSummary("把抽中的检查派为任务");
+    public static void Map(RouteGroupBuilder draws) => draws.MapPost("/{id}/send", Handle).Requires(Permission.DispatchTasks).WithSummary("把抽中的检查派为任务");
 
     private static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(
         string id,

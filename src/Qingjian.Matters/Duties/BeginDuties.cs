@@ -24,7 +24,7 @@ internal static class BeginDuties
 
     internal sealed record Begun(int Count);
 
-    public static void Map(RouteGroupBuilder duties) => duties.MapPost("/", Handle).Requires(Duty.TriageClues).WithSummary("建立责任清单");
+    public static void Map(RouteGroupBuilder duties) => duties.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("建立责任清单");
 
     // A task may hold both words too, but has no cell that is called 牵头单位.
     private static bool IsHeading(string line) =>

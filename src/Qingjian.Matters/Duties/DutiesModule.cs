@@ -11,7 +11,7 @@ internal static class DutiesModule
             .AddRecurring<WatchDuties>(TimeSpan.FromHours(1))
             .AddLife<MattersDb, DutyItem>(DutyLife.Table)
             .Corrects<DutyItem>(it =>
-                it.By(Duty.TriageClues)
+                it.By(Permission.TriageClues)
                     .Field(x => x.Task)
                     .Field(x => x.Lead)
                     .While(x => x.LeadOrganisationId is null)
@@ -20,7 +20,7 @@ internal static class DutiesModule
                     .CorrectedBy("postpone", "progress", "reopen")
                     .Withdraws()
             )
-            .AddAttachments<MattersDb, DutyItem>(nameof(DutyItem.FileIds), Duty.ReadCases);
+            .AddAttachments<MattersDb, DutyItem>(nameof(DutyItem.FileIds), Permission.ReadCases);
 
     public static void MapDuties(this IEndpointRouteBuilder app)
     {

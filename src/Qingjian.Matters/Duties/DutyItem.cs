@@ -75,7 +75,7 @@ internal sealed class DutyItem : ILiving<DutyState>, IWithdrawable
                 [
                     new Turn("报进展", ChangedAt)
                     {
-                        Of = Duty.CheckOrders,
+                        Permission = Permission.CheckOrders,
                         Organisation = LeadOrganisationId,
                         People = LeadOrganisationId is null ? [BegunBy] : [],
                         Due = BeijingTime.EndOf(NextOn),
@@ -84,7 +84,7 @@ internal sealed class DutyItem : ILiving<DutyState>, IWithdrawable
                         Urges = true,
                     },
                 ],
-                DutyState.Reported => [new Turn("确认完成", ChangedAt) { Of = Duty.TriageClues, Except = [ReportedBy ?? ""] }],
+                DutyState.Reported => [new Turn("确认完成", ChangedAt) { Permission = Permission.TriageClues, Except = [ReportedBy ?? ""] }],
                 _ => [],
             }
         );

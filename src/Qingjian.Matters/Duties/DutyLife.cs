@@ -7,15 +7,15 @@ namespace Qingjian.Matters.Duties;
 internal static class DutyLife
 {
     public static readonly Life<DutyItem, DutyState> Table = new Life<DutyItem, DutyState>("duty-item", "任务", topic: "duties")
-        .Act<ReportProgress, ReportProgress.Request>("progress", "报进展", Duty.CheckOrders, From(Running).To(Running).Or(Reported))
-        .Act<ReachMilestone, Plain>("reach", "完成节点", Duty.CheckOrders, From(Running))
-        .Act<AddMilestone, AddMilestone.Request>("milestone", "添加节点", Duty.TriageClues, From(Running))
-        .Act<MeasureDuty, MeasureDuty.Request>("measure", "按系统数据计算", Duty.TriageClues, From(Running).Or(Reported))
+        .Act<ReportProgress, ReportProgress.Request>("progress", "报进展", Permission.CheckOrders, From(Running).To(Running).Or(Reported))
+        .Act<ReachMilestone, Plain>("reach", "完成节点", Permission.CheckOrders, From(Running))
+        .Act<AddMilestone, AddMilestone.Request>("milestone", "添加节点", Permission.TriageClues, From(Running))
+        .Act<MeasureDuty, MeasureDuty.Request>("measure", "按系统数据计算", Permission.TriageClues, From(Running).Or(Reported))
         .House<RecountDuty, CountDuty.Counted>("recount", "重新计算", From(Running).Or(Reported))
-        .Act<Plain>("confirm", "确认完成", Duty.TriageClues, From(Reported).To(Done), NotHis)
-        .Act<Reasoned>("reopen", "退回", Duty.TriageClues, From(Reported, Done).To(Running))
-        .Act<Postpone, Postpone.Request>("postpone", "调整期限", Duty.TriageClues, From(Running))
-        .Act<Reasoned>("drop", "终止", Duty.TriageClues, From(Running).To(Dropped));
+        .Act<Plain>("confirm", "确认完成", Permission.TriageClues, From(Reported).To(Done), NotHis)
+        .Act<Reasoned>("reopen", "退回", Permission.TriageClues, From(Reported, Done).To(Running))
+        .Act<Postpone, Postpone.Request>("postpone", "调整期限", Permission.TriageClues, From(Running))
+        .Act<Reasoned>("drop", "终止", Permission.TriageClues, From(Running).To(Dropped));
 
     private static Refusal? NotHis(DutyItem item, Caller caller) =>
         caller.Is(item.ReportedBy) ? Refusal.Of("duty-own", "报进展的人不能自己确认，请由另一人确认。") : null;

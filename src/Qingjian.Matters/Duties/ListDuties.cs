@@ -22,7 +22,7 @@ internal static class ListDuties
         IReadOnlyList<Milestone> Milestones
     );
 
-    public static readonly Register<DutyItem, Row> Register = new("责任清单", Duty.ReadCases, d => d.ChangedAt)
+    public static readonly Register<DutyItem, Row> Register = new("责任清单", Permission.ReadCases, d => d.ChangedAt)
     {
         ["list"] = new("清单", 29),
         ["goal"] = new("目标", 26),

@@ -19,7 +19,7 @@ internal static class BeginEmergency
 
     internal sealed record Begun(string Id);
 
-    public static void Map(RouteGroupBuilder emergencies) => emergencies.MapPost("/", Handle).Requires(Duty.StandDuty).WithSummary("登记突发环境事件");
+    public static void Map(RouteGroupBuilder emergencies) => emergencies.MapPost("/", Handle).Requires(Permission.StandDuty).WithSummary("登记突发环境事件");
 
     private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
         Request request,

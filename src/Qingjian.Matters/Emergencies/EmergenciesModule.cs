@@ -13,7 +13,7 @@ internal static class EmergenciesModule
             .AddScoped<IDataset, EmergencySet>()
             .AddLife<MattersDb, Emergency>(EmergencyLife.Table)
             .Corrects<Emergency>(it =>
-                it.By(Duty.StandDuty)
+                it.By(Permission.StandDuty)
                     .Field(x => x.Title)
                     .Field(x => x.Matter)
                     .Field(x => x.Place)

@@ -99,20 +99,20 @@ internal sealed class Emergency : ILiving<EmergencyState>, IWithdrawable
     private IEnumerable<Turn> Turns()
     {
         if (State == EmergencyState.Over)
-            yield return new Turn("总结", ReportedAt) { Of = Duty.DispatchTasks };
+            yield return new Turn("总结", ReportedAt) { Permission = Permission.DispatchTasks };
         if (State != EmergencyState.Responding)
             yield break;
         if (WatchPlan.Of(this, ReportedAt).Where(line => line.DueAt is not null).MinBy(line => line.DueAt) is { } sample)
             yield return new Turn("录入监测结果", ReportedAt)
             {
-                Of = Duty.StandDuty,
+                Permission = Permission.StandDuty,
                 Due = sample.DueAt,
                 Urges = true,
             };
         var next = Steps.Where(step => step.DoneAt is null).MinBy(step => step.DueAt);
         yield return new Turn(next is null ? "终止响应" : "完成步骤", ReportedAt)
         {
-            Of = next is null ? Duty.DispatchTasks : Duty.StandDuty,
+            Permission = next is null ? Permission.DispatchTasks : Permission.StandDuty,
             Due = next?.DueAt,
             Urges = next is not null,
         };

@@ -7,7 +7,7 @@ internal sealed class EmergencySet(MattersDb db) : IDataset
 {
     private sealed record Row(Emergency Event) : CountedRow(Event.Title, $"/emergencies/{Event.Id}", Event.Division, BeijingTime.DayOf(Event.HappenedAt));
 
-    private static readonly DatasetModel Described = new("emergencies", "突发环境事件", "发生日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("emergencies", "突发环境事件", "发生日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.One<Row>("level", "级别", row => Member.Word<EmergencyLevel>(row.Event.Level))],

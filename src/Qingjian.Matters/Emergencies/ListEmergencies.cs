@@ -39,7 +39,7 @@ internal static class ListEmergencies
 
     internal sealed record Neighbour(string Id, string Name, double Kilometres);
 
-    public static readonly Register<Emergency, Row> Register = new("突发环境事件", Duty.ReadDuty, e => e.ReportedAt)
+    public static readonly Register<Emergency, Row> Register = new("突发环境事件", Permission.ReadDuty, e => e.ReportedAt)
     {
         ["title"] = new("名称", 37),
         ["state"] = new("状态"),
@@ -54,8 +54,8 @@ internal static class ListEmergencies
 
     public static void Map(RouteGroupBuilder emergencies)
     {
-        emergencies.MapGet("/{id}/near", Around).Requires(Duty.ReadDuty).WithSummary("突发环境事件周边的人员、物资和企业");
-        emergencies.MapGet("/{id}/monitoring", Plan).Requires(Duty.ReadDuty).WithSummary("应急监测方案的限值、应测和缺测");
+        emergencies.MapGet("/{id}/near", Around).Requires(Permission.ReadDuty).WithSummary("突发环境事件周边的人员、物资和企业");
+        emergencies.MapGet("/{id}/monitoring", Plan).Requires(Permission.ReadDuty).WithSummary("应急监测方案的限值、应测和缺测");
     }
 
     private static async Task<Results<Ok<List<Planned>>, ProblemHttpResult>> Plan(string id, MattersDb db, EmergencyLimits limits, CancellationToken ct)

@@ -6,13 +6,13 @@ namespace Qingjian.Matters.Forms;
 internal static class ChecklistLife
 {
     public static readonly Life<OwnChecklist, ChecklistState> Table = new Life<OwnChecklist, ChecklistState>("checklist", "检查清单")
-        .Act<EditChecklist, EditChecklist.Request>("edit", "修改", Duty.DispatchTasks, From(Editing))
-        .Act<SubmitChecklist, Plain>("submit", "报请启用", Duty.DispatchTasks, From(Editing).To(Drafted))
-        .Act<Plain>("reopen", "取回修改", Duty.DispatchTasks, From(Drafted).To(Editing), not: (checklist, caller) => checklist.NotOf(caller))
-        .Act<EnactChecklist, EnactChecklist.Request>("enact", "启用", Duty.ApproveFiling, From(Drafted).To(InForce).Or(Scheduled))
-        .Act<Reasoned>("reject", "不予启用", Duty.ApproveFiling, From(Drafted).To(Dropped))
-        .Act<Reasoned>("withdraw", "撤回", Duty.DispatchTasks, From(Editing, Drafted).To(Dropped))
-        .Act<RetireChecklist, Reasoned>("retire", "停用", Duty.ApproveFiling, From(Scheduled, InForce).To(Retired))
+        .Act<EditChecklist, EditChecklist.Request>("edit", "修改", Permission.DispatchTasks, From(Editing))
+        .Act<SubmitChecklist, Plain>("submit", "报请启用", Permission.DispatchTasks, From(Editing).To(Drafted))
+        .Act<Plain>("reopen", "取回修改", Permission.DispatchTasks, From(Drafted).To(Editing), not: (checklist, caller) => checklist.NotOf(caller))
+        .Act<EnactChecklist, EnactChecklist.Request>("enact", "启用", Permission.ApproveFiling, From(Drafted).To(InForce).Or(Scheduled))
+        .Act<Reasoned>("reject", "不予启用", Permission.ApproveFiling, From(Drafted).To(Dropped))
+        .Act<Reasoned>("withdraw", "撤回", Permission.DispatchTasks, From(Editing, Drafted).To(Dropped))
+        .Act<RetireChecklist, Reasoned>("retire", "停用", Permission.ApproveFiling, From(Scheduled, InForce).To(Retired))
         .House<StartChecklist, Plain>("start", "生效", From(Scheduled).To(InForce))
         .House<ReplaceChecklist, OwnChecklist>("replace", "替换", From(InForce).To(Replaced));
 }

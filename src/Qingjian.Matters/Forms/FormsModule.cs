@@ -11,18 +11,18 @@ internal static class FormsModule
             .AddScoped<ChecklistDrafts>()
             .AddLife<MattersDb, OwnChecklist>(ChecklistLife.Table)
             .Corrects<OwnChecklist>(it => it.CorrectedBy("edit", "reopen").WithdrawnBy("withdraw", "retire"))
-            .AddAttachments<MattersDb>(Duty.ReadClues, (db, file) => db.Set<OwnChecklist>().Where(row => row.FileId == file))
+            .AddAttachments<MattersDb>(Permission.ReadClues, (db, file) => db.Set<OwnChecklist>().Where(row => row.FileId == file))
             .AddRecurring<WatchChecklists>(TimeSpan.FromMinutes(10));
 
     public static void MapForms(this IEndpointRouteBuilder app)
     {
         app.MapGet("/api/question-banks", (QuestionBanks banks, TimeProvider clock) => TypedResults.Ok(banks.On(BeijingTime.DayOf(clock.GetUtcNow()))))
             .WithTags("checklists")
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .WithSummary("询问笔录的问题库");
         var own = app.MapGroup("/api/checklists").WithTags("checklists");
-        own.MapPost("/", ImportChecklist.Handle).Requires(Duty.DispatchTasks).WithSummary("导入检查清单");
-        own.MapPost("/drafts", BeginChecklist.Handle).Requires(Duty.DispatchTasks).WithSummary("新建或者复制检查清单的草稿");
+        own.MapPost("/", ImportChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("导入检查清单");
+        own.MapPost("/drafts", BeginChecklist.Handle).Requires(Permission.DispatchTasks).WithSummary("新建或者复制检查清单的草稿");
         own.MapLife(ChecklistLife.Table, ShowChecklists.Register);
         ShowChecklists.Map(own, app.MapGroup("/api/shipped-checklists").WithTags("checklists"));
     }

@@ -78,8 +78,8 @@ internal sealed class OwnChecklist : ILiving<ChecklistState>, IShared
             $"/checklists/{Id}",
             State switch
             {
-                ChecklistState.Editing => [new Turn("报请启用", ImportedAt) { Of = Duty.DispatchTasks, People = [ImportedBy] }],
-                ChecklistState.Drafted => [new Turn("启用", ImportedAt) { Of = Duty.ApproveFiling, Except = [ImportedBy] }],
+                ChecklistState.Editing => [new Turn("报请启用", ImportedAt) { Permission = Permission.DispatchTasks, People = [ImportedBy] }],
+                ChecklistState.Drafted => [new Turn("启用", ImportedAt) { Permission = Permission.ApproveFiling, Except = [ImportedBy] }],
                 _ => [],
             }
         );

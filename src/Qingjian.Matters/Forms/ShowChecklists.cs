@@ -46,7 +46,7 @@ internal static class ShowChecklists
         public IReadOnlyList<string> Words { get; init; } = [];
     }
 
-    public static readonly Register<OwnChecklist, Row> Register = new("检查清单", Duty.ReadClues, c => c.ImportedAt)
+    public static readonly Register<OwnChecklist, Row> Register = new("检查清单", Permission.ReadClues, c => c.ImportedAt)
     {
         Numbers = [each => each.Code],
         ["title"] = new("名称", 34),
@@ -61,19 +61,19 @@ internal static class ShowChecklists
 
     public static void Map(RouteGroupBuilder own, RouteGroupBuilder shipped)
     {
-        own.MapGet("/causes", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.Causes())).Requires(Duty.ReadClues).WithSummary("检查清单可以指向的案由");
-        own.MapGet("/{id}/questions", ShowOwn).Requires(Duty.ReadClues).WithSummary("检查清单的问题");
+        own.MapGet("/causes", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.Causes())).Requires(Permission.ReadClues).WithSummary("检查清单可以指向的案由");
+        own.MapGet("/{id}/questions", ShowOwn).Requires(Permission.ReadClues).WithSummary("检查清单的问题");
         own.MapGet("/{id}/xlsform", async (string id, [AsParameters] Shelf shelf, CancellationToken ct) => Download((await shelf.Own(id, ct))?.Form))
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .WithSummary("下载检查清单（XLSForm）");
-        shipped.MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped())).Requires(Duty.ReadClues).WithSummary("列出内置的检查清单");
+        shipped.MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped())).Requires(Permission.ReadClues).WithSummary("列出内置的检查清单");
         shipped
             .MapGet("/{id}/questions", (string id, [AsParameters] Shelf shelf) => Show(shelf.OneShipped(id), shelf.Codes))
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .WithSummary("内置检查清单的问题");
         shipped
             .MapGet("/{id}/xlsform", (string id, [AsParameters] Shelf shelf) => Download(shelf.OneShipped(id)))
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .WithSummary("下载内置的检查清单（XLSForm）");
     }
 

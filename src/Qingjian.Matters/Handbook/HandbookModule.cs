@@ -77,32 +77,32 @@ internal static class HandbookModule
             )
             .AddLife<MattersDb, StatuteText>(StatuteTextLife.Table)
             .Corrects<StatuteText>(it => it.CorrectedBy("describe", "mend", "correct").WithdrawnBy("withdraw"))
-            .AddAttachments<MattersDb>(Duty.ReadDrafts, (db, file) => db.Set<StatuteText>().Where(text => text.FileId == file));
+            .AddAttachments<MattersDb>(Permission.ReadDrafts, (db, file) => db.Set<StatuteText>().Where(text => text.FileId == file));
     }
 
     public static void MapHandbook(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/handbook", Read).WithTags("handbook").Requires(Duty.SignedIn).WithSummary("执法手册：手机上查阅的法规和表格");
+        app.MapGet("/api/handbook", Read).WithTags("handbook").Requires(Permission.SignedIn).WithSummary("执法手册：手机上查阅的法规和表格");
         var statutes = app.MapGroup("/api/statutes").WithTags("法规全文");
-        statutes.MapGet("/words", ReadCited.Handle).Requires(Duty.ReadSettings).WithSummary("所引条、款、项在某一天的原文");
-        statutes.MapGet("/search", SearchStatutes.Handle).Requires(Duty.ReadSettings).WithSummary("按关键词、俗称或条号检索法规");
-        statutes.MapGet("/", ShowStatutes.All).Requires(Duty.ReadSettings).WithSummary("已有的法规、还缺的法规，以及案由库与原文的核对结果");
-        statutes.MapGet("/text", ShowStatutes.One).Requires(Duty.ReadSettings).WithSummary("一部法规在某一天的条文");
+        statutes.MapGet("/words", ReadCited.Handle).Requires(Permission.ReadSettings).WithSummary("所引条、款、项在某一天的原文");
+        statutes.MapGet("/search", SearchStatutes.Handle).Requires(Permission.ReadSettings).WithSummary("按关键词、俗称或条号检索法规");
+        statutes.MapGet("/", ShowStatutes.All).Requires(Permission.ReadSettings).WithSummary("已有的法规、还缺的法规，以及案由库与原文的核对结果");
+        statutes.MapGet("/text", ShowStatutes.One).Requires(Permission.ReadSettings).WithSummary("一部法规在某一天的条文");
 
         var texts = app.MapGroup("/api/statute-texts").WithTags("法规全文");
         texts
             .MapPost("/", (BringStatute.Pasted request, BringStatute bring, CancellationToken ct) => bring.OfPaste(request, ct))
-            .Requires(Duty.ConfirmRules)
+            .Requires(Permission.ConfirmRules)
             .WithSummary("粘贴一条或者几条法规条文");
         texts
             .MapPost("/files", (IFormFile file, BringStatute bring, CancellationToken ct) => bring.OfFile(file, ct))
-            .Requires(Duty.ConfirmRules)
+            .Requires(Permission.ConfirmRules)
             .DisableAntiforgery()
             .WithMetadata(new FileSizeLimit(StatuteFile.Largest, Margin: StatuteFile.Largest))
             .WithSummary("导入一部法规（Word 文档、网页或者文本文件）");
-        texts.MapGet("/{id}/articles", ShowStatuteTexts.Read).Requires(Duty.ReadDrafts).WithSummary("法规文本的条文、缺漏和与现用版本的差别");
+        texts.MapGet("/{id}/articles", ShowStatuteTexts.Read).Requires(Permission.ReadDrafts).WithSummary("法规文本的条文、缺漏和与现用版本的差别");
         texts.MapRegister(StatuteTextLife.Table, ShowStatuteTexts.Register);
-        texts.MapFile(Duty.ReadDrafts, (StatuteText text) => ShowStatuteTexts.RowOf(text));
+        texts.MapFile(Permission.ReadDrafts, (StatuteText text) => ShowStatuteTexts.RowOf(text));
         texts
             .MapGroup("")
             .AddEndpointFilter(TakeChanges)

@@ -15,7 +15,7 @@ internal static class HelpModule
             .AddMessageKind("lesson.published", "企业培训")
             .AddLife<MattersDb, HelpRequest>(HelpLife.Table)
             .Corrects<HelpRequest>(it =>
-                it.By(Duty.CheckOrders)
+                it.By(Permission.CheckOrders)
                     .Later(x => x.Advice)
                     .Later(x => x.Visitors)
                     .ReliedOn(_ => true, "企业已经看到答复")
@@ -27,24 +27,24 @@ internal static class HelpModule
             .Corrects<SelfAudit>(it =>
                 it.NotCorrected("自查是企业自己的陈述，执法部门不能改写。填错的由企业重新自查。").NotWithdrawn("自查记录属于企业，执法部门不能撤回。")
             )
-            .AddAttachments<MattersDb, SelfAudit>(nameof(SelfAudit.Problems), Duty.ReadOrders)
+            .AddAttachments<MattersDb, SelfAudit>(nameof(SelfAudit.Problems), Permission.ReadOrders)
             .AddLife<MattersDb, Lesson>(LessonLife.Table)
             .Corrects<Lesson>(it =>
-                it.By(Duty.CheckOrders)
+                it.By(Permission.CheckOrders)
                     .Field(x => x.Title)
                     .Field(x => x.Text)
                     .Later(x => x.DueAt)
                     .While(x => x.State == LessonState.Waiting)
                     .WithdrawnBy("withdraw")
             )
-            .AddAttachments<MattersDb, Lesson>(nameof(Lesson.FileIds), Duty.ReadOrders);
+            .AddAttachments<MattersDb, Lesson>(nameof(Lesson.FileIds), Permission.ReadOrders);
 
     public static void MapHelp(this IEndpointRouteBuilder app)
     {
         var requests = app.MapGroup("/api/help-requests").WithTags("help");
         AskForHelp.Map(requests);
         requests.MapLife(HelpLife.Table, ListHelp.Register);
-        app.MapGet("/api/positive-list", ListedFigures.Handle).Requires(Duty.ReadCases).WithTags("help").WithSummary("正面清单今年的执行情况");
+        app.MapGet("/api/positive-list", ListedFigures.Handle).Requires(Permission.ReadCases).WithTags("help").WithSummary("正面清单今年的执行情况");
         var audits = app.MapGroup("/api/self-audits").WithTags("help");
         MakeAudit.Map(audits);
         audits.MapLife(AuditLife.Table, ListAudits.Register);

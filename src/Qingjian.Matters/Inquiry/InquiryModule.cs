@@ -38,11 +38,11 @@ internal static class InquiryModule
             .Corrects<FieldTask>(CorrectTask.Declare)
             .AddLife<MattersDb, Inspection>(InspectionLife.Table)
             .Corrects<Inspection>(it => it.CorrectedBy("amend").NotCorrected("封存前直接修改；封存的笔录不改写，另附补正。").WithdrawnBy("discard"))
-            .AddEnteredFiles("clue", Duty.ReadClues)
-            .AddEnteredFiles("inspection", Duty.ReadClues)
-            .AddAttachments<MattersDb>(Duty.ReadClues, (db, file) => db.Set<InspectionPhoto>().Where(row => row.FileId == file || row.ShownFileId == file))
-            .AddAttachments<MattersDb, Inspection>(nameof(Inspection.Signatures), Duty.ReadClues, "fileId")
-            .AddAttachments<MattersDb, Clue>(nameof(Clue.FileIds), Duty.ReadOwnReports);
+            .AddEnteredFiles("clue", Permission.ReadClues)
+            .AddEnteredFiles("inspection", Permission.ReadClues)
+            .AddAttachments<MattersDb>(Permission.ReadClues, (db, file) => db.Set<InspectionPhoto>().Where(row => row.FileId == file || row.ShownFileId == file))
+            .AddAttachments<MattersDb, Inspection>(nameof(Inspection.Signatures), Permission.ReadClues, "fileId")
+            .AddAttachments<MattersDb, Clue>(nameof(Clue.FileIds), Permission.ReadOwnReports);
         services
             .AddScoped<FilingClock>()
             .AddScoped<IRunningDeadlines, RecountFiling>()
@@ -72,7 +72,7 @@ internal static class InquiryModule
         services
             .AddLife<MattersDb, RemoteCheck>(RemoteLife.Table)
             .Corrects<RemoteCheck>(it =>
-                it.By(Duty.Inspect, Duty.DispatchTasks)
+                it.By(Permission.Inspect, Permission.DispatchTasks)
                     .Field(x => x.Matter)
                     .While(x => x.DoneAt is null)
                     .NotCorrected("结论已经反馈给任务的，请在任务上退回返工。")
@@ -80,15 +80,15 @@ internal static class InquiryModule
             )
             .AddLife<MattersDb, MaterialRequest>(RemoteLife.Materials)
             .Corrects<MaterialRequest>(it =>
-                it.By(Duty.CheckOrders)
+                it.By(Permission.CheckOrders)
                     .NotWhen(x => x.State != MaterialState.Asked, "企业已经提交或者已经撤回，不再更正。还需要材料的请另行调取。")
                     .Field(x => x.What)
                     .Field(x => x.DueOn)
                     .WithdrawnBy("withdraw")
             )
-            .AddAttachments<MattersDb, MaterialRequest>(nameof(MaterialRequest.FileIds), Duty.ReadOrders)
+            .AddAttachments<MattersDb, MaterialRequest>(nameof(MaterialRequest.FileIds), Permission.ReadOrders)
             .AddLife<MattersDb, AlertMode>(AlertLife.Table)
-            .Corrects<AlertMode>(it => it.By(Duty.TriageClues).Field(x => x.Title).WithdrawnBy("lift"))
+            .Corrects<AlertMode>(it => it.By(Permission.TriageClues).Field(x => x.Title).WithdrawnBy("lift"))
             .AddScoped<AlertsInForce>()
             .AddScoped<BeginAlert>()
             .AddScoped<AlertClock>()

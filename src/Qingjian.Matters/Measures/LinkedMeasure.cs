@@ -75,12 +75,12 @@ internal sealed class LinkedMeasure : ILiving<MeasureState>, IWithdrawable
             $"/linked-measures/{Id}",
             State switch
             {
-                MeasureState.Asked => [new Turn("登记执行", AskedAt) { Of = Duty.ExecuteDecisions }],
+                MeasureState.Asked => [new Turn("登记执行", AskedAt) { Permission = Permission.ExecuteDecisions }],
                 MeasureState.InForce =>
                 [
                     new Turn("解除", AskedAt)
                     {
-                        Of = Duty.ExecuteDecisions,
+                        Permission = Permission.ExecuteDecisions,
                         Due = Until is { } day ? BeijingTime.EndOf(day) : null,
                         Urges = true,
                     },

@@ -5,9 +5,9 @@ namespace Qingjian.Matters.Measures;
 internal static class MeasureLife
 {
     public static readonly Life<LinkedMeasure, MeasureState> Table = new Life<LinkedMeasure, MeasureState>("linked-measure", "联动措施")
-        .Act<EnforceMeasure, EnforceMeasure.Request>("enforce", "登记执行", Duty.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.InForce))
-        .Act<Reasoned>("decline", "对方未同意", Duty.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.Declined))
-        .Act<Reasoned>("lift", "解除", Duty.ExecuteDecisions, From(MeasureState.InForce).To(MeasureState.Lifted));
+        .Act<EnforceMeasure, EnforceMeasure.Request>("enforce", "登记执行", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.InForce))
+        .Act<Reasoned>("decline", "对方未同意", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.Declined))
+        .Act<Reasoned>("lift", "解除", Permission.ExecuteDecisions, From(MeasureState.InForce).To(MeasureState.Lifted));
 }
 
 /// <summary>提请联动: the decision that it rests on is named, and proved by its paper.</summary>
@@ -23,7 +23,7 @@ internal static class AskForMeasure
 
     internal sealed record Asked(string Id);
 
-    public static void Map(RouteGroupBuilder measures) => measures.MapPost("/", Handle).Requires(Duty.ExecuteDecisions).WithSummary("提请联动措施");
+    public static void Map(RouteGroupBuilder measures) => measures.MapPost("/", Handle).Requires(Permission.ExecuteDecisions).WithSummary("提请联动措施");
 
     private static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(
         Request request,

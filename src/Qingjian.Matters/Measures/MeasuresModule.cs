@@ -19,7 +19,7 @@ internal static class MeasuresModule
         MeasureState State
     );
 
-    private static readonly Register<LinkedMeasure, Row> Register = new("联动措施", Duty.ReadCases, m => m.AskedAt)
+    private static readonly Register<LinkedMeasure, Row> Register = new("联动措施", Permission.ReadCases, m => m.AskedAt)
     {
         ["enterpriseName"] = new("企业", 34),
         ["kind"] = new("措施", 14),
@@ -35,7 +35,7 @@ internal static class MeasuresModule
             .AddRows(Map)
             .AddLife<MattersDb, LinkedMeasure>(MeasureLife.Table)
             .Corrects<LinkedMeasure>(it =>
-                it.By(Duty.ExecuteDecisions)
+                it.By(Permission.ExecuteDecisions)
                     .Firm(x => x.EnterpriseId, x => x.EnterpriseName)
                     .While(x => x.State == MeasureState.Asked)
                     .Field(x => x.Kind)
@@ -48,7 +48,7 @@ internal static class MeasuresModule
                     .Withdraws()
                     .KeptWhen(x => x.State == MeasureState.InForce, "正在执行的措施请先解除。")
             )
-            .AddAttachments<MattersDb, LinkedMeasure>(nameof(LinkedMeasure.FileIds), Duty.ReadCases);
+            .AddAttachments<MattersDb, LinkedMeasure>(nameof(LinkedMeasure.FileIds), Permission.ReadCases);
 
     public static void MapMeasures(this IEndpointRouteBuilder app)
     {

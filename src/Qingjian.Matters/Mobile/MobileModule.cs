@@ -23,7 +23,7 @@ internal static class MobileModule
         services
             .AddLife<MattersDb, Notebook>(NotebookLife.Table)
             .Corrects<Notebook>(it => it.NotCorrected("手机上的现场记录逐条签名，不能改写。入卷后请补正笔录。").WithdrawnBy("set-aside"))
-            .AddAttachments<MattersDb>(Duty.ReadClues, (db, file) =>
+            .AddAttachments<MattersDb>(Permission.ReadClues, (db, file) =>
                 db.Set<NotebookFile>().Where(row => (row.StoredId == file || row.ShownId == file) && db.Set<Notebook>().Any(book => book.Id == row.NotebookId))
             )
             .AddScoped<Intake>()

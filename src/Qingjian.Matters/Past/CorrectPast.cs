@@ -19,9 +19,9 @@ internal static class CorrectPast
 
     public static void Map(RouteGroupBuilder past)
     {
-        past.MapGet("/{id}", Show).Requires(Duty.ReadCases).WithSummary("查看一条历史数据导入时的内容");
-        past.MapPost("/{id}/correct", Correct).Requires(Duty.Publish).WithSummary("更正一条历史数据");
-        past.MapPost("/{id}/remove", Remove).Requires(Duty.Publish).WithSummary("撤回一条历史数据");
+        past.MapGet("/{id}", Show).Requires(Permission.ReadCases).WithSummary("查看一条历史数据导入时的内容");
+        past.MapPost("/{id}/correct", Correct).Requires(Permission.Publish).WithSummary("更正一条历史数据");
+        past.MapPost("/{id}/remove", Remove).Requires(Permission.Publish).WithSummary("撤回一条历史数据");
     }
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, MattersDb db, IEnumerable<IPastImport> kinds, CancellationToken ct)

@@ -20,7 +20,7 @@ internal static class ListPast
         string Path
     );
 
-    private static readonly Register<BroughtIn, Row> Register = new("历史数据", Duty.ReadCases, ("past.export", "list", "past"), Found)
+    private static readonly Register<BroughtIn, Row> Register = new("历史数据", Permission.ReadCases, ("past.export", "list", "past"), Found)
     {
         Show = View,
         Topic = "past",

@@ -27,7 +27,7 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
     public abstract string Name { get; }
     public abstract string Path { get; }
     public string Group => "历史数据";
-    public virtual Duty Duty => Duty.DispatchTasks;
+    public virtual Permission Duty => Permission.DispatchTasks;
     public int Order => 85 + (int)Kind;
     public string ImportId { get; set; } = "";
     ModuleDb IImportKind.Db => office.Db;

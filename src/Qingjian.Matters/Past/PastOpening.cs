@@ -22,6 +22,6 @@ internal sealed class PastOpening(MattersDb db, IEnumerable<IPastImport> kinds) 
         var summary = string.Join('，', counts.OrderBy(each => each.Key).Select(each => $"{each.Key.InChinese()} {each.Value} 条"));
         var lacks = all.Where(kind => Needed.ContainsKey(kind.Kind) && !counts.ContainsKey(kind.Kind))
             .Select(kind => new OpeningLack($"还没有导入{kind.Name}", Needed[kind.Kind], $"导入{kind.Name}", $"/past/import?kind={kind.Key}", kind.Duty));
-        return [new(OpeningStep.Past, counts.Count, all.Count, "类", summary, "/past", Duty.DispatchTasks, [.. lacks])];
+        return [new(OpeningStep.Past, counts.Count, all.Count, "类", summary, "/past", Permission.DispatchTasks, [.. lacks])];
     }
 }

@@ -28,15 +28,15 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
     public static void Map(RouteGroupBuilder dues)
     {
         dues.MapPost("/check", (Finding request, AnswerDues answers, CancellationToken ct) => answers.Check(request, ct))
-            .Requires(Duty.CheckOrders)
+            .Requires(Permission.CheckOrders)
             .WithSummary("登记许可事项的核对结果");
         dues.MapPost("/remind", (Chosen request, AnswerDues answers, CancellationToken ct) => answers.Remind(request, ct))
-            .Requires(Duty.CheckOrders)
+            .Requires(Permission.CheckOrders)
             .WithSummary("提醒企业办理许可事项");
         dues.MapPost("/own", (Claim request, AnswerDues answers, CancellationToken ct) =>
                 answers.Note(request.Ids, AskedFields.Fault(request), PermitNoteKind.Claimed, "企业告知已完成", request.Remark, due => due.IsOpen, ct)
             )
-            .Requires(Duty.AnswerOrders)
+            .Requires(Permission.AnswerOrders)
             .WithSummary("企业告知许可事项已完成");
     }
 

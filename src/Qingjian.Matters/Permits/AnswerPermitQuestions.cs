@@ -34,16 +34,16 @@ internal sealed class AnswerPermitQuestions(
     {
         questions
             .MapPost("/settle", (Settlement request, AnswerPermitQuestions answers, CancellationToken ct) => answers.Settle(request, ct))
-            .Requires(Duty.CheckOrders)
+            .Requires(Permission.CheckOrders)
             .WithSummary("登记排污许可疑问的核实结论");
         questions
             .MapPost("/ask", (Demand request, AnswerPermitQuestions answers, CancellationToken ct) => answers.Ask(request, ct))
-            .Requires(Duty.CheckOrders)
+            .Requires(Permission.CheckOrders)
             .WithSummary("要求企业说明排污许可疑问");
         // Grid workers may register clues too, but read none of these questions.
         questions
             .MapPost("/clue", (Suspicion request, AnswerPermitQuestions answers, CancellationToken ct) => answers.Raise(request, ct))
-            .Requires(Duty.CheckOrders)
+            .Requires(Permission.CheckOrders)
             .WithSummary("把排污许可疑问登记为线索");
     }
 

@@ -24,7 +24,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
 
     public string Key => "permit-reports";
     public string Name => "排污许可执行报告";
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 87;
     public ModuleDb Db => db;
 

@@ -27,7 +27,7 @@ internal static class ListPermitDues
 
     private static readonly (string, string, string) Exported = ("permit.dues-export", "list", "permit-dues");
 
-    public static readonly Register<PermitDueRow, Row> Register = new("许可事项", Duty.ReadOrders, Exported, Read)
+    public static readonly Register<PermitDueRow, Row> Register = new("许可事项", Permission.ReadOrders, Exported, Read)
     {
         Topic = "permits",
         Ticks = true,

@@ -27,7 +27,7 @@ internal static class ListReportGaps
 
     internal sealed record Filter(string? EnterpriseId = null);
 
-    public static readonly Register<Row, Row> Register = new("执行报告低于实测", Duty.ReadClues, ("permit.gaps-export", "list", "permit-gaps"), Read)
+    public static readonly Register<Row, Row> Register = new("执行报告低于实测", Permission.ReadClues, ("permit.gaps-export", "list", "permit-gaps"), Read)
     {
         Topic = "permits",
         Ticks = true,

@@ -17,7 +17,7 @@ internal static class ListReportedAmounts
         DateTimeOffset EnteredAt
     );
 
-    public static readonly Register<ReportedAmount, Row> Register = new("执行报告", Duty.ReadClues, ("permit.reports-export", "list", "permit-reports"), Read)
+    public static readonly Register<ReportedAmount, Row> Register = new("执行报告", Permission.ReadClues, ("permit.reports-export", "list", "permit-reports"), Read)
     {
         Topic = "permits",
         County = line => line.Division,

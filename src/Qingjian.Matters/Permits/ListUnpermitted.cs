@@ -26,7 +26,7 @@ internal static class ListUnpermitted
 
     internal sealed record Filter(string? EnterpriseId = null);
 
-    public static readonly Register<Row, Row> Register = new("是否应当持证", Duty.ReadClues, ("permit.missing-export", "list", "permit-missing"), Read)
+    public static readonly Register<Row, Row> Register = new("是否应当持证", Permission.ReadClues, ("permit.missing-export", "list", "permit-missing"), Read)
     {
         Topic = "permits",
         Ticks = true,

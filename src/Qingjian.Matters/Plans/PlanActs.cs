@@ -7,10 +7,10 @@ namespace Qingjian.Matters.Plans;
 internal static class PlanLife
 {
     public static readonly Life<YearPlan, PlanState> Table = new Life<YearPlan, PlanState>("year-plan", "检查计划")
-        .Act<ChangeLine, ChangeLine.Request>("change", "调整", Duty.DispatchTasks, From(PlanState.Drafted))
-        .Act<ReviseLine, ReviseLine.Request>("revise", "更正", Duty.ApproveFiling, From(PlanState.Approved))
-        .Act<Plain>("approve", "批准", Duty.ApproveFiling, From(PlanState.Drafted).To(PlanState.Approved), NotHis)
-        .Act<Reasoned>("drop", "废止", Duty.ApproveFiling, From(PlanState.Drafted, PlanState.Approved).To(PlanState.Dropped));
+        .Act<ChangeLine, ChangeLine.Request>("change", "调整", Permission.DispatchTasks, From(PlanState.Drafted))
+        .Act<ReviseLine, ReviseLine.Request>("revise", "更正", Permission.ApproveFiling, From(PlanState.Approved))
+        .Act<Plain>("approve", "批准", Permission.ApproveFiling, From(PlanState.Drafted).To(PlanState.Approved), NotHis)
+        .Act<Reasoned>("drop", "废止", Permission.ApproveFiling, From(PlanState.Drafted, PlanState.Approved).To(PlanState.Dropped));
 
     private static Refusal? NotHis(YearPlan plan, Caller caller) =>
         caller.Is(plan.MadeBy) ? Refusal.Of("plan-own", "编制计划的人不能自己批准，请由另一人批准。") : null;
@@ -32,10 +32,10 @@ internal static class DraftPlan
 
     public static void Map(RouteGroupBuilder plans)
     {
-        plans.MapPost("/", Handle).Requires(Duty.DispatchTasks).WithSummary("编制年度检查计划");
-        plans.MapGet("/{id}/progress", Count).Requires(Duty.ReadCases).WithSummary("检查计划的进度");
-        plans.MapGet("/{id}/matters", CountMatters).Requires(Duty.ReadCases).WithSummary("检查计划按事项的进度");
-        plans.MapGet("/{id}/industries", CountIndustries).Requires(Duty.ReadCases).WithSummary("检查计划按行业的进度");
+        plans.MapPost("/", Handle).Requires(Permission.DispatchTasks).WithSummary("编制年度检查计划");
+        plans.MapGet("/{id}/progress", Count).Requires(Permission.ReadCases).WithSummary("检查计划的进度");
+        plans.MapGet("/{id}/matters", CountMatters).Requires(Permission.ReadCases).WithSummary("检查计划按事项的进度");
+        plans.MapGet("/{id}/industries", CountIndustries).Requires(Permission.ReadCases).WithSummary("检查计划按行业的进度");
     }
 
     private static async Task<Results<Ok<Drafted>, ProblemHttpResult>> Handle(

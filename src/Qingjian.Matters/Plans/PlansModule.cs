@@ -17,7 +17,7 @@ internal static class PlansModule
         IReadOnlyList<PlannedMatter> Industries
     );
 
-    private static readonly Register<YearPlan, Row> Register = new("检查计划", Duty.ReadCases, p => p.MadeAt)
+    private static readonly Register<YearPlan, Row> Register = new("检查计划", Permission.ReadCases, p => p.MadeAt)
     {
         ["year"] = new("年度", 17),
         ["state"] = new("状态"),
@@ -31,7 +31,7 @@ internal static class PlansModule
             .AddRows(Map)
             .AddLife<MattersDb, YearPlan>(PlanLife.Table)
             .AddScoped<IVisitPlans, ApprovedPlans>()
-            .Corrects<YearPlan>(it => it.By(Duty.DispatchTasks, Duty.ApproveFiling).CorrectedBy("change", "revise").WithdrawnBy("drop"));
+            .Corrects<YearPlan>(it => it.By(Permission.DispatchTasks, Permission.ApproveFiling).CorrectedBy("change", "revise").WithdrawnBy("drop"));
 
     public static void MapPlans(this IEndpointRouteBuilder app)
     {

@@ -46,7 +46,7 @@ internal sealed class YearPlan : ILiving<PlanState>
             MadeByName,
             State.InChinese(),
             $"/year-plans/{Id}",
-            State == PlanState.Drafted ? [new Turn("批准", MadeAt) { Of = Duty.ApproveFiling, Except = [MadeBy] }] : []
+            State == PlanState.Drafted ? [new Turn("批准", MadeAt) { Permission = Permission.ApproveFiling, Except = [MadeBy] }] : []
         );
 }
 

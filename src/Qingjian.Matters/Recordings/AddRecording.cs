@@ -14,7 +14,7 @@ internal static class AddRecording
 
     private static Refusal PartsMissing => Refusal.Of("recording-incomplete", "文件还没有传完。请再选一次这个文件，会接着上传。");
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/", Handle).Requires(Duty.Inspect).WithSummary("给笔录添加音像记录");
+    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/", Handle).Requires(Permission.Inspect).WithSummary("给笔录添加音像记录");
 
     public static Task<Recording?> Same(MattersDb db, string record, string sha256, CancellationToken ct) =>
         db.Set<Recording>().AsNoTracking().FirstOrDefaultAsync(file => file.InspectionId == record && file.Sha256 == sha256 && file.WithdrawnFor == null, ct);

@@ -11,7 +11,7 @@ internal static class DescribeRecording
     );
 
     public static void Map(RouteGroupBuilder beside) =>
-        beside.MapPost("/{recording}/describe", Handle).Requires(Duty.Inspect).WithSummary("填写音像记录的说明");
+        beside.MapPost("/{recording}/describe", Handle).Requires(Permission.Inspect).WithSummary("填写音像记录的说明");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
     {

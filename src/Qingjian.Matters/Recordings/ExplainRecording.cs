@@ -5,7 +5,7 @@ internal static class ExplainRecording
 {
     internal sealed record Request([Asks("原因", Most = 500)] string Reason);
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/notes", Handle).Requires(Duty.Inspect).WithSummary("说明未摄录或音像与笔录不符的原因");
+    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/notes", Handle).Requires(Permission.Inspect).WithSummary("说明未摄录或音像与笔录不符的原因");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, CancellationToken ct)
     {

@@ -9,7 +9,7 @@ internal static class FilmedShare
     /// <param name="Percent">Filmed of sealed, to one decimal; null where no record was sealed.</param>
     internal sealed record Row(string Name, decimal? Percent, Figure Sealed, Figure Filmed, Figure Explained, Figure Missing);
 
-    public static void Map(RouteGroupBuilder recordings) => recordings.MapGet("/share", Handle).Requires(Duty.ReadClues).WithSummary("检查的全程摄录率");
+    public static void Map(RouteGroupBuilder recordings) => recordings.MapGet("/share", Handle).Requires(Permission.ReadClues).WithSummary("检查的全程摄录率");
 
     private static async Task<Ok<List<Row>>> Handle(
         string? division,

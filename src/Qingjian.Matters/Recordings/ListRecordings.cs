@@ -22,7 +22,7 @@ internal static class ListRecordings
         string? Reason
     );
 
-    private static readonly Register<Inspection, Row> Register = new("音像记录", Duty.ReadClues, ("inspection.export", "inspection", "list"), WithTabs)
+    private static readonly Register<Inspection, Row> Register = new("音像记录", Permission.ReadClues, ("inspection.export", "inspection", "list"), WithTabs)
     {
         Numbers = [record => record.Number],
         Texts = [record => record.Target],

@@ -82,7 +82,7 @@ internal static class ReadRecordings
 
     internal sealed record Explained(string Id, string Reason, string ByName, DateTimeOffset At);
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapGet("/", Handle).Requires(Duty.ReadClues).WithSummary("笔录的音像记录");
+    public static void Map(RouteGroupBuilder beside) => beside.MapGet("/", Handle).Requires(Permission.ReadClues).WithSummary("笔录的音像记录");
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, RecordingLaw law, CancellationToken ct)
     {
@@ -98,7 +98,7 @@ internal static class ReadRecordings
                 record.EndedAt,
                 law.DueOf(record),
                 record.Content.Longitude is not null,
-                db.Caller.May(Duty.Inspect) && record.NothingBeside(db.Caller) is null,
+                db.Caller.May(Permission.Inspect) && record.NothingBeside(db.Caller) is null,
                 [.. files.OrderBy(file => file.WithdrawnFor is not null).ThenBy(file => file.StartedAt).ThenBy(file => file.AddedAt).Select(Filmed.Of)],
                 notes.ConvertAll(note => new Explained(note.Id, note.Reason, note.ByName, note.At)),
                 Coverage.Of(record, files, rule.Body),

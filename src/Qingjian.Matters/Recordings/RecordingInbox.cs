@@ -11,7 +11,7 @@ internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSou
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.Inspect))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.Inspect))
             return InboxSlice.Empty;
         var (me, since) = (db.Caller.PersonId, law.Since);
         var waiting = db.Sealed()

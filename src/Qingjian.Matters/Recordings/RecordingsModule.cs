@@ -12,7 +12,7 @@ internal static class RecordingsModule
             .AddSingleton<RecordingLaw>()
             .AddScoped<IBesideRecord, RecordingAnnex>()
             .AddScoped<IInboxSource, RecordingInbox>()
-            .AddAttachments<MattersDb>(Duty.ReadClues, (db, file) => db.Set<Recording>().Where(row => row.FileId == file));
+            .AddAttachments<MattersDb>(Permission.ReadClues, (db, file) => db.Set<Recording>().Where(row => row.FileId == file));
 
     public static void MapRecordings(this IEndpointRouteBuilder app)
     {

@@ -16,8 +16,8 @@ internal static class SendRecordingPart
 
     public static void Map(RouteGroupBuilder beside)
     {
-        beside.MapGet("/parts/{sha256}", Look).Requires(Duty.Inspect).WithSummary("音像文件已上传的分片");
-        beside.MapPut("/parts/{sha256}/{index:int}", Put).Requires(Duty.Inspect).WithSummary("上传音像文件的一个分片");
+        beside.MapGet("/parts/{sha256}", Look).Requires(Permission.Inspect).WithSummary("音像文件已上传的分片");
+        beside.MapPut("/parts/{sha256}/{index:int}", Put).Requires(Permission.Inspect).WithSummary("上传音像文件的一个分片");
     }
 
     /// <summary>Each officer's upload is his own; null for what is no digest.</summary>

@@ -5,7 +5,7 @@ internal static class WithdrawRecording
 {
     internal sealed record Request(long Version, [Asks("理由")] string Reason);
 
-    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/{recording}/withdraw", Handle).Requires(Duty.Inspect).WithSummary("撤回音像记录");
+    public static void Map(RouteGroupBuilder beside) => beside.MapPost("/{recording}/withdraw", Handle).Requires(Permission.Inspect).WithSummary("撤回音像记录");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
     {

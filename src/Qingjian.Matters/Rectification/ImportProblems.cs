@@ -40,7 +40,7 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
 
     public string Key => "problems";
     public string Name => "问题清单";
-    public Duty Duty => Duty.CheckOrders;
+    public Permission Duty => Permission.CheckOrders;
     public int Order => 80;
     public ModuleDb Db => db;
 

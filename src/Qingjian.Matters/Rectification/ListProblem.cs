@@ -25,7 +25,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         public string? RecurrenceOf { get; init; }
     }
 
-    public static void Map(RouteGroupBuilder problems) => problems.MapPost("/", Handle).Requires(Duty.CheckOrders).WithSummary("把问题列入清单");
+    public static void Map(RouteGroupBuilder problems) => problems.MapPost("/", Handle).Requires(Permission.CheckOrders).WithSummary("把问题列入清单");
 
     /// <summary>The problem with its number; whoever asks lets it begin.</summary>
     public async Task<Problem> Make(What what, CancellationToken ct)

@@ -56,7 +56,7 @@ internal static class ListProblems
         public bool Unmatched { get; init; }
     }
 
-    public static readonly Register<Problem, Row> Register = new("问题清单", Duty.ReadOrders, p => p.ListedAt)
+    public static readonly Register<Problem, Row> Register = new("问题清单", Permission.ReadOrders, p => p.ListedAt)
     {
         Show = Listed,
         Numbers = [each => each.Number],
@@ -102,8 +102,8 @@ internal static class ListProblems
 
     public static void Map(RouteGroupBuilder problems)
     {
-        problems.MapGet("/standing", Stand).Requires(Duty.ReadCases).WithSummary("问题清单的整改情况");
-        problems.MapGet("/standing/export", Export).Requires(Duty.ReadCases);
+        problems.MapGet("/standing", Stand).Requires(Permission.ReadCases).WithSummary("问题清单的整改情况");
+        problems.MapGet("/standing/export", Export).Requires(Permission.ReadCases);
     }
 
     private static async Task<FileStreamHttpResult> Export(

@@ -20,8 +20,8 @@ internal static class MendingModule
             .AddScoped<IAfterVisit, AfterVisit>()
             .AddLife<MattersDb, Problem>(ProblemLife.Table)
             .Corrects<Problem>(CorrectProblem.Declare)
-            .AddAttachments<MattersDb, Problem>(nameof(Problem.BeforeIds), Duty.ReadOrders)
-            .AddAttachments<MattersDb, Problem>(nameof(Problem.AfterIds), Duty.ReadOrders)
+            .AddAttachments<MattersDb, Problem>(nameof(Problem.BeforeIds), Permission.ReadOrders)
+            .AddAttachments<MattersDb, Problem>(nameof(Problem.AfterIds), Permission.ReadOrders)
             .AddRecurring<WatchProblems>(TimeSpan.FromHours(1));
 
     public static void MapMending(this IEndpointRouteBuilder app)
@@ -32,7 +32,7 @@ internal static class MendingModule
         ProblemPhotos.Map(problems);
         OwnPapers.Map(problems);
         problems.MapRegister(ProblemLife.Table, ListProblems.Register);
-        problems.MapFile<Problem, ListProblems.Row>(Duty.ReadOrders, ListProblems.Shown, problem => ProblemLife.Open.Contains(problem.State));
+        problems.MapFile<Problem, ListProblems.Row>(Permission.ReadOrders, ListProblems.Shown, problem => ProblemLife.Open.Contains(problem.State));
         problems.MapLife(ProblemLife.Table);
     }
 

@@ -8,8 +8,8 @@ internal static class OwnPapers
 
     public static void Map(RouteGroupBuilder problems)
     {
-        problems.MapGet("/{id}/papers", List).Requires(Duty.ReadOrders).WithSummary("问题的文书");
-        problems.MapGet("/{id}/papers/{paper}", Open).Requires(Duty.ReadOrders).WithSummary("下载问题的一份文书");
+        problems.MapGet("/{id}/papers", List).Requires(Permission.ReadOrders).WithSummary("问题的文书");
+        problems.MapGet("/{id}/papers/{paper}", Open).Requires(Permission.ReadOrders).WithSummary("下载问题的一份文书");
     }
 
     private static async Task<Results<Ok<List<PaperLink>>, ProblemHttpResult>> List(string id, MattersDb db, CancellationToken ct) =>

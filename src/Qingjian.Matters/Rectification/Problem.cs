@@ -200,7 +200,7 @@ internal sealed class Problem : ILiving<ProblemState>, INumbered, IOfEnterprise,
         if (DelayUntil is not null)
             yield return new Turn("审批延期", DelayAskedAt ?? ListedAt)
             {
-                Of = Duty.TriageClues,
+                Permission = Permission.TriageClues,
                 In = AssignedIn,
                 Due = LastInstant(),
                 Except = [DelayAskedBy ?? ""],
@@ -208,7 +208,7 @@ internal sealed class Problem : ILiving<ProblemState>, INumbered, IOfEnterprise,
         if (Proposal() is { } step && !FollowsCase())
             yield return new Turn($"签发{step}", ProposedAt!.Value)
             {
-                Of = Duty.TriageClues,
+                Permission = Permission.TriageClues,
                 In = AssignedIn,
                 Due = LastInstant(),
             };
@@ -226,19 +226,19 @@ internal sealed class Problem : ILiving<ProblemState>, INumbered, IOfEnterprise,
             {
                 // An enterprise still reports its own mending, and may ask for more time.
                 _ when FollowsCase() && (State != ProblemState.Assigned || EnterpriseId is null) => [],
-                ProblemState.Listed => [new Turn("交办", ListedAt) { Of = Duty.TriageClues }],
+                ProblemState.Listed => [new Turn("交办", ListedAt) { Permission = Permission.TriageClues }],
                 ProblemState.Assigned or ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver =>
                 [
                     .. Decisions(),
                     new Turn("提交整改", ListedAt)
                     {
-                        Of = EnterpriseId is null || FollowedIn is not null ? Duty.CheckOrders : Duty.AnswerOrders,
+                        Permission = EnterpriseId is null || FollowedIn is not null ? Permission.CheckOrders : Permission.AnswerOrders,
                         In = FollowedIn,
                         Due = LastInstant(),
                         Urges = true,
                     },
                 ],
-                ProblemState.Mended => [new Turn("销号", MendedAt ?? ListedAt) { Of = Duty.TriageClues, Except = [MendedBy ?? ""] }],
+                ProblemState.Mended => [new Turn("销号", MendedAt ?? ListedAt) { Permission = Permission.TriageClues, Except = [MendedBy ?? ""] }],
                 _ => [],
             }
         )

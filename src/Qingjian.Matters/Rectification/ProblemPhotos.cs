@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Rectification;
 /// <summary>Pictures before and after, for office and enterprise alike, whoever of them took them: whoever mends has to see what was wrong.</summary>
 internal static class ProblemPhotos
 {
-    public static void Map(RouteGroupBuilder problems) => problems.MapGet("/{id}/photos/{file}", Open).Requires(Duty.ReadOrders).WithSummary("下载问题的照片");
+    public static void Map(RouteGroupBuilder problems) => problems.MapGet("/{id}/photos/{file}", Open).Requires(Permission.ReadOrders).WithSummary("下载问题的照片");
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(
         string id,

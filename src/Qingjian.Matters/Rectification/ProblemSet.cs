@@ -8,7 +8,7 @@ internal sealed class ProblemSet(MattersDb db) : IStoredDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, ProblemSource Source, ProblemState State, bool Due, bool? Recurred)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("problems", "问题整改", "列入日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("problems", "问题整改", "列入日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Imported = "Problem",

@@ -90,7 +90,7 @@ internal sealed class FieldSample : ILiving<FieldSampleState>, IHoldsFiles
                 OfOfficers("告知当事人", reported),
                 new("告知当事人", reported)
                 {
-                    Of = Duty.DispatchTasks,
+                    Permission = Permission.DispatchTasks,
                     Box = InboxBox.Urged,
                     ShowsFrom = reported + UntoldTooLong,
                 },
@@ -99,7 +99,7 @@ internal sealed class FieldSample : ILiving<FieldSampleState>, IHoldsFiles
         };
     }
 
-    private Turn OfOfficers(string step, DateTimeOffset since) => new(step, since) { Of = Duty.HandleTasks, People = OfficerIds };
+    private Turn OfOfficers(string step, DateTimeOffset since) => new(step, since) { Permission = Permission.HandleTasks, People = OfficerIds };
 
     IEnumerable<string> IHoldsFiles.Files() => Files().Select(file => file.Id);
 }

@@ -13,7 +13,7 @@ internal sealed class HandOverFromPhone : ActOn<FieldSample, SampleHandover>
         [Asks("说明", Optional = true)] string? Note = null
     );
 
-    public static void Map(RouteGroupBuilder samples) => samples.MapPost("/handovers", Handle).Requires(Duty.HandleTasks).WithSummary("手机登记样品交接");
+    public static void Map(RouteGroupBuilder samples) => samples.MapPost("/handovers", Handle).Requires(Permission.HandleTasks).WithSummary("手机登记样品交接");
 
     public override Task<Refusal?> Do(FieldSample entity, SampleHandover ask, Work work) => Task.FromResult(HandOverSample.Enter(entity, ask, work));
 

@@ -27,7 +27,7 @@ internal static class ListSamples
         FieldSampleState State
     );
 
-    public static readonly Register<FieldSample, Row> Register = new("样品", Duty.ReadClues, s => s.TakenAt)
+    public static readonly Register<FieldSample, Row> Register = new("样品", Permission.ReadClues, s => s.TakenAt)
     {
         Numbers = [each => each.InspectionNumber],
         ["bottle"] = new("瓶号", 20),
@@ -44,8 +44,8 @@ internal static class ListSamples
 
     public static void Map(RouteGroupBuilder samples)
     {
-        samples.MapGet("/of-bottle", OfBottle).Requires(Duty.ReadClues).WithSummary("按瓶签查找样品");
-        samples.MapGet("/{id}/files/{file}", Show).Requires(Duty.ReadClues).WithSummary("下载样品的附件");
+        samples.MapGet("/of-bottle", OfBottle).Requires(Permission.ReadClues).WithSummary("按瓶签查找样品");
+        samples.MapGet("/{id}/files/{file}", Show).Requires(Permission.ReadClues).WithSummary("下载样品的附件");
     }
 
     private static string Doubts(Row row) =>

@@ -21,10 +21,10 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
 {
     public static void Map(RouteGroupBuilder records)
     {
-        records.MapGet("/{id}/sheets", Names).Requires(Duty.ReadClues).WithSummary("列出笔录附带的询问、采样等记录");
+        records.MapGet("/{id}/sheets", Names).Requires(Permission.ReadClues).WithSummary("列出笔录附带的询问、采样等记录");
         records
             .MapGet("/{id}/sheets/{at:int}", Download)
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载笔录附带的一份记录");
     }

@@ -16,8 +16,8 @@ internal static class SamplesModule
             .AddScoped<IBottles, WaitingBottles>()
             .AddLife<MattersDb, FieldSample>(FieldSampleLife.Table)
             .Corrects<FieldSample>(it => it.CorrectedBy("correct").NotCorrected("采样和交接记录是证据链，不能改写。").WithdrawnBy("void"))
-            .AddAttachments<MattersDb, FieldSample>(nameof(FieldSample.Reports), Duty.ReadClues, "id")
-            .AddAttachments<MattersDb, FieldSample>(nameof(FieldSample.Notices), Duty.ReadClues, "id");
+            .AddAttachments<MattersDb, FieldSample>(nameof(FieldSample.Reports), Permission.ReadClues, "id")
+            .AddAttachments<MattersDb, FieldSample>(nameof(FieldSample.Notices), Permission.ReadClues, "id");
 
     public static void MapSamples(this IEndpointRouteBuilder app)
     {

@@ -17,7 +17,7 @@ internal static class ListRanks
         TargetHold? Hold
     );
 
-    private static readonly Register<RankedTarget, Row> Register = new("检查排序", Duty.ReadReports, ("target-rank.export", "list", "target-ranks"), Found)
+    private static readonly Register<RankedTarget, Row> Register = new("检查排序", Permission.ReadReports, ("target-rank.export", "list", "target-ranks"), Found)
     {
         Show = View,
         OnlyOwnOrders = true,

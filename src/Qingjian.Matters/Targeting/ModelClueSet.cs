@@ -12,7 +12,7 @@ internal sealed class ModelClueSet(IModelClues clues) : IDataset
     private sealed record Row(ModelClue Clue, IReadOnlyList<Member> Models)
         : CountedRow($"{Clue.Number} {Clue.Target}", $"/clues/{Clue.Id}", Clue.Division, BeijingTime.DayOf(Clue.RegisteredAt));
 
-    private static readonly DatasetModel Described = new("model-clues", "模型线索", "登记日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("model-clues", "模型线索", "登记日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Dimensions =

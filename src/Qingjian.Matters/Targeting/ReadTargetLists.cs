@@ -37,7 +37,7 @@ internal static class ReadTargetLists
     /// <param name="Withheld">How many of its enterprises the caller learns only after their visits.</param>
     internal sealed record Picked(IReadOnlyList<Pick> Picks, int Pool, bool DrawnAlike, int Withheld);
 
-    public static readonly Register<TargetList, Row> Register = new("检查名单", Duty.ReadReports, list => list.MadeAt)
+    public static readonly Register<TargetList, Row> Register = new("检查名单", Permission.ReadReports, list => list.MadeAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("名单", 34),
@@ -50,8 +50,8 @@ internal static class ReadTargetLists
 
     public static void Map(RouteGroupBuilder lists)
     {
-        lists.MapGet("/{id}/picks", Picks).Requires(Duty.ReadReports).WithSummary("检查名单上的企业及检查结果");
-        lists.MapGet("/{id}/pool", Pool).Requires(Duty.ReadReports).WithSummary("下载检查名单抽取的核验文件");
+        lists.MapGet("/{id}/picks", Picks).Requires(Permission.ReadReports).WithSummary("检查名单上的企业及检查结果");
+        lists.MapGet("/{id}/pool", Pool).Requires(Permission.ReadReports).WithSummary("下载检查名单抽取的核验文件");
     }
 
     private static async Task<Results<Ok<Picked>, ProblemHttpResult>> Picks(string id, MattersDb db, CancellationToken ct)

@@ -42,7 +42,7 @@ internal sealed class TargetList : ILiving<TargetListState>
             MadeByName,
             State.InChinese(),
             $"/target-lists/{Id}",
-            State == TargetListState.Made ? [new Turn("下达任务", MadeAt) { Of = Duty.DispatchTasks }] : []
+            State == TargetListState.Made ? [new Turn("下达任务", MadeAt) { Permission = Permission.DispatchTasks }] : []
         );
 
     /// <summary>Those of a pool that the lot falls on: whose SHA-256 over <c>seed:id</c> is least.</summary>

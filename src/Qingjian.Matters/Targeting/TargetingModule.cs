@@ -9,8 +9,8 @@ namespace Qingjian.Matters.Targeting;
 internal static class TargetingModule
 {
     public static readonly Life<TargetList, TargetListState> Life = new Life<TargetList, TargetListState>("target-list", "检查名单")
-        .Act<StartTargetList, Plain>("start", "下达任务", Duty.DispatchTasks, From(Made).To(Started))
-        .Act<Reasoned>("void", "作废", Duty.DispatchTasks, From(Made).To(Voided));
+        .Act<StartTargetList, Plain>("start", "下达任务", Permission.DispatchTasks, From(Made).To(Started))
+        .Act<Reasoned>("void", "作废", Permission.DispatchTasks, From(Made).To(Voided));
 
     public static IServiceCollection AddTargeting(this IServiceCollection services) =>
         services
@@ -29,12 +29,12 @@ internal static class TargetingModule
     public static void MapTargeting(this IEndpointRouteBuilder app)
     {
         var clues = app.MapGroup("/api/model-clues").WithTags("targeting");
-        clues.MapGet("/{id}/hits", HitsOf).Requires(Duty.ReadClues).WithSummary("线索背后的模型命中");
-        clues.MapGet("/of-hit/{id}", ClueFromHit.Read).Requires(Duty.ReadClues).WithSummary("模型命中转为线索的情况");
-        clues.MapPost("/of-hit/{id}", ClueFromHit.Handle).Requires(Duty.RegisterClues).WithSummary("把模型命中转为线索");
+        clues.MapGet("/{id}/hits", HitsOf).Requires(Permission.ReadClues).WithSummary("线索背后的模型命中");
+        clues.MapGet("/of-hit/{id}", ClueFromHit.Read).Requires(Permission.ReadClues).WithSummary("模型命中转为线索的情况");
+        clues.MapPost("/of-hit/{id}", ClueFromHit.Handle).Requires(Permission.RegisterClues).WithSummary("把模型命中转为线索");
         ListRanks.Map(app.MapGroup("/api/target-ranks").WithTags("targeting"));
         var lists = app.MapGroup("/api/target-lists").WithTags("targeting");
-        lists.MapPost("/", MakeTargetList.Handle).Requires(Duty.DispatchTasks).WithSummary("生成检查名单");
+        lists.MapPost("/", MakeTargetList.Handle).Requires(Permission.DispatchTasks).WithSummary("生成检查名单");
         ReadTargetLists.Map(lists);
         lists.MapLife(Life, ReadTargetLists.Register);
     }

@@ -9,7 +9,7 @@ internal sealed class AlongInbox(MattersDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks))
             return InboxSlice.Empty;
         var area = db.Caller.Division;
         var open = await (

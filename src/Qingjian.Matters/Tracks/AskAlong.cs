@@ -11,7 +11,7 @@ internal static class AskAlong
     internal sealed record Request(string Id, string OtherTaskId, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null) : IWritten;
 
     public static void Map(RouteGroupBuilder tasks) =>
-        tasks.MapPost("/{id}/ask-along", Handle).Requires(Duty.HandleTasks).WithSummary("申请顺路办理另一项任务");
+        tasks.MapPost("/{id}/ask-along", Handle).Requires(Permission.HandleTasks).WithSummary("申请顺路办理另一项任务");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,

@@ -5,7 +5,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Matters.Tracks;
 
 /// <summary>执法动态: the crews of the caller's area that are on site, go today, or sent points in the last hours. Places, and all that tells of them, need
-/// <see cref="Duty.WatchCrews"/>; a look that shows a place is logged.</summary>
+/// <see cref="Permission.WatchCrews"/>; a look that shows a place is logged.</summary>
 internal static class ListOutings
 {
     private const int Most = 300;
@@ -45,7 +45,7 @@ internal static class ListOutings
     /// <param name="Region">The caller's division, whose borders belong under the places.</param>
     internal sealed record Answer(IReadOnlyList<Row> Outings, int Count, DateTimeOffset Now, int GapSeconds, string Region);
 
-    public static void Map(RouteGroupBuilder outings) => outings.MapGet("/", Handle).Requires(Duty.ReadDuty).WithSummary("正在外出的执法人员");
+    public static void Map(RouteGroupBuilder outings) => outings.MapGet("/", Handle).Requires(Permission.ReadDuty).WithSummary("正在外出的执法人员");
 
     private static async Task<Ok<Answer>> Handle(
         MattersDb db,
@@ -58,7 +58,7 @@ internal static class ListOutings
     )
     {
         var (rules, area, today) = (law.Rules, db.Caller.Division, db.Today);
-        var watches = db.Caller.May(Duty.WatchCrews);
+        var watches = db.Caller.May(Permission.WatchCrews);
         var lately = db.Now.AddHours(-rules.ReturnHours);
         var moving = db.Set<TrackStretch>().Where(stretch => watches && stretch.FirstAt >= lately).Select(stretch => stretch.TaskId);
         var all = db

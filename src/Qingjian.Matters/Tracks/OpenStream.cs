@@ -8,7 +8,7 @@ internal static class OpenStream
     internal sealed record Answer(string Address);
 
     public static void Map(RouteGroupBuilder tasks) =>
-        tasks.MapPost("/{id}/stream/open", Handle).Requires(Duty.ReadCases).WithSummary("取得任务的视频地址，留下记录");
+        tasks.MapPost("/{id}/stream/open", Handle).Requires(Permission.ReadCases).WithSummary("取得任务的视频地址，留下记录");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string id,

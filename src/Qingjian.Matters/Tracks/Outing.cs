@@ -24,7 +24,7 @@ internal sealed class Outing(MattersDb db, AuditTrail trail, IShifts shifts)
         : null;
 
     public static bool Watches(FieldTask task, Caller caller) =>
-        caller.May(Duty.WatchCrews) && task.Division.StartsWith(caller.Division, StringComparison.Ordinal);
+        caller.May(Permission.WatchCrews) && task.Division.StartsWith(caller.Division, StringComparison.Ordinal);
 
     /// <summary>A task that the caller may know of, or whose crew is out while he is on shift; null for any other.</summary>
     public async Task<FieldTask?> Find(string id, CancellationToken ct) =>
@@ -34,7 +34,7 @@ internal sealed class Outing(MattersDb db, AuditTrail trail, IShifts shifts)
     /// for today or an earlier day, or has sent points. The look is recorded.</summary>
     public async Task<List<FieldTask>> OnTheWay(IQueryable<FieldTask> tasks, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.StandDuty))
+        if (!db.Caller.May(Permission.StandDuty))
             return [];
         var (today, withheld) = (db.Today, db.WithheldVisits().Select(visit => visit.ObjectId));
         var moving = db.Set<TrackStretch>().Select(stretch => stretch.TaskId);

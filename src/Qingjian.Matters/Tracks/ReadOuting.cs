@@ -53,7 +53,7 @@ internal static class ReadOuting
     /// <param name="Outing">Null for whoever may see the task and not this.</param>
     internal sealed record Answer(View? Outing);
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/outing", Handle).Requires(Duty.ReadClues).WithSummary("任务的外出情况和消息");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/outing", Handle).Requires(Permission.ReadClues).WithSummary("任务的外出情况和消息");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, Outing outing, TrackLaw law, CancellationToken ct)
     {

@@ -15,7 +15,7 @@ internal static class ReadTrack
 
     internal sealed record Answer(Fence? Fence, IReadOnlyList<OfPerson> Tracks);
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/track", Handle).Requires(Duty.ReadCases).WithSummary("任务的行动轨迹");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/track", Handle).Requires(Permission.ReadCases).WithSummary("任务的行动轨迹");
 
     /// <summary>The stretches of a task that the caller may see.</summary>
     public static IQueryable<TrackStretch> Seen(MattersDb db, string taskId, bool watches, TrackRules rules)

@@ -40,7 +40,7 @@ internal static class ReadTrips
     internal sealed record Answer(TrackRules Rules, IReadOnlyList<Trip> Trips);
 
     public static void Map(RouteGroupBuilder outings) =>
-        outings.MapGet("/mine", Handle).Requires(Duty.HandleTasks).WithSummary("本人正在执行的任务及其电子围栏");
+        outings.MapGet("/mine", Handle).Requires(Permission.HandleTasks).WithSummary("本人正在执行的任务及其电子围栏");
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, Fences fences, ISources sources, IOfficers officers, TrackLaw law, CancellationToken ct)
     {

@@ -14,7 +14,7 @@ internal static class RecordCall
     /// <param name="Phone">The number to dial. That of an officer is handed out here alone.</param>
     internal sealed record Answer(string Phone);
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/calls", Handle).Requires(Duty.ReadCases).WithSummary("记录一次拨打电话");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/calls", Handle).Requires(Permission.ReadCases).WithSummary("记录一次拨打电话");
 
     /// <summary>The unit that sent the crew, or else the bureau of the area.</summary>
     public static async Task<OrganisationCard?> OfficeOf(FieldTask task, IOfficers officers, CancellationToken ct) =>

@@ -5,7 +5,7 @@ internal static class RecordLeaving
 {
     internal sealed record Request(string Id, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null) : IWritten;
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/leaving", Handle).Requires(Duty.HandleTasks).WithSummary("登记离开现场");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/leaving", Handle).Requires(Permission.HandleTasks).WithSummary("登记离开现场");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, Outing outing, CrewLine line, CancellationToken ct)
     {

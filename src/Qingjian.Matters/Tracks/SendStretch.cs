@@ -20,7 +20,7 @@ internal static class SendStretch
     /// <param name="Over">The time of the task is over: the phone is to stop.</param>
     internal sealed record Answer(int Taken, int Outside, bool Over);
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/track", Handle).Requires(Duty.HandleTasks).WithSummary("手机上传一段轨迹");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/track", Handle).Requires(Permission.HandleTasks).WithSummary("手机上传一段轨迹");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string id,

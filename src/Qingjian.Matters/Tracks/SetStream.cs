@@ -12,7 +12,7 @@ internal static class SetStream
         [Asks("视频地址", Optional = true, Most = 500, Hint = "本单位视频平台给出的rtsp、http或者https地址，不带账号和密码；留空即撤下")] string? Address = null
     );
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/stream", Handle).Requires(Duty.WatchCrews).WithSummary("设置任务的视频地址");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/stream", Handle).Requires(Permission.WatchCrews).WithSummary("设置任务的视频地址");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,

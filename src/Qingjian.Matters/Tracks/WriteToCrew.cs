@@ -6,7 +6,7 @@ internal static class WriteToCrew
     internal sealed record Request(string Id, [Asks("消息", Most = 500)] string Text, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null)
         : IWritten;
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/messages", Handle).Requires(Duty.ReadCases).WithSummary("指挥中心与现场互发消息");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/messages", Handle).Requires(Permission.ReadCases).WithSummary("指挥中心与现场互发消息");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, Outing outing, CrewLine line, CancellationToken ct)
     {

@@ -32,7 +32,7 @@ public static class ChecksModule
         services.AddMessageKind("trend.reminder", "苗头性问题提醒", "苗头问题提醒").AddRecurring<RemindTrends>(RemindTrends.Every);
         services
             .AddScoped<IInboxSource, ReminderInbox>()
-            .AddAttachments<MonitoringDb>(Duty.ReadClues, (db, file) => db.Set<Suspicion>().Where(row => row.FileId == file));
+            .AddAttachments<MonitoringDb>(Permission.ReadClues, (db, file) => db.Set<Suspicion>().Where(row => row.FileId == file));
         services.AddScoped<ReadReviews>().AddScoped<ReadMarkTraces>().AddScoped<ReadRevisions>().AddScoped<ReadActs>().AddScoped<GatherInterventions>();
         services
             .AddScoped<GatherMorning>()
@@ -40,7 +40,7 @@ public static class ChecksModule
             .AddScoped<DraftQuestion>()
             .AddScoped<DecideMorning>()
             .AddLife<MonitoringDb, DataQuestion>(DataQuestionLife.Table)
-            .AddAttachments<MonitoringDb, DataQuestion>(nameof(DataQuestion.FileIds), Duty.ReadOrders);
+            .AddAttachments<MonitoringDb, DataQuestion>(nameof(DataQuestion.FileIds), Permission.ReadOrders);
         services.Corrects<DataQuestion>(it => it.NotCorrected("企业已经读到问题；问错的撤回后重新问。").WithdrawnBy("withdraw"));
         return services.AddFeedback();
     }
@@ -59,7 +59,7 @@ public static class ChecksModule
         ChartFinding.Map(findings);
         ReplayFinding.Map(findings);
         SetAsideFinding.Map(findings);
-        findings.MapGet("/{id}/history", ReadMatterHistory.Handle).Requires(Duty.ReadClues).WithSummary("同一排放口、同一原因前后的异常、答复和结论");
+        findings.MapGet("/{id}/history", ReadMatterHistory.Handle).Requires(Permission.ReadClues).WithSummary("同一排放口、同一原因前后的异常、答复和结论");
 
         ListInterventions.Map(app.MapGroup("/api/interventions").WithTags("checks"));
         ListReminders.Map(app.MapGroup("/api/reminders").WithTags("checks"));

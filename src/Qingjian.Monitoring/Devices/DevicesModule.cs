@@ -27,7 +27,7 @@ public static class DevicesModule
         services
             .AddLife<MonitoringDb, Sample>(SampleLife.Table)
             .Corrects<Sample>(it =>
-                it.By(Duty.CheckOrders)
+                it.By(Permission.CheckOrders)
                     .Later(x => x.SealNo)
                     .Later(x => x.ReportNo)
                     .Later(x => x.ResultValue)
@@ -36,7 +36,7 @@ public static class DevicesModule
                     .ReliedOn(_ => true, "留样和检测结果是证据")
                     .WithdrawnBy("discard")
             )
-            .AddAttachments<MonitoringDb, Sample>(nameof(Sample.Custody), Duty.ReadReadings)
+            .AddAttachments<MonitoringDb, Sample>(nameof(Sample.Custody), Permission.ReadReadings)
             .AddScoped<Custody>()
             .AddScoped<SamplingGuard>()
             .AddScoped<RegisterSampler>()

@@ -11,7 +11,7 @@ internal sealed class FittedSet(MonitoringDb db) : IDataset
 
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, IReadOnlyList<Member> Kinds) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("fitted", "用电监控和自动留样", "首次登记日期", Duty.ReadReadings)
+    private static readonly DatasetModel Described = new("fitted", "用电监控和自动留样", "首次登记日期", Permission.ReadReadings)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.Many<Row>("kind", "设施", row => row.Kinds)],

@@ -33,7 +33,7 @@ internal sealed class ImportReadings(
     public string Key => "series";
     public bool NeedsLoggers => true;
     public string Name => "历史监测数据";
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 50;
     public ModuleDb Db => db;
     public string ImportId { get; set; } = "";

@@ -12,7 +12,7 @@ public static class ImportingModule
     {
         services.AddScoped<IImportKind, ImportReadings>().AddScoped<KeepImported>().AddScoped<PreviewVerdicts>().AddScoped<FindSuspects>();
         // A file may hold the values of many firms, so it opens for the bureau alone.
-        services.AddAttachments<GatewayDb>(Duty.ReadVerdicts, (db, fileId) =>
+        services.AddAttachments<GatewayDb>(Permission.ReadVerdicts, (db, fileId) =>
             db.ImportedSpans.Where(span => span.FileId == fileId && db.Caller.EnterpriseId == null)
         );
         services.AddRecurring<JudgeImports>(JudgeImports.Every);

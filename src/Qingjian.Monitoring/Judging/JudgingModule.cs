@@ -81,17 +81,17 @@ public static class JudgingModule
         services
             .AddLife<MonitoringDb, Mark>(MarkLife.Table)
             .Corrects<Mark>(it => it.CorrectedBy("change").WithdrawnBy("withdraw", "refuse"))
-            .AddAttachments<MonitoringDb, Mark>(nameof(Mark.FileIds), Duty.ReadReadings)
-            .AddAttachments<MonitoringDb, HourReview>(nameof(HourReview.FileIds), Duty.ReviewData)
+            .AddAttachments<MonitoringDb, Mark>(nameof(Mark.FileIds), Permission.ReadReadings)
+            .AddAttachments<MonitoringDb, HourReview>(nameof(HourReview.FileIds), Permission.ReviewData)
             .AddLife<MonitoringDb, QualityCheck>(QualityLife.Table)
             .Corrects<QualityCheck>(it =>
-                it.By(Duty.ManageMonitors, Duty.ReviewData)
+                it.By(Permission.ManageMonitors, Permission.ReviewData)
                     .Field(x => x.Worker)
                     .Field(x => x.Note)
                     .NotCorrected("时间和漂移决定了哪些数据有效。填错的请不予采纳，重新登记。")
                     .WithdrawnBy("refuse")
             )
-            .AddAttachments<MonitoringDb, QualityCheck>(nameof(QualityCheck.FileIds), Duty.ReadReadings)
+            .AddAttachments<MonitoringDb, QualityCheck>(nameof(QualityCheck.FileIds), Permission.ReadReadings)
             .AddLife<MonitoringDb, RuleDraft>(DraftLife.Table)
             .Corrects<RuleDraft>(it => it.NotCorrected("试算和施行认的是草案的全文。写错的请撤回后重新起草。").WithdrawnBy("withdraw"));
         services.AddScoped<ExceedanceDays>().AddScoped<IPrintedVerdicts, PrintedVerdicts>();
@@ -134,7 +134,7 @@ public static class JudgingModule
         MendUnjudged.Map(unjudged);
 
         var flags = app.MapGroup("/api/device-flags").WithTags("monitors");
-        flags.MapPost("/", AddDeviceFlag.Handle).Requires(Duty.ManageMonitors).WithSummary("添加设备自定标记");
+        flags.MapPost("/", AddDeviceFlag.Handle).Requires(Permission.ManageMonitors).WithSummary("添加设备自定标记");
         flags.MapLife(DeviceFlagLife.Table, ListDeviceFlags.Register);
 
         RuleEndpoints.Map(app);

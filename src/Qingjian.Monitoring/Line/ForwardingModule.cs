@@ -25,10 +25,10 @@ public static class ForwardingModule
     public static void MapForwarding(this IEndpointRouteBuilder app)
     {
         var relays = app.MapGroup("/api/relays").WithTags("forwarding");
-        relays.MapGet("/", ReadRelays.All).Requires(Duty.ReadReports).WithSummary("各上级平台的数据转发情况");
-        relays.MapGet("/{id}/queue", ReadRelays.One).Requires(Duty.ReadReports).WithSummary("数据转发的队列");
-        relays.MapPost("/", SetUpRelay.Handle).Requires(Duty.ManageMonitors).WithSummary("新建数据转发");
-        relays.MapFile<Relay, ReadRelays.Row>(Duty.ReadReports, ReadRelays.View);
+        relays.MapGet("/", ReadRelays.All).Requires(Permission.ReadReports).WithSummary("各上级平台的数据转发情况");
+        relays.MapGet("/{id}/queue", ReadRelays.One).Requires(Permission.ReadReports).WithSummary("数据转发的队列");
+        relays.MapPost("/", SetUpRelay.Handle).Requires(Permission.ManageMonitors).WithSummary("新建数据转发");
+        relays.MapFile<Relay, ReadRelays.Row>(Permission.ReadReports, ReadRelays.View);
         relays.MapLife(RelayLife.Table);
     }
 }

@@ -154,7 +154,7 @@ public static class GatewayModule
         ListAsks.Map(app);
         GatewayStatus.Map(app);
         var outages = app.MapGroup("/api/outages").WithTags("monitors");
-        outages.MapPost("/", EnterOutage.Handle).Requires(Duty.ManageMonitors).WithSummary("登记平台中断");
+        outages.MapPost("/", EnterOutage.Handle).Requires(Permission.ManageMonitors).WithSummary("登记平台中断");
         outages.MapLife(OutageLife.Table, ListOutages.Register);
         app.MapGroup("/api/damaged-blocks").WithTags("running").MapLife(DamagedBlockLife.Table, ListDamagedBlocks.Register);
         QueryReadings.Map(app);

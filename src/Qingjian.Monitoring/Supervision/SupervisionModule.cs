@@ -31,7 +31,7 @@ public static class SupervisionModule
             .AddLife<MonitoringDb, Card>(CardLife.Table)
             .Corrects<Card>(it => it.NotCorrected("黄红牌由监测数据算出。数据有误的请先作标记，再重新测算。").WithdrawnBy("drop", "verify"))
             .AddSingleton(WithTheSource.Tables)
-            .AddAttachments<MonitoringDb, OrderAnswer>(nameof(OrderAnswer.FileIds), Duty.ReadOrders);
+            .AddAttachments<MonitoringDb, OrderAnswer>(nameof(OrderAnswer.FileIds), Permission.ReadOrders);
         services.AddSingleton<ListeningSince>();
         services.AddScoped<DeliverOrder>().AddScoped<TellEvents>().AddScoped<ListSilences>().AddScoped<ISupervisionFigures, CountForReports>();
         services.AddScoped<IOrders, Orders>().AddScoped<IInboxSource, LateExceedanceInbox>();
@@ -98,7 +98,7 @@ public static class SupervisionModule
     public static void MapSupervision(this IEndpointRouteBuilder app)
     {
         var changes = app.MapGroup("/api/verdict-changes").WithTags("verdicts");
-        changes.MapGet("/progress", RereadProgress.Show).Requires(Duty.CheckOrders).WithSummary("查看重读数据标记的进度");
+        changes.MapGet("/progress", RereadProgress.Show).Requires(Permission.CheckOrders).WithSummary("查看重读数据标记的进度");
         changes.MapLife(VerdictChangeLife.Table, ListVerdictChanges.Register);
 
         var cards = app.MapGroup("/api/cards").WithTags("cards");

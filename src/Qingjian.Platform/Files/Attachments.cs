@@ -14,7 +14,7 @@ public static class Attachments
     /// <param name="property">Kept as JSON, with the ids in lists anywhere in it. A text that somebody typed beside them opens nothing.</param>
     /// <param name="reader">What the page of the thing asks.</param>
     /// <param name="field">Where the ids stand in no lists of their own but in a field of objects: its name in the JSON.</param>
-    public static IServiceCollection AddAttachments<TDb, T>(this IServiceCollection services, string property, Duty reader, string? field = null)
+    public static IServiceCollection AddAttachments<TDb, T>(this IServiceCollection services, string property, Permission reader, string? field = null)
         where TDb : ModuleDb
         where T : class =>
         services.AddAttachments<TDb>(
@@ -34,16 +34,16 @@ public static class Attachments
     /// <param name="services">Those of the house.</param>
     /// <param name="reader">What the page of the thing asks.</param>
     /// <param name="holding">Those that the caller sees and that name the file of an id.</param>
-    public static IServiceCollection AddAttachments<TDb>(this IServiceCollection services, Duty reader, Func<TDb, string, IQueryable<object>> holding)
+    public static IServiceCollection AddAttachments<TDb>(this IServiceCollection services, Permission reader, Func<TDb, string, IQueryable<object>> holding)
         where TDb : ModuleDb => services.AddAttachments(reader, holding, searches: false);
 
     /// <summary>The acts on things of a type enter their files into the evidence log. Without this, such files open for those who read cases.</summary>
-    public static IServiceCollection AddEnteredFiles(this IServiceCollection services, string objectType, Duty reader) =>
+    public static IServiceCollection AddEnteredFiles(this IServiceCollection services, string objectType, Permission reader) =>
         services.AddSingleton(new EnteredBy(objectType, reader));
 
     private static IServiceCollection AddAttachments<TDb>(
         this IServiceCollection services,
-        Duty reader,
+        Permission reader,
         Func<TDb, string, IQueryable<object>> holding,
         bool searches
     )
@@ -55,7 +55,7 @@ public static class Attachments
 /// <param name="Reader">Who may read them.</param>
 /// <param name="Searches">Asking it goes through the texts of a table, so it is asked last.</param>
 /// <param name="Names">Whether one that the caller sees names a file.</param>
-internal sealed record AttachedTo(Duty Reader, bool Searches, Func<IServiceProvider, string, CancellationToken, Task<bool>> Names);
+internal sealed record AttachedTo(Permission Reader, bool Searches, Func<IServiceProvider, string, CancellationToken, Task<bool>> Names);
 
 /// <summary>Who reads the files that acts on things of a type have entered into the evidence log.</summary>
-internal sealed record EnteredBy(string ObjectType, Duty Reader);
+internal sealed record EnteredBy(string ObjectType, Permission Reader);

@@ -16,9 +16,9 @@ internal static class FileEndpoints
     {
         var files = app.MapGroup("/api/files").WithTags("files");
         // Beside the file a form has its borders.
-        files.MapPost("/", Save).Requires(Duty.SignedIn).DisableAntiforgery().WithMetadata(new FileSizeLimit(FileKinds.Most)).WithSummary("上传文件");
-        files.MapGet("/{id}", Open).Requires(Duty.SignedIn).WithSummary("下载文件");
-        files.MapGet("/{id}/about", About).Requires(Duty.SignedIn).WithSummary("文件的名称、大小和摘要");
+        files.MapPost("/", Save).Requires(Permission.SignedIn).DisableAntiforgery().WithMetadata(new FileSizeLimit(FileKinds.Most)).WithSummary("上传文件");
+        files.MapGet("/{id}", Open).Requires(Permission.SignedIn).WithSummary("下载文件");
+        files.MapGet("/{id}/about", About).Requires(Permission.SignedIn).WithSummary("文件的名称、大小和摘要");
     }
 
     private static async Task<Results<Ok<FileView>, ProblemHttpResult>> Save(IFormFile file, FileStore store, CallerContext caller, CancellationToken ct)

@@ -44,6 +44,6 @@ internal sealed class FileReaders(PlatformDb db, IEnumerable<AttachedTo> attache
             .Select(entry => entry.ObjectType)
             .Distinct()
             .ToListAsync(ct);
-        return types.Exists(type => db.Caller.May(entering.FirstOrDefault(kind => kind.ObjectType == type)?.Reader ?? Duty.ReadCases));
+        return types.Exists(type => db.Caller.May(entering.FirstOrDefault(kind => kind.ObjectType == type)?.Reader ?? Permission.ReadCases));
     }
 }

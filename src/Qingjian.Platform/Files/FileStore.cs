@@ -128,7 +128,7 @@ public sealed class FileStore
     /// (<see cref="Attachments"/>) and, for the house and those who work on cases, what a colleague uploaded in their area.</summary>
     public async Task<IReadOnlyList<StoredFile>> Find(IReadOnlyCollection<string> ids, CancellationToken ct)
     {
-        var byArea = db.Caller.Role is null || db.Caller.EnterpriseId is not null || db.Caller.May(Duty.ReadCases);
+        var byArea = db.Caller.Role is null || db.Caller.EnterpriseId is not null || db.Caller.May(Permission.ReadCases);
         var found = byArea ? await db.Files.AsNoTracking().Where(f => ids.Contains(f.Id)).ToListAsync(ct) : [];
         List<string> others = [.. ids.Except(found.Select(file => file.Id))];
         if (others.Count == 0)

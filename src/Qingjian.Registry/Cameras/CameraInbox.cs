@@ -12,7 +12,7 @@ internal sealed class CameraInbox(RegistryDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.EditSources))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.EditSources))
             return InboxSlice.Empty;
         var told = await db.CameraHealths.Where(health => health.ToldAt != null && health.Note == null).Select(health => health.ToldAt).ToListAsync(ct);
         return told.Min() is { } first

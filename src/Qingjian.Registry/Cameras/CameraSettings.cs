@@ -28,8 +28,8 @@ internal static class CameraSettings
     public static void Map(IEndpointRouteBuilder app)
     {
         var settings = app.SettingRoutes();
-        settings.MapGet("/cameras", Show).Requires(Duty.ManageSettings).WithSummary("查看摄像机网段和录像空间");
-        settings.MapPut("/cameras", Set).Requires(Duty.ManageSettings).WithSummary("设置摄像机网段和录像空间");
+        settings.MapGet("/cameras", Show).Requires(Permission.ManageSettings).WithSummary("查看摄像机网段和录像空间");
+        settings.MapPut("/cameras", Set).Requires(Permission.ManageSettings).WithSummary("设置摄像机网段和录像空间");
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<CameraOptions> options, CancellationToken ct)

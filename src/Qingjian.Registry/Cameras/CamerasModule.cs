@@ -30,9 +30,9 @@ internal static class CamerasModule
         services.AddRecurring<RecordCameras>(TimeSpan.FromSeconds(30)).AddRecurring<TrimRecordings>(TimeSpan.FromMinutes(1));
         services.AddScoped<WantClips>().AddScoped<IClips, WantClips>().AddRecurring<CutClips>(TimeSpan.FromSeconds(15));
         services
-            .AddAttachments<RegistryDb>(Duty.ReadDuty, (db, file) => db.Set<CameraPicture>().Where(row => row.FileId == file))
-            .AddEnteredFiles("camera-clip", Duty.ReadDuty)
-            .AddAttachments<RegistryDb>(Duty.ReadDuty, (db, file) => db.CameraClips.Where(row => row.FileId == file));
+            .AddAttachments<RegistryDb>(Permission.ReadDuty, (db, file) => db.Set<CameraPicture>().Where(row => row.FileId == file))
+            .AddEnteredFiles("camera-clip", Permission.ReadDuty)
+            .AddAttachments<RegistryDb>(Permission.ReadDuty, (db, file) => db.CameraClips.Where(row => row.FileId == file));
     }
 
     public static void MapCameras(this IEndpointRouteBuilder app, RouteGroupBuilder sources)

@@ -29,7 +29,7 @@ internal static class ClipEndpoints
     /// <param name="From">Beginning; the end may still lie ahead.</param>
     internal sealed record Request(DateTimeOffset From, [Asks("时长（分钟）", From = 1, To = 10)] int Minutes, [Asks("留存理由", Most = 200)] string Reason);
 
-    private static readonly Register<Listed, Row> Register = new("留存录像", Duty.ReadDuty, ("camera.export", "list", "camera-clips"), Rows, each => new Row(
+    private static readonly Register<Listed, Row> Register = new("留存录像", Permission.ReadDuty, ("camera.export", "list", "camera-clips"), Rows, each => new Row(
         each.Id,
         each.Clip.Division,
         each.EnterpriseName,
@@ -64,7 +64,7 @@ internal static class ClipEndpoints
     public static void Map(RouteGroupBuilder cameras)
     {
         Register.Map<Filter>(cameras.MapGroup("/clips"));
-        cameras.MapPost("/{id}/clips", Keep).Requires(Duty.StandDuty).WithSummary("人工留存一段录像");
+        cameras.MapPost("/{id}/clips", Keep).Requires(Permission.StandDuty).WithSummary("人工留存一段录像");
     }
 
     private static IQueryable<Listed> Rows(RegistryDb db, Filter filter)

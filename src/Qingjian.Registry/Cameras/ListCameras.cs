@@ -37,7 +37,7 @@ internal static class ListCameras
         bool CertificateTrusted
     );
 
-    private static readonly Register<Row, Row> Register = new("视频监控", Duty.ReadDuty, ("camera.export", "list", "cameras"), Rows)
+    private static readonly Register<Row, Row> Register = new("视频监控", Permission.ReadDuty, ("camera.export", "list", "cameras"), Rows)
     {
         Topic = "sources",
         Ticks = true,
@@ -114,7 +114,7 @@ internal static class ListCameras
                 camera.Address,
                 camera.Snapshot,
                 camera.Stamp,
-                db.Caller.May(Duty.EditSources) ? camera.Setup?.Account ?? "" : "",
+                db.Caller.May(Permission.EditSources) ? camera.Setup?.Account ?? "" : "",
                 health?.Codec,
                 camera.Records,
                 camera.RecordingOutdated ? "地址改过，请核对后重新开启"

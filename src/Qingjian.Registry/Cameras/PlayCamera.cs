@@ -11,8 +11,8 @@ internal static class PlayCamera
 
     public static void Map(RouteGroupBuilder cameras)
     {
-        cameras.MapPost("/{id}/watch", Watch).Requires(Duty.ReadDuty).WithSummary("观看摄像机的实时画面");
-        cameras.MapPost("/{id}/picture", Picture).Requires(Duty.ReadDuty).WithSummary("取摄像机的当前图片");
+        cameras.MapPost("/{id}/watch", Watch).Requires(Permission.ReadDuty).WithSummary("观看摄像机的实时画面");
+        cameras.MapPost("/{id}/picture", Picture).Requires(Permission.ReadDuty).WithSummary("取摄像机的当前图片");
     }
 
     private static async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Watch(

@@ -28,12 +28,12 @@ internal static class SetUpCameras
 
     public static void Map(RouteGroupBuilder cameras)
     {
-        cameras.MapPost("/account", SetLogin).Requires(Duty.EditSources).WithSummary("设置摄像机的账号和密码");
-        cameras.MapGet("/{id}/certificates", Untrusted).Requires(Duty.EditSources).WithSummary("查看摄像机不受信任的证书");
-        cameras.MapPost("/certificates", SetTrust).Requires(Duty.EditSources).WithSummary("信任摄像机的证书，或者取消信任");
-        cameras.MapPost("/switches", Switch).Requires(Duty.EditSources).WithSummary("开关摄像机的录像和画面检查");
-        cameras.MapPost("/note", Note).Requires(Duty.EditSources).WithSummary("登记摄像机异常的处理情况");
-        cameras.MapPost("/{id}/check", Check).Requires(Duty.EditSources).WithSummary("立即检查摄像机");
+        cameras.MapPost("/account", SetLogin).Requires(Permission.EditSources).WithSummary("设置摄像机的账号和密码");
+        cameras.MapGet("/{id}/certificates", Untrusted).Requires(Permission.EditSources).WithSummary("查看摄像机不受信任的证书");
+        cameras.MapPost("/certificates", SetTrust).Requires(Permission.EditSources).WithSummary("信任摄像机的证书，或者取消信任");
+        cameras.MapPost("/switches", Switch).Requires(Permission.EditSources).WithSummary("开关摄像机的录像和画面检查");
+        cameras.MapPost("/note", Note).Requires(Permission.EditSources).WithSummary("登记摄像机异常的处理情况");
+        cameras.MapPost("/{id}/check", Check).Requires(Permission.EditSources).WithSummary("立即检查摄像机");
     }
 
     private static async Task<Results<Ok<Changed>, ProblemHttpResult>> SetLogin(

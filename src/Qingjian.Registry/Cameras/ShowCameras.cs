@@ -16,8 +16,8 @@ internal static class ShowCameras
 
     public static void Map(RouteGroupBuilder sources, RouteGroupBuilder cameras)
     {
-        sources.MapGet("/{id}/cameras", States).Requires(Duty.ReadSources).WithSummary("企业摄像机的状态");
-        cameras.MapGet("/pictures/{of}", Pictures).Requires(Duty.ReadDuty).WithSummary("摄像机的画面");
+        sources.MapGet("/{id}/cameras", States).Requires(Permission.ReadSources).WithSummary("企业摄像机的状态");
+        cameras.MapGet("/pictures/{of}", Pictures).Requires(Permission.ReadDuty).WithSummary("摄像机的画面");
     }
 
     private static async Task<Ok<List<State>>> States(string id, RegistryDb db, FindCameras find, IOptions<CameraOptions> options, CancellationToken ct)

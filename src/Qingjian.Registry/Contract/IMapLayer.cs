@@ -7,7 +7,7 @@ public interface IMapLayer
     string Key { get; }
 
     /// <summary>Who may see it.</summary>
-    Duty Duty { get; }
+    Permission Duty { get; }
 
     /// <summary>What is open in the area of the caller of the present scope, the latest first.</summary>
     Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct);

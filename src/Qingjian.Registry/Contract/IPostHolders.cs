@@ -4,16 +4,16 @@ namespace Qingjian.Registry.Contract;
 public interface IPostHolders
 {
     /// <summary>By id of everybody who holds a duty: the division code of that post.</summary>
-    Task<IReadOnlyDictionary<string, string>> Holding(Duty duty, CancellationToken ct);
+    Task<IReadOnlyDictionary<string, string>> Holding(Permission permission, CancellationToken ct);
 
     /// <summary>Ids of everybody who holds a duty in a post whose area contains a division.</summary>
-    Task<IReadOnlySet<string>> HoldingIn(Duty duty, string division, CancellationToken ct);
+    Task<IReadOnlySet<string>> HoldingIn(Permission permission, string division, CancellationToken ct);
 
     /// <summary>Names of everybody who holds a duty, the longest in his post first.</summary>
-    Task<IReadOnlyList<string>> Names(Duty duty, CancellationToken ct);
+    Task<IReadOnlyList<string>> Names(Permission permission, CancellationToken ct);
 
     /// <summary>Ids of the organisations in which somebody holds a duty. A turn given to any other lies before nobody.</summary>
-    Task<IReadOnlySet<string>> Staffed(Duty duty, CancellationToken ct);
+    Task<IReadOnlySet<string>> Staffed(Permission permission, CancellationToken ct);
 
     /// <summary>The person to whom each joined account belongs now, by the id under which it acted before.</summary>
     Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken ct);

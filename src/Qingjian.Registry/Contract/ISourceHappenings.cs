@@ -5,11 +5,11 @@ namespace Qingjian.Registry.Contract;
 public interface ISourceHappenings
 {
     /// <summary>Things of the room that stand in the file while they are open: their kind as in their steps, with the duty to read them.</summary>
-    IReadOnlyDictionary<string, Duty> Matters { get; }
+    IReadOnlyDictionary<string, Permission> Matters { get; }
 
     /// <summary>Kinds of thing with a life whose own steps stand on the time line of the file, with the duty of whoever may read them. Enterprises read
     /// these on the pages of the things, which know what is not told to them yet.</summary>
-    IReadOnlyDictionary<string, Duty> Stepwise { get; }
+    IReadOnlyDictionary<string, Permission> Stepwise { get; }
 
     /// <summary>At most <paramref name="most"/> lines, the latest, scoped to the caller and to what his post may read.</summary>
     /// <param name="enterpriseId">The enterprise.</param>

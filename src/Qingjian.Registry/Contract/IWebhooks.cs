@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Contract;
 /// <param name="Code">Stable code, e.g. <c>order</c>.</param>
 /// <param name="Word">Chinese.</param>
 /// <param name="Reads">Duty that the subscriber's key must hold.</param>
-public sealed record WebhookKind(string Code, string Word, Duty Reads);
+public sealed record WebhookKind(string Code, string Word, Permission Reads);
 
 /// <summary>That something happened. It has no place for names or words: whoever is told reads the rest with his key.</summary>
 /// <param name="Occasion">Differs between events, and is the same when one is told twice.</param>

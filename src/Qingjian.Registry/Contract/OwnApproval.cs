@@ -8,11 +8,11 @@ public static class OwnApproval
     public const string Noted = "（批准人是本件的经办人）";
 
     /// <summary>Why the caller may not approve a thing of a division that he handles himself; null when he may.</summary>
-    public static async Task<Refusal?> LeaveToAnother(this IPostHolders holders, Duty duty, string division, Work work)
+    public static async Task<Refusal?> LeaveToAnother(this IPostHolders holders, Permission permission, string division, Work work)
     {
         ArgumentNullException.ThrowIfNull(holders);
         ArgumentNullException.ThrowIfNull(work);
-        return (await holders.HoldingIn(duty, division, work.Cancellation)).Any(person => !work.Caller.Is(person))
+        return (await holders.HoldingIn(permission, division, work.Cancellation)).Any(person => !work.Caller.Is(person))
             ? Refusal.OfCaller("own-approval", "该事项由您登记或者经办，不能自己批准，请由另一位局领导批准。")
             : null;
     }

@@ -7,18 +7,18 @@ namespace Qingjian.Registry.Credit;
 internal static class CreditLife
 {
     public static readonly Life<CreditRating, RatingState> Table = new Life<CreditRating, RatingState>("credit-rating", "信用评价")
-        .Act<ObjectToRating, Plea>("object", "提出异议", Duty.AnswerOrders, From(Told).To(Disputed))
-        .Act<TellRating, TellRating.Request>("tell", "登记书面告知", Duty.EditSources, From(Told))
+        .Act<ObjectToRating, Plea>("object", "提出异议", Permission.AnswerOrders, From(Told).To(Disputed))
+        .Act<TellRating, TellRating.Request>("tell", "登记书面告知", Permission.EditSources, From(Told))
         .Together()
-        .Act<UntellRating, Reasoned>("untell", "撤回告知登记", Duty.EditSources, From(Told))
+        .Act<UntellRating, Reasoned>("untell", "撤回告知登记", Permission.EditSources, From(Told))
         .Together()
-        .Act<EnterRatingObjection, EnterRatingObjection.Request>("enter-objection", "登记书面异议", Duty.EditSources, From(Told).To(Disputed))
+        .Act<EnterRatingObjection, EnterRatingObjection.Request>("enter-objection", "登记书面异议", Permission.EditSources, From(Told).To(Disputed))
         .Singly("每家企业的异议不同，须逐件登记。")
-        .Act<WithdrawRatingObjection, Reasoned>("withdraw-objection", "撤回异议登记", Duty.EditSources, From(Disputed).To(Told))
-        .Act<StrikeDeductions, StrikeDeductions.Request>("review", "复核", Duty.TriageClues, From(Disputed).To(Reviewed))
-        .Act<PublishRating, Plain>("publish", "公布", Duty.Publish, From(Told, Reviewed).To(Published))
-        .Act<SendMeasures, Plain>("send", "推送联合奖惩建议", Duty.Publish, From(Published))
-        .Act<AskForRepair, Plea>("ask-repair", "申请修复", Duty.AnswerOrders, From(Published).To(Repairing))
-        .Act<StrikeDeductions, StrikeDeductions.Request>("repair", "同意修复", Duty.TriageClues, From(Repairing).To(Published))
-        .Act<Reasoned>("refuse-repair", "不予修复", Duty.TriageClues, From(Repairing).To(Published));
+        .Act<WithdrawRatingObjection, Reasoned>("withdraw-objection", "撤回异议登记", Permission.EditSources, From(Disputed).To(Told))
+        .Act<StrikeDeductions, StrikeDeductions.Request>("review", "复核", Permission.TriageClues, From(Disputed).To(Reviewed))
+        .Act<PublishRating, Plain>("publish", "公布", Permission.Publish, From(Told, Reviewed).To(Published))
+        .Act<SendMeasures, Plain>("send", "推送联合奖惩建议", Permission.Publish, From(Published))
+        .Act<AskForRepair, Plea>("ask-repair", "申请修复", Permission.AnswerOrders, From(Published).To(Repairing))
+        .Act<StrikeDeductions, StrikeDeductions.Request>("repair", "同意修复", Permission.TriageClues, From(Repairing).To(Published))
+        .Act<Reasoned>("refuse-repair", "不予修复", Permission.TriageClues, From(Repairing).To(Published));
 }

@@ -113,23 +113,23 @@ internal sealed class CreditRating : ILiving<RatingState>, IOfEnterprise
         switch (State)
         {
             case RatingState.Told when Untold:
-                yield return new Turn("登记书面告知", RatedAt) { Of = Duty.EditSources };
-                yield return new Turn("提出异议", RatedAt) { Of = Duty.AnswerOrders };
+                yield return new Turn("登记书面告知", RatedAt) { Permission = Permission.EditSources };
+                yield return new Turn("提出异议", RatedAt) { Permission = Permission.AnswerOrders };
                 break;
             case RatingState.Told:
                 yield return new Turn("提出异议", RatedAt)
                 {
-                    Of = Duty.AnswerOrders,
+                    Permission = Permission.AnswerOrders,
                     Due = over,
                     ShowsUntil = over,
                 };
-                yield return new Turn("公布", over) { Of = Duty.Publish, ShowsFrom = over };
+                yield return new Turn("公布", over) { Permission = Permission.Publish, ShowsFrom = over };
                 break;
             case RatingState.Reviewed:
-                yield return new Turn("公布", AskedAt ?? RatedAt) { Of = Duty.Publish };
+                yield return new Turn("公布", AskedAt ?? RatedAt) { Permission = Permission.Publish };
                 break;
             case RatingState.Disputed or RatingState.Repairing:
-                yield return new Turn(State == RatingState.Disputed ? "复核" : "同意修复", AskedAt ?? RatedAt) { Of = Duty.TriageClues, Except = [RatedBy] };
+                yield return new Turn(State == RatingState.Disputed ? "复核" : "同意修复", AskedAt ?? RatedAt) { Permission = Permission.TriageClues, Except = [RatedBy] };
                 break;
         }
     }

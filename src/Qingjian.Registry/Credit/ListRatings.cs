@@ -30,7 +30,7 @@ internal static class ListRatings
         internal bool NotBegun => WithoutAccount && ToldOn is null;
     }
 
-    public static readonly Register<CreditRating, Row> Register = new("企业环境信用评价", Duty.ReadSources, r => r.RatedAt)
+    public static readonly Register<CreditRating, Row> Register = new("企业环境信用评价", Permission.ReadSources, r => r.RatedAt)
     {
         ["enterpriseName"] = new("企业", 31),
         ["year"] = new("年度", 11) { As = CellKind.Text },

@@ -49,7 +49,7 @@ internal static class ShowCredit
         var (points, level) = law.On(day).Score(off);
         var risk = on is null ? await db.Risks.AsNoTracking().SingleOrDefaultAsync(r => r.Id == id, ct) : null;
         // The number of a case that is still open is for those who read cases.
-        var withheld = riskLaw.Now.Rules.Where(rule => rule.Conduct == "open-case" && !db.Caller.May(Duty.ReadCases)).Select(rule => rule.Name).ToList();
+        var withheld = riskLaw.Now.Rules.Where(rule => rule.Conduct == "open-case" && !db.Caller.May(Permission.ReadCases)).Select(rule => rule.Name).ToList();
         List<RiskPart> parts = [.. risk?.Parts.Select(part => withheld.Contains(part.Name) ? part with { Why = "" } : part) ?? []];
         return TypedResults.Ok(
             new View(published?.Id, published?.Year, published?.Level, points, level, off, risk is null ? null : new(risk.Level, risk.Points, parts))

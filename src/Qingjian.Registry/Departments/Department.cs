@@ -61,14 +61,14 @@ internal sealed class Department : ILiving<DepartmentState>, IOfHouse
 internal static class DepartmentLife
 {
     public static readonly Life<Department, DepartmentState> Table = new Life<Department, DepartmentState>("department", "部门")
-        .Act<EditDepartment, EditDepartment.Request>("edit", "修改", Duty.CheckOrders, Way.From(DepartmentState.InUse))
+        .Act<EditDepartment, EditDepartment.Request>("edit", "修改", Permission.CheckOrders, Way.From(DepartmentState.InUse))
         .Singly("每个部门有自己的名称，请逐个修改。")
-        .Act<MergeDepartment, MergeDepartment.Request>("merge", "合并", Duty.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Merged))
-        .Act<Reasoned>("retire", "停用", Duty.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.Foreign(caller))
+        .Act<MergeDepartment, MergeDepartment.Request>("merge", "合并", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Merged))
+        .Act<Reasoned>("retire", "停用", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.Foreign(caller))
         .Act<RestoreDepartment, Plain>(
             "restore",
             "恢复使用",
-            Duty.CheckOrders,
+            Permission.CheckOrders,
             Way.From(DepartmentState.Retired, DepartmentState.Merged).To(DepartmentState.InUse)
         )
         .House<NameDepartment, NameDepartment.Names>("name", "增加别名", Way.From(DepartmentState.InUse));

@@ -17,7 +17,7 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
 
     public string Key => "departments";
     public string Name => "部门名录";
-    public Duty Duty => Duty.CheckOrders;
+    public Permission Duty => Permission.CheckOrders;
     public int Order => 85;
     public ModuleDb Db => db;
 

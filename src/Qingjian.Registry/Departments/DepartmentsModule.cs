@@ -29,7 +29,7 @@ internal static class DepartmentsModule
         [Asks("指的是", Picks = Picker.Unit, Hint = "原来的写法记为它的别名，这样写的事项都算在它的名下")] string Unit
     );
 
-    private static readonly Register<Department, Row> Register = new("部门名录", Duty.ReadCases, each => each.RegisteredAt)
+    private static readonly Register<Department, Row> Register = new("部门名录", Permission.ReadCases, each => each.RegisteredAt)
     {
         ["name"] = new("部门全称", 34),
         ["otherNames"] = new("别名", 40) { None = "没有" },
@@ -52,10 +52,10 @@ internal static class DepartmentsModule
     public static void MapDepartments(this IEndpointRouteBuilder app)
     {
         var departments = app.MapGroup("/api/departments").WithTags("people");
-        departments.MapPost("/", RegisterDepartment.Handle).Requires(Duty.CheckOrders).WithSummary("把外部门加入名录");
-        departments.MapGet("/offers", Offer).Requires(Duty.ReadCases).WithSummary("可以选择的单位，和还没有登记的常见部门");
-        departments.MapGet("/colleagues", Colleagues).Requires(Duty.ReadCases).WithSummary("可以选择的本市同事");
-        departments.MapPost("/spellings", Spell).Requires(Duty.CheckOrders).WithSummary("把一种写法记为某个单位的别名");
+        departments.MapPost("/", RegisterDepartment.Handle).Requires(Permission.CheckOrders).WithSummary("把外部门加入名录");
+        departments.MapGet("/offers", Offer).Requires(Permission.ReadCases).WithSummary("可以选择的单位，和还没有登记的常见部门");
+        departments.MapGet("/colleagues", Colleagues).Requires(Permission.ReadCases).WithSummary("可以选择的本市同事");
+        departments.MapPost("/spellings", Spell).Requires(Permission.CheckOrders).WithSummary("把一种写法记为某个单位的别名");
         departments.MapLife(DepartmentLife.Table, Register);
     }
 

@@ -35,7 +35,7 @@ internal static class ListDisclosures
 
     private static readonly Register<Enterprise, Row> Register = new(
         "环境信息依法披露",
-        Duty.ReadSources,
+        Permission.ReadSources,
         ("disclosure.export", "list", "disclosures"),
         WithTabs
     )
@@ -61,10 +61,10 @@ internal static class ListDisclosures
     public static void Map(RouteGroupBuilder disclosures)
     {
         Register.Map<Filter>(disclosures);
-        disclosures.MapGet("/rates", Rates).Requires(Duty.ReadSources).WithSummary("各地区的披露率");
-        disclosures.MapGet("/items", (int year, DisclosureLaw law) => TypedResults.Ok(law.Of(year))).Requires(Duty.ReadSources).WithSummary("应当披露的事项");
-        disclosures.MapPost("/", KeepDisclosures.Handle).Requires(Duty.EditSources).WithSummary("登记企业的信息披露");
-        disclosures.MapPost("/own", KeepDisclosures.Handle).Requires(Duty.AnswerOrders).WithSummary("企业报送本企业的信息披露");
+        disclosures.MapGet("/rates", Rates).Requires(Permission.ReadSources).WithSummary("各地区的披露率");
+        disclosures.MapGet("/items", (int year, DisclosureLaw law) => TypedResults.Ok(law.Of(year))).Requires(Permission.ReadSources).WithSummary("应当披露的事项");
+        disclosures.MapPost("/", KeepDisclosures.Handle).Requires(Permission.EditSources).WithSummary("登记企业的信息披露");
+        disclosures.MapPost("/own", KeepDisclosures.Handle).Requires(Permission.AnswerOrders).WithSummary("企业报送本企业的信息披露");
     }
 
     private static Tabbed<Enterprise> WithTabs(Filter filter, RegistryDb db, DisclosureLaw law)

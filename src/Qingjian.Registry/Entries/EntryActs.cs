@@ -13,12 +13,12 @@ internal static class EntryActs
 
     public static void Map(RouteGroupBuilder sources, RouteGroupBuilder entries)
     {
-        sources.MapPost("/{id}/entries", Register).Requires(Duty.EditSources).WithSummary("新增企业的档案条目");
-        entries.MapPut("/{id}", Edit).Requires(Duty.EditSources).WithSummary("修改档案条目");
-        entries.MapPost("/{id}/remove", Remove).Requires(Duty.EditSources).WithSummary("删除档案条目");
+        sources.MapPost("/{id}/entries", Register).Requires(Permission.EditSources).WithSummary("新增企业的档案条目");
+        entries.MapPut("/{id}", Edit).Requires(Permission.EditSources).WithSummary("修改档案条目");
+        entries.MapPost("/{id}/remove", Remove).Requires(Permission.EditSources).WithSummary("删除档案条目");
         // An enterprise enters what it says itself; what others say of it stands beside.
-        sources.MapPost("/{id}/entries/own", Register).Requires(Duty.AnswerOrders).WithSummary("企业新增本企业的档案条目");
-        entries.MapPut("/{id}/own", Edit).Requires(Duty.AnswerOrders).WithSummary("企业修改本企业的档案条目");
+        sources.MapPost("/{id}/entries/own", Register).Requires(Permission.AnswerOrders).WithSummary("企业新增本企业的档案条目");
+        entries.MapPut("/{id}/own", Edit).Requires(Permission.AnswerOrders).WithSummary("企业修改本企业的档案条目");
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(

@@ -20,7 +20,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
     public string Key => $"entry-{code}";
     public string Name => Kind.Name;
     public string Group => Kind.Group;
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 1000 + place;
     public ModuleDb Db => db;
 

@@ -55,8 +55,8 @@ internal static class ListEntries
 
     public static void Map(RouteGroupBuilder entries)
     {
-        entries.MapGet("/", Handle).Requires(Duty.ReadSources).WithSummary("列出企业档案条目");
-        entries.MapGet("/export", Export).Requires(Duty.ReadSources);
+        entries.MapGet("/", Handle).Requires(Permission.ReadSources).WithSummary("列出企业档案条目");
+        entries.MapGet("/export", Export).Requires(Permission.ReadSources);
     }
 
     private static async Task<Ok<Page<Row>>> Handle(

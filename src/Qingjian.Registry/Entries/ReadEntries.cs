@@ -41,9 +41,9 @@ internal static class ReadEntries
 
     public static void Map(RouteGroupBuilder sources, RouteGroupBuilder entries)
     {
-        entries.MapGet("/kinds", (EntryLaw law) => TypedResults.Ok(law.Now)).Requires(Duty.ReadSources).WithSummary("档案条目的种类和栏目");
-        entries.MapPost("/{id}/contact", Unmask).Requires(Duty.ReadSources).WithSummary("查看档案条目的完整联系方式");
-        sources.MapGet("/{id}/entries", Handle).Requires(Duty.ReadSources).WithSummary("企业今天或以往某天的档案条目");
+        entries.MapGet("/kinds", (EntryLaw law) => TypedResults.Ok(law.Now)).Requires(Permission.ReadSources).WithSummary("档案条目的种类和栏目");
+        entries.MapPost("/{id}/contact", Unmask).Requires(Permission.ReadSources).WithSummary("查看档案条目的完整联系方式");
+        sources.MapGet("/{id}/entries", Handle).Requires(Permission.ReadSources).WithSummary("企业今天或以往某天的档案条目");
     }
 
     /// <param name="id">Source.</param>

@@ -47,7 +47,7 @@ internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewal
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        var (own, office) = (db.Caller.EnterpriseId is not null, db.Caller.May(Duty.EditSources));
+        var (own, office) = (db.Caller.EnterpriseId is not null, db.Caller.May(Permission.EditSources));
         if (box != InboxBox.Todo || !own && !office)
             return InboxSlice.Empty;
         var settled = await Settled(ct);

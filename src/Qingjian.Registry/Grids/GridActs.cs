@@ -50,9 +50,9 @@ internal static class GridActs
     {
         Register.Map(grids);
         GridTree.Map(grids);
-        grids.MapPost("/{id}/contact", Unmask).Requires(Duty.ReadOwnReports).WithSummary("查看网格员的完整联系方式");
-        grids.MapPost("/", Make).Requires(Duty.EditSources).WithSummary("新建网格");
-        grids.MapPut("/{id}", Change).Requires(Duty.EditSources).WithSummary("修改网格");
+        grids.MapPost("/{id}/contact", Unmask).Requires(Permission.ReadOwnReports).WithSummary("查看网格员的完整联系方式");
+        grids.MapPost("/", Make).Requires(Permission.EditSources).WithSummary("新建网格");
+        grids.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改网格");
     }
 
     /// <summary>Days that count as lately.</summary>
@@ -61,7 +61,7 @@ internal static class GridActs
     /// <summary>Most days between two rounds.</summary>
     private const int LongestRound = 365;
 
-    private static readonly Register<Grid, Row> Register = new("网格巡查", Duty.ReadOwnReports, ("grid.export", "list", "grids"), (RegistryDb db) =>
+    private static readonly Register<Grid, Row> Register = new("网格巡查", Permission.ReadOwnReports, ("grid.export", "list", "grids"), (RegistryDb db) =>
         db.Grids.AsNoTracking()
     )
     {

@@ -26,10 +26,10 @@ internal static class GridBorders
 
     public static void Map(RouteGroupBuilder grids)
     {
-        grids.MapGet("/borders", List).Requires(Duty.ReadOwnReports).WithSummary("各网格的边界");
-        grids.MapGet("/at", At).Requires(Duty.ReadOwnReports).WithSummary("一个位置所在的网格");
-        grids.MapPost("/borders/read", ReadGridFile.Handle).Requires(Duty.EditSources).DisableAntiforgery().WithSummary("读出地图文件或者拐点表里的面");
-        grids.MapPut("/{id}/border", Draw).Requires(Duty.EditSources).WithSummary("设置网格的边界");
+        grids.MapGet("/borders", List).Requires(Permission.ReadOwnReports).WithSummary("各网格的边界");
+        grids.MapGet("/at", At).Requires(Permission.ReadOwnReports).WithSummary("一个位置所在的网格");
+        grids.MapPost("/borders/read", ReadGridFile.Handle).Requires(Permission.EditSources).DisableAntiforgery().WithSummary("读出地图文件或者拐点表里的面");
+        grids.MapPut("/{id}/border", Draw).Requires(Permission.EditSources).WithSummary("设置网格的边界");
     }
 
     private static async Task<Ok<List<Border>>> List(RegistryDb db, CancellationToken ct) => TypedResults.Ok(await All(db, ct));

@@ -28,8 +28,8 @@ internal static class GridTree
 
     public static void Map(RouteGroupBuilder grids)
     {
-        grids.MapGet("/tree", Read).Requires(Duty.ReadOwnReports).WithSummary("三级网格及其范围和人员");
-        grids.MapPost("/{id}/remove", Remove).Requires(Duty.EditSources).WithSummary("删除划错的网格");
+        grids.MapGet("/tree", Read).Requires(Permission.ReadOwnReports).WithSummary("三级网格及其范围和人员");
+        grids.MapPost("/{id}/remove", Remove).Requires(Permission.EditSources).WithSummary("删除划错的网格");
     }
 
     private static async Task<Ok<List<Node>>> Read(RegistryDb db, Borders borders, Divisions divisions, CancellationToken ct)

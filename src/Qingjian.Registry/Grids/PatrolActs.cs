@@ -26,11 +26,11 @@ internal static class PatrolActs
 
     public static void Map(RouteGroupBuilder grids)
     {
-        grids.MapGet("/{id}/patrols", Patrols).Requires(Duty.ReadOwnReports).WithSummary("列出网格的巡查记录");
-        grids.MapPost("/{id}/patrols", Enter).Requires(Duty.RegisterClues).WithSummary("登记一次网格巡查");
-        grids.MapPost("/{id}/patrols/start", Start).Requires(Duty.RegisterClues).WithSummary("开始网格巡查");
-        grids.MapGet("/patrols/{id}", Read).Requires(Duty.ReadOwnReports).WithSummary("一次网格巡查的详情");
-        grids.MapPost("/patrols/{id}/end", End).Requires(Duty.RegisterClues).WithSummary("结束网格巡查");
+        grids.MapGet("/{id}/patrols", Patrols).Requires(Permission.ReadOwnReports).WithSummary("列出网格的巡查记录");
+        grids.MapPost("/{id}/patrols", Enter).Requires(Permission.RegisterClues).WithSummary("登记一次网格巡查");
+        grids.MapPost("/{id}/patrols/start", Start).Requires(Permission.RegisterClues).WithSummary("开始网格巡查");
+        grids.MapGet("/patrols/{id}", Read).Requires(Permission.ReadOwnReports).WithSummary("一次网格巡查的详情");
+        grids.MapPost("/patrols/{id}/end", End).Requires(Permission.RegisterClues).WithSummary("结束网格巡查");
     }
 
     private static async Task<Results<Ok<List<PatrolRow>>, ProblemHttpResult>> Patrols(string id, RegistryDb db, CancellationToken ct) =>

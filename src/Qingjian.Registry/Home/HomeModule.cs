@@ -34,15 +34,15 @@ internal static class HomeModule
             .WithTags("places")
             .WithSummary("地图的底层：已有的边界，以及没有边界的县区的大致位置（GeoJSON）");
         var place = app.MapGroup("/api/place").WithTags("places");
-        place.MapGet("/", ShowHome.Handle).Requires(Duty.ReadSettings).WithSummary("本系统的行政区划和边界");
-        place.MapGet("/offers", ChooseHome.Search).Requires(Duty.ManagePeople).WithSummary("按名称查找省、市、县区");
-        place.MapPut("/", ChooseHome.Handle).Requires(Duty.ManagePeople).WithSummary("选定本系统的行政区划");
-        place.MapPost("/zones", KeepZones.Add).Requires(Duty.ManagePeople).WithSummary("添加开发区");
-        place.MapPut("/zones/{code}", KeepZones.Rename).Requires(Duty.ManagePeople).WithSummary("给开发区改名");
-        place.MapDelete("/zones/{code}", KeepZones.Remove).Requires(Duty.ManagePeople).WithSummary("删除开发区");
-        place.MapPost("/borders/preview", PreviewBorders.OfFile).Requires(Duty.ManagePeople).DisableAntiforgery().WithSummary("预览边界文件，不保存");
-        place.MapPost("/borders/tianditu", PreviewBorders.OfTianditu).Requires(Duty.ManagePeople).WithSummary("从天地图读取边界供预览，不保存");
-        place.MapPut("/borders", KeepBorders.Store).Requires(Duty.ManagePeople).WithSummary("保存或者替换区域的边界");
-        place.MapPost("/borders/remove", KeepBorders.Remove).Requires(Duty.ManagePeople).WithSummary("删除载入的边界");
+        place.MapGet("/", ShowHome.Handle).Requires(Permission.ReadSettings).WithSummary("本系统的行政区划和边界");
+        place.MapGet("/offers", ChooseHome.Search).Requires(Permission.ManagePeople).WithSummary("按名称查找省、市、县区");
+        place.MapPut("/", ChooseHome.Handle).Requires(Permission.ManagePeople).WithSummary("选定本系统的行政区划");
+        place.MapPost("/zones", KeepZones.Add).Requires(Permission.ManagePeople).WithSummary("添加开发区");
+        place.MapPut("/zones/{code}", KeepZones.Rename).Requires(Permission.ManagePeople).WithSummary("给开发区改名");
+        place.MapDelete("/zones/{code}", KeepZones.Remove).Requires(Permission.ManagePeople).WithSummary("删除开发区");
+        place.MapPost("/borders/preview", PreviewBorders.OfFile).Requires(Permission.ManagePeople).DisableAntiforgery().WithSummary("预览边界文件，不保存");
+        place.MapPost("/borders/tianditu", PreviewBorders.OfTianditu).Requires(Permission.ManagePeople).WithSummary("从天地图读取边界供预览，不保存");
+        place.MapPut("/borders", KeepBorders.Store).Requires(Permission.ManagePeople).WithSummary("保存或者替换区域的边界");
+        place.MapPost("/borders/remove", KeepBorders.Remove).Requires(Permission.ManagePeople).WithSummary("删除载入的边界");
     }
 }

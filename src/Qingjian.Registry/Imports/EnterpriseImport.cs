@@ -42,7 +42,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
 
     public string Key => "enterprises";
     public string Name => "企业";
-    public Duty Duty => Duty.KeepSources;
+    public Permission Duty => Permission.KeepSources;
     public int Order => 10;
     public ModuleDb Db => db;
 

@@ -180,20 +180,20 @@ internal static class ImportEndpoints
     {
         // Each kind names the duty it takes: who may import ledgers is not who registers enterprises.
         var imports = app.MapGroup("/api/imports").WithTags("imports");
-        imports.MapGet("/", Kinds).Requires(Duty.SignedIn).WithSummary("可以导入的种类");
-        imports.MapGet("/{kind}/template", ImportTemplates.Empty).Requires(Duty.SignedIn).WithSummary("下载导入模板");
-        imports.MapPost("/{kind}", UploadImport.Handle).Requires(Duty.SignedIn).DisableAntiforgery().WithSummary("上传待导入的表格并预览");
-        imports.MapPost("/{kind}/columns", ImportColumns.Handle).Requires(Duty.SignedIn).DisableAntiforgery().WithSummary("查看表格的列与模板怎样对应");
-        imports.MapPost("/{kind}/rows", CorrectImport.Handle).Requires(Duty.SignedIn).WithSummary("填写或者修改等待导入的行");
-        imports.MapGet("/batches/unfinished", Left).Requires(Duty.SignedIn).WithSummary("本人还有行没有导入的表格");
-        imports.MapGet("/batches", PastImports.Handle).Requires(Duty.SignedIn).WithSummary("列出导入批次");
-        imports.MapGet("/batches/{id}", Show).Requires(Duty.SignedIn).WithSummary("导入批次的进度和预览");
-        imports.MapPost("/batches/{id}/settle", SettleImport.Handle).Requires(Duty.SignedIn).WithSummary("选定拿不准的写法");
-        imports.MapGet("/batches/{id}/shapes", ShowImportShapes.Handle).Requires(Duty.SignedIn).WithSummary("等待导入的行在地图上的位置");
-        imports.MapPost("/batches/{id}/take", Take).Requires(Duty.SignedIn).WithSummary("确认导入");
-        imports.MapGet("/batches/{id}/bad", ImportTemplates.WithFaulty).Requires(Duty.SignedIn).WithSummary("下载标出问题行的导入文件");
-        imports.MapGet("/batches/{id}/undo", UndoImport.Preview).Requires(Duty.SignedIn).WithSummary("预览撤销一次导入的结果");
-        imports.MapPost("/batches/{id}/undo", UndoImport.Handle).Requires(Duty.SignedIn).WithSummary("撤销导入");
+        imports.MapGet("/", Kinds).Requires(Permission.SignedIn).WithSummary("可以导入的种类");
+        imports.MapGet("/{kind}/template", ImportTemplates.Empty).Requires(Permission.SignedIn).WithSummary("下载导入模板");
+        imports.MapPost("/{kind}", UploadImport.Handle).Requires(Permission.SignedIn).DisableAntiforgery().WithSummary("上传待导入的表格并预览");
+        imports.MapPost("/{kind}/columns", ImportColumns.Handle).Requires(Permission.SignedIn).DisableAntiforgery().WithSummary("查看表格的列与模板怎样对应");
+        imports.MapPost("/{kind}/rows", CorrectImport.Handle).Requires(Permission.SignedIn).WithSummary("填写或者修改等待导入的行");
+        imports.MapGet("/batches/unfinished", Left).Requires(Permission.SignedIn).WithSummary("本人还有行没有导入的表格");
+        imports.MapGet("/batches", PastImports.Handle).Requires(Permission.SignedIn).WithSummary("列出导入批次");
+        imports.MapGet("/batches/{id}", Show).Requires(Permission.SignedIn).WithSummary("导入批次的进度和预览");
+        imports.MapPost("/batches/{id}/settle", SettleImport.Handle).Requires(Permission.SignedIn).WithSummary("选定拿不准的写法");
+        imports.MapGet("/batches/{id}/shapes", ShowImportShapes.Handle).Requires(Permission.SignedIn).WithSummary("等待导入的行在地图上的位置");
+        imports.MapPost("/batches/{id}/take", Take).Requires(Permission.SignedIn).WithSummary("确认导入");
+        imports.MapGet("/batches/{id}/bad", ImportTemplates.WithFaulty).Requires(Permission.SignedIn).WithSummary("下载标出问题行的导入文件");
+        imports.MapGet("/batches/{id}/undo", UndoImport.Preview).Requires(Permission.SignedIn).WithSummary("预览撤销一次导入的结果");
+        imports.MapPost("/batches/{id}/undo", UndoImport.Handle).Requires(Permission.SignedIn).WithSummary("撤销导入");
         JudgeImport.Map(imports);
         ManyFiles.Map(imports);
         WatchedFolder.Map(imports);

@@ -7,9 +7,9 @@ internal static class JudgeImport
 {
     public static void Map(RouteGroupBuilder imports)
     {
-        imports.MapGet("/batches/{id}/judging", Show).Requires(Duty.SignedIn).WithSummary("导入的监测数据判定到哪里");
-        imports.MapPost("/batches/{id}/judge", Handle).Requires(Duty.SignedIn).WithSummary("判定一次导入的监测数据");
-        imports.MapGet("/{kind}/suspects", Suspects).Requires(Duty.SignedIn).WithSummary("以前的版本可能存错的监测数据");
+        imports.MapGet("/batches/{id}/judging", Show).Requires(Permission.SignedIn).WithSummary("导入的监测数据判定到哪里");
+        imports.MapPost("/batches/{id}/judge", Handle).Requires(Permission.SignedIn).WithSummary("判定一次导入的监测数据");
+        imports.MapGet("/{kind}/suspects", Suspects).Requires(Permission.SignedIn).WithSummary("以前的版本可能存错的监测数据");
     }
 
     private static async Task<Results<Ok<ImportJudging>, ProblemHttpResult>> Show(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>

@@ -21,7 +21,7 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
     public string Key => "limits";
     public bool NeedsLoggers => true;
     public string Name => "因子与限值";
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 40;
     public ModuleDb Db => db;
 

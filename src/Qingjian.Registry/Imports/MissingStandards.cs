@@ -31,9 +31,9 @@ internal sealed class MissingStandards(RegistryDb db, ISourceRules rules) : IOpe
                 $"排放口清单写了{string.Join('、', missing.Take(MostNamed))}{(missing.Count > MostNamed ? "等" : "")}，本系统还没有它们的限值，执行这些标准的排放口不能判定。",
                 "导入排放标准",
                 "/rules/import?kind=emission-standard",
-                Duty.EditSources
+                Permission.EditSources
             ),
         ];
-        return [new(OpeningStep.Law, named.Count - missing.Count, named.Count, "项", "", "/local-rules", Duty.ConfirmRules, missing.Count > 0 ? lacks : [])];
+        return [new(OpeningStep.Law, named.Count - missing.Count, named.Count, "项", "", "/local-rules", Permission.ConfirmRules, missing.Count > 0 ? lacks : [])];
     }
 }

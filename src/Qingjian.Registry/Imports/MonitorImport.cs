@@ -29,7 +29,7 @@ internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations s
     public string Key => "monitors";
     public bool NeedsLoggers => true;
     public string Name => "监测设备";
-    public Duty Duty => Duty.ManageMonitors;
+    public Permission Duty => Permission.ManageMonitors;
     public int Order => 30;
     public ModuleDb Db => db;
 

@@ -25,7 +25,7 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
 
     public string Key => "outlets";
     public string Name => "排放口";
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 20;
     public ModuleDb Db => db;
 

@@ -17,12 +17,12 @@ internal static class LabelActs
     public static void Map(RouteGroupBuilder labels)
     {
         Register.Map(labels);
-        labels.MapPost("/", Make).Requires(Duty.EditSources).WithSummary("新建污染源标签");
-        labels.MapPut("/{id}", Change).Requires(Duty.EditSources).WithSummary("修改污染源标签");
-        labels.MapDelete("/{id}", Remove).Requires(Duty.EditSources).WithSummary("删除污染源标签");
+        labels.MapPost("/", Make).Requires(Permission.EditSources).WithSummary("新建污染源标签");
+        labels.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改污染源标签");
+        labels.MapDelete("/{id}", Remove).Requires(Permission.EditSources).WithSummary("删除污染源标签");
     }
 
-    private static readonly Register<Label, Row> Register = new("智慧标签", Duty.ReadSources, ("label.export", "list", "labels"), Rows)
+    private static readonly Register<Label, Row> Register = new("智慧标签", Permission.ReadSources, ("label.export", "list", "labels"), Rows)
     {
         Show = Dress,
         Topic = "labels",

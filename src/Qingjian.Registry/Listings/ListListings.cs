@@ -22,7 +22,7 @@ internal static class ListListings
         ListingState State
     );
 
-    public static readonly Register<Listing, Row> Register = new("污染源名单", Duty.ReadSources, l => l.ProposedAt)
+    public static readonly Register<Listing, Row> Register = new("污染源名单", Permission.ReadSources, l => l.ProposedAt)
     {
         ["enterpriseName"] = new("企业", 31),
         ["listName"] = new("名单", 27),

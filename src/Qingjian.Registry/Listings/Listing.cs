@@ -60,6 +60,6 @@ internal sealed class Listing : ILiving<ListingState>, IOfEnterprise, IKept
             Reason,
             State.InChinese(),
             $"/listings/{Id}",
-            State == ListingState.Proposed ? [new Turn("审核", ProposedAt) { Of = Duty.DispatchTasks, Except = [ProposedBy] }] : []
+            State == ListingState.Proposed ? [new Turn("审核", ProposedAt) { Permission = Permission.DispatchTasks, Except = [ProposedBy] }] : []
         );
 }

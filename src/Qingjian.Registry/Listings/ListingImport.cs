@@ -23,19 +23,19 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
 
     public string Key => "listings";
     public string Name => "年度名录";
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 60;
     public ModuleDb Db => db;
 
     // The first is meant where a table names none.
     private List<SourceList> Lists => [.. law.Now.OrderByDescending(list => list.Yearly)];
 
-    public bool IsFor(Caller caller) => caller.May(Duty) || caller.May(Duty.DispatchTasks);
+    public bool IsFor(Caller caller) => caller.May(Duty) || caller.May(Permission.DispatchTasks);
 
     /// <summary>Who imports a list that the caller may not; null where he may. Whoever is listed for a term is spared visits or watched more closely,
     /// which the head of enforcement decides.</summary>
     public static string? LeftTo(SourceList list, Caller caller) =>
-        caller.May(list.Yearly ? Duty.EditSources : Duty.DispatchTasks) ? null
+        caller.May(list.Yearly ? Permission.EditSources : Permission.DispatchTasks) ? null
         : list.Yearly ? "监管科室或者监控中心"
         : "执法机构负责人";
 

@@ -9,10 +9,10 @@ internal static class ExportSource
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/{id}/dossier", Docx).Requires(Duty.ReadSources).Produces<string>(StatusCodes.Status200OK, Word).WithSummary("下载一企一档");
+        sources.MapGet("/{id}/dossier", Docx).Requires(Permission.ReadSources).Produces<string>(StatusCodes.Status200OK, Word).WithSummary("下载一企一档");
         sources
             .MapGet("/{id}/dossier/pdf", Pdf)
-            .Requires(Duty.ReadSources)
+            .Requires(Permission.ReadSources)
             .Produces<string>(StatusCodes.Status200OK, "application/pdf")
             .WithSummary("下载一企一档（PDF）");
     }

@@ -30,7 +30,7 @@ internal static class ListIncomplete
         public CompleteFromRecords.Offer? Recorded { get; init; }
     }
 
-    private static readonly Register<Lacking, Row> Register = new("信息待补全的企业", Duty.ReadSources, ("source.incomplete-export", "list", "sources"), Found)
+    private static readonly Register<Lacking, Row> Register = new("信息待补全的企业", Permission.ReadSources, ("source.incomplete-export", "list", "sources"), Found)
     {
         Numbers = [l => l.Source.CreditCode, l => l.Source.PermitNo],
         County = l => l.Source.Division,
@@ -62,7 +62,7 @@ internal static class ListIncomplete
         CancellationToken ct
     )
     {
-        var offers = !query.Whole && db.Caller.May(Duty.KeepSources) ? await CompleteFromRecords.Offers(found.Select(one => one.Source), records, ct) : [];
+        var offers = !query.Whole && db.Caller.May(Permission.KeepSources) ? await CompleteFromRecords.Offers(found.Select(one => one.Source), records, ct) : [];
         return found.ConvertAll(one => Show(one, divisions) with { Recorded = offers.GetValueOrDefault(one.Id) });
     }
 

@@ -44,7 +44,7 @@ internal static class ListSources
         public DateOnly? On { get; init; }
     }
 
-    private static readonly Register<Enterprise, Row> Register = new("污染源清单", Duty.FindSources, ("source.export", "list", "sources"), Found)
+    private static readonly Register<Enterprise, Row> Register = new("污染源清单", Permission.FindSources, ("source.export", "list", "sources"), Found)
     {
         Numbers = [e => e.CreditCode, e => e.PermitNo],
         County = e => e.Division,
@@ -93,7 +93,7 @@ internal static class ListSources
         CancellationToken ct
     ) =>
         // Whoever only reports on sources asks by name and county: any other filter would answer what the rows leave out.
-        !db.Caller.May(Duty.ReadSources) ? new Filter().Of(query, db, divisions).AsEnumerable()
+        !db.Caller.May(Permission.ReadSources) ? new Filter().Of(query, db, divisions).AsEnumerable()
         : filter.On is { } day ? await past.Of(query, filter, day, ct)
         : filter.Of(query, db, divisions).AsEnumerable();
 
@@ -107,7 +107,7 @@ internal static class ListSources
         PastSources past,
         CancellationToken ct
     ) =>
-        !db.Caller.May(Duty.ReadSources)
+        !db.Caller.May(Permission.ReadSources)
             ? (await Dress(enterprises, db, law.Now, divisions, conditions, ct)).ConvertAll(row =>
                 ToReportOn(row, Conditions.Of(row.State, row.Kind, law.Now))
             )

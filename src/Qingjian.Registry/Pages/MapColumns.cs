@@ -40,7 +40,7 @@ internal static class MapColumns
     }
 
     public static void Map(RouteGroupBuilder sources) =>
-        sources.MapGet("/map/columns", Handle).Requires(Duty.ReadSources).WithSummary("地图上的企业，按列给出，适合大范围");
+        sources.MapGet("/map/columns", Handle).Requires(Permission.ReadSources).WithSummary("地图上的企业，按列给出，适合大范围");
 
     // box: west, south, east, north in degrees with commas between; only the sources inside, all by name.
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(

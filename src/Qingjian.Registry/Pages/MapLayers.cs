@@ -10,7 +10,7 @@ internal static class MapLayers
     /// <param name="WithoutPlace">Open things with no coordinate, neither their own nor that of a source.</param>
     internal sealed record Layer(IReadOnlyList<Mark> Marks, int WithoutPlace);
 
-    public static void Map(RouteGroupBuilder sources) => sources.MapGet("/map/layers/{key}", Handle).Requires(Duty.FindSources).WithSummary("地图的一个图层");
+    public static void Map(RouteGroupBuilder sources) => sources.MapGet("/map/layers/{key}", Handle).Requires(Permission.FindSources).WithSummary("地图的一个图层");
 
     private static async Task<Results<Ok<Layer>, ProblemHttpResult>> Handle(
         string key,

@@ -38,7 +38,7 @@ internal static class MapSources
     /// <param name="Others">Those without a coordinate, gravest first.</param>
     internal sealed record MapView(IReadOnlyList<Spot> Spots, int WithoutPlace, string Region, IReadOnlyList<Unplaced> Others);
 
-    public static void Map(RouteGroupBuilder sources) => sources.MapGet("/map", Handle).Requires(Duty.ReadSources).WithSummary("地图上的企业");
+    public static void Map(RouteGroupBuilder sources) => sources.MapGet("/map", Handle).Requires(Permission.ReadSources).WithSummary("地图上的企业");
 
     private static async Task<Ok<MapView>> Handle(
         [AsParameters] ListQuery query,

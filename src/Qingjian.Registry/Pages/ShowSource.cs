@@ -137,8 +137,8 @@ internal static class ShowSource
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/{id}", Handle).Requires(Duty.FindSources).WithSummary("企业档案");
-        sources.MapPost("/{id}/contact", Unmask).Requires(Duty.ReadSources).WithSummary("查看企业的完整联系方式");
+        sources.MapGet("/{id}", Handle).Requires(Permission.FindSources).WithSummary("企业档案");
+        sources.MapPost("/{id}/contact", Unmask).Requires(Permission.ReadSources).WithSummary("查看企业的完整联系方式");
     }
 
     /// <param name="id">Source.</param>
@@ -273,7 +273,7 @@ internal static class ShowSource
             on is null ? await new PaperLacks(db, kinds).Of(e, ct) : [],
             [.. (await db.EarlierStates(e, ct)).Select(before => before.Name).Except([e.Name])]
         );
-        return TypedResults.Ok(db.Caller.May(Duty.ReadSources) ? view : ToReportOn(view, Conditions.Of(e.State, e.Kind, kinds.Now)));
+        return TypedResults.Ok(db.Caller.May(Permission.ReadSources) ? view : ToReportOn(view, Conditions.Of(e.State, e.Kind, kinds.Now)));
     }
 
     // What stands on its gate and on the signs of its outlets.

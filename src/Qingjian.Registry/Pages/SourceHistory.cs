@@ -11,12 +11,12 @@ internal static class SourceHistory
     private const int MostOfARoom = 100,
         Most = 200;
 
-    private static readonly Dictionary<string, Duty> Stepwise = new() { ["listing"] = Duty.ReadSources, ["credit-rating"] = Duty.ReadSources };
+    private static readonly Dictionary<string, Permission> Stepwise = new() { ["listing"] = Permission.ReadSources, ["credit-rating"] = Permission.ReadSources };
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/{id}/history", Handle).Requires(Duty.ReadSources).WithSummary("企业的历史经过");
-        sources.MapGet("/{id}/open", Open).Requires(Duty.ReadSources).WithSummary("企业尚未办结的事项");
+        sources.MapGet("/{id}/history", Handle).Requires(Permission.ReadSources).WithSummary("企业的历史经过");
+        sources.MapGet("/{id}/open", Open).Requires(Permission.ReadSources).WithSummary("企业尚未办结的事项");
     }
 
     /// <param name="id">Source.</param>

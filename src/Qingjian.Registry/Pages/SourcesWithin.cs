@@ -66,8 +66,8 @@ internal static class SourcesWithin
 
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapGet("/within", Handle).Requires(Duty.ReadSources).WithSummary("列出圆形或多边形范围内的企业");
-        sources.MapGet("/within/export", Export).Requires(Duty.ReadSources);
+        sources.MapGet("/within", Handle).Requires(Permission.ReadSources).WithSummary("列出圆形或多边形范围内的企业");
+        sources.MapGet("/within/export", Export).Requires(Permission.ReadSources);
     }
 
     private static async Task<Results<Ok<Page<Row>>, ProblemHttpResult>> Handle(

@@ -22,8 +22,8 @@ internal static class CertificateActs
 
     public static void Map(RouteGroupBuilder people)
     {
-        people.MapPost("/{id}/certificates", Register).Requires(Duty.ManagePeople).WithSummary("登记执法证件");
-        people.MapPut("/{id}/certificates/{certificateId}", Edit).Requires(Duty.ManagePeople).WithSummary("修改执法证件");
+        people.MapPost("/{id}/certificates", Register).Requires(Permission.ManagePeople).WithSummary("登记执法证件");
+        people.MapPut("/{id}/certificates/{certificateId}", Edit).Requires(Permission.ManagePeople).WithSummary("修改执法证件");
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(

@@ -9,7 +9,7 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
 {
     private sealed record Row(string Title, string Path, string Division, Member Unit, int Days, int Asked) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("head-count", "在岗人日", "在岗日期", Duty.ReadPeople)
+    private static readonly DatasetModel Described = new("head-count", "在岗人日", "在岗日期", Permission.ReadPeople)
     {
         Grain = Grain.Whole,
         Dimensions = [Dimension.One<Row>("unit", "所在机构", row => row.Unit)],

@@ -19,8 +19,8 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
     {
         var lines =
             box != InboxBox.Todo ? []
-            : db.Caller.May(Duty.ManagePeople) ? await Accounts(ct)
-            : db.Caller.May(Duty.DispatchTasks) || db.Caller.May(Duty.DecideCases) ? await Work(ct)
+            : db.Caller.May(Permission.ManagePeople) ? await Accounts(ct)
+            : db.Caller.May(Permission.DispatchTasks) || db.Caller.May(Permission.DecideCases) ? await Work(ct)
             : [];
         return new([.. lines.Take(most)], lines.Count);
     }
@@ -62,7 +62,7 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
             .. from turn in turns
             where !Personal.Any(path => turn.Path.StartsWith(path, StringComparison.Ordinal))
             // Only a head of the agency replaces the officers of a case.
-            where db.Caller.May(Duty.DecideCases) || !turn.Path.StartsWith("/cases/", StringComparison.Ordinal)
+            where db.Caller.May(Permission.DecideCases) || !turn.Path.StartsWith("/cases/", StringComparison.Ordinal)
             let who = string.Join('，', turn.People.Where(people.ContainsKey).Select(id => Missing(people[id], turn.DueAt)).OfType<string>())
             where who.Length > 0
             let lastDay = turn.People.Where(id => !away.ContainsKey(id)).Min(id => people.GetValueOrDefault(id)?.LeftOn)

@@ -28,7 +28,7 @@ internal static class ListPeople
     /// <param name="On">A past Beijing day: the list as it stood when that day ended.</param>
     internal sealed record Filter(string? Organisation = null, DateOnly? On = null);
 
-    private static readonly Register<Row, Row> Register = new("执法人员名录", Duty.ReadPeople, ("people.export", "list", "people"), Found)
+    private static readonly Register<Row, Row> Register = new("执法人员名录", Permission.ReadPeople, ("people.export", "list", "people"), Found)
     {
         Topic = "people",
         Head = (ListQuery query, Filter filter, Divisions divisions) =>

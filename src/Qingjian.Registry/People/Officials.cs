@@ -9,7 +9,7 @@ internal sealed class Officials(RegistryDb registry, SignInDb db) : IOfficials
 {
     private static readonly List<Role> Staff =
     [
-        .. Enum.GetValues<Role>().Where(role => role != Role.SuperiorReader && Duties.Of(role).Contains(Duty.ReadCases)),
+        .. Enum.GetValues<Role>().Where(role => role != Role.SuperiorReader && Permissions.Of(role).Contains(Permission.ReadCases)),
     ];
 
     public async Task<IReadOnlyList<Agency>> Agencies(CancellationToken ct)
@@ -38,7 +38,7 @@ internal sealed class Officials(RegistryDb registry, SignInDb db) : IOfficials
         var named = registry.Organisations.IgnoreQueryFilters().Where(each => each.Id == organisationId);
         var division = await named.Select(each => each.Division).FirstOrDefaultAsync(ct);
         var posts = db.Serving().Where(post => post.EnterpriseId == null && (post.OrganisationId == organisationId || post.Division == division));
-        return (await posts.Select(post => post.Role).Distinct().ToListAsync(ct)).Exists(role => Duties.Of(role).Contains(Duty.ReadOrders));
+        return (await posts.Select(post => post.Role).Distinct().ToListAsync(ct)).Exists(role => Permissions.Of(role).Contains(Permission.ReadOrders));
     }
 
     public Task<bool> HasAccount(string enterpriseId, CancellationToken ct) =>

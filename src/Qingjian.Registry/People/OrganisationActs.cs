@@ -60,7 +60,7 @@ internal static class OrganisationActs
         public string? Bank { get; init; }
     }
 
-    private static readonly Register<Organisation, Row> Listed = new("机构", Duty.ReadPeople, ("organisation.export", "list", "organisations"), Found)
+    private static readonly Register<Organisation, Row> Listed = new("机构", Permission.ReadPeople, ("organisation.export", "list", "organisations"), Found)
     {
         Texts = [o => o.Name, o => o.ShortName],
         County = o => o.Division,
@@ -101,8 +101,8 @@ internal static class OrganisationActs
     {
         var organisations = app.MapGroup("/api/organisations").WithTags("people");
         Listed.Map(organisations);
-        organisations.MapPost("/", Register).Requires(Duty.ManagePeople).WithSummary("新建机构");
-        organisations.MapPut("/{id}", Edit).Requires(Duty.ManagePeople).WithSummary("修改机构");
+        organisations.MapPost("/", Register).Requires(Permission.ManagePeople).WithSummary("新建机构");
+        organisations.MapPut("/{id}", Edit).Requires(Permission.ManagePeople).WithSummary("修改机构");
     }
 
     private static IQueryable<Organisation> Found(RegistryDb db) => db.Organisations.AsNoTracking();

@@ -14,8 +14,8 @@ internal static class OrganisationNumbers
     public static void Map(IEndpointRouteBuilder app)
     {
         var numbers = app.MapGroup("/api/organisations/{id}/numbers").WithTags("people");
-        numbers.MapGet("/", Read).Requires(Duty.ReadPeople).WithSummary("机关今年各类文号用到了第几号");
-        numbers.MapPut("/", Enter).Requires(Duty.ManagePeople).WithSummary("登记机关今年已用的文号");
+        numbers.MapGet("/", Read).Requires(Permission.ReadPeople).WithSummary("机关今年各类文号用到了第几号");
+        numbers.MapPut("/", Enter).Requires(Permission.ManagePeople).WithSummary("登记机关今年已用的文号");
     }
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string id, RegistryDb db, NumberBook book, CancellationToken ct)

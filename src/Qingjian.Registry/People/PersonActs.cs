@@ -33,10 +33,10 @@ internal static class PersonActs
 
     public static void Map(RouteGroupBuilder people)
     {
-        people.MapPost("/", Register).Requires(Duty.ManagePeople).WithSummary("登记人员");
-        people.MapPut("/{id}", Edit).Requires(Duty.ManagePeople).WithSummary("修改人员");
-        people.MapPost("/{id}/absences", AddAbsence).Requires(Duty.ManagePeople).WithSummary("登记人员的请假或外出");
-        people.MapDelete("/{id}/absences/{absenceId}", RemoveAbsence).Requires(Duty.ManagePeople).WithSummary("删除请假或外出记录");
+        people.MapPost("/", Register).Requires(Permission.ManagePeople).WithSummary("登记人员");
+        people.MapPut("/{id}", Edit).Requires(Permission.ManagePeople).WithSummary("修改人员");
+        people.MapPost("/{id}/absences", AddAbsence).Requires(Permission.ManagePeople).WithSummary("登记人员的请假或外出");
+        people.MapDelete("/{id}/absences/{absenceId}", RemoveAbsence).Requires(Permission.ManagePeople).WithSummary("删除请假或外出记录");
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(Form form, RegistryDb db, LiveSignals live, CancellationToken ct)

@@ -46,7 +46,7 @@ internal static class ShowPerson
 
     internal sealed record Happening(string Id, DateTimeOffset At, string Title, string Who, string? Reason);
 
-    public static void Map(RouteGroupBuilder people) => people.MapGet("/{id}", Handle).Requires(Duty.ReadPeople).WithSummary("人员详情");
+    public static void Map(RouteGroupBuilder people) => people.MapGet("/{id}", Handle).Requires(Permission.ReadPeople).WithSummary("人员详情");
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
         string id,

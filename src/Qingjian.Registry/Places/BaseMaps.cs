@@ -13,9 +13,9 @@ internal static class BaseMaps
     public static void Map(IEndpointRouteBuilder app)
     {
         var maps = app.MapGroup("/api/base-maps").WithTags("places");
-        maps.MapGet("/", List).Requires(Duty.SignedIn).WithSummary("可用的底图");
+        maps.MapGet("/", List).Requires(Permission.SignedIn).WithSummary("可用的底图");
         maps.MapGet("/{number:int}/{part:int}/{level:int}/{row:int}/{column:int}", Tile)
-            .Requires(Duty.SignedIn)
+            .Requires(Permission.SignedIn)
             .Produces(StatusCodes.Status200OK, contentType: "image/png")
             .WithSummary("取一块底图瓦片");
     }

@@ -54,9 +54,9 @@ internal static class MapSettings
     public static void Map(IEndpointRouteBuilder app)
     {
         var settings = app.SettingRoutes();
-        settings.MapGet("/map", Show).Requires(Duty.ManageSettings).WithSummary("查看底图设置");
-        settings.MapPut("/map", Set).Requires(Duty.ManageSettings).WithSummary("设置底图");
-        settings.MapPost("/map/try", Try).Requires(Duty.ManageSettings).WithSummary("试取一张底图");
+        settings.MapGet("/map", Show).Requires(Permission.ManageSettings).WithSummary("查看底图设置");
+        settings.MapPut("/map", Set).Requires(Permission.ManageSettings).WithSummary("设置底图");
+        settings.MapPost("/map/try", Try).Requires(Permission.ManageSettings).WithSummary("试取一张底图");
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<MapOptions> options, FetchTiles tiles, CancellationToken ct)

@@ -15,13 +15,13 @@ internal static class PlaceEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var places = app.MapGroup("/api").WithTags("places");
-        places.MapGet("/divisions/tree", Tree).Requires(Duty.SignedIn).WithSummary("行政区划树");
+        places.MapGet("/divisions/tree", Tree).Requires(Permission.SignedIn).WithSummary("行政区划树");
         places
             .MapGet("/regions/{code}", Region)
             .Open()
             .Produces<JsonObject>(StatusCodes.Status200OK, "application/geo+json")
             .WithSummary("行政区的边界（GeoJSON）");
-        places.MapGet("/industries", Industries).Requires(Duty.SignedIn).WithSummary("行业分类");
+        places.MapGet("/industries", Industries).Requires(Permission.SignedIn).WithSummary("行业分类");
     }
 
     // Three levels at most below the root: a city shows its townships, a province or the nation stops at counties.

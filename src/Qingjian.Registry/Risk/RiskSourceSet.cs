@@ -9,7 +9,7 @@ internal sealed class RiskSourceSet(RegistryDb db, IEntries entries) : IStoredDa
 {
     private sealed record Row(string Title, string Path, string Division, string? Grade, bool Filed) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("risk-sources", "风险源企业", null, Duty.ReadSources)
+    private static readonly DatasetModel Described = new("risk-sources", "风险源企业", null, Permission.ReadSources)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.One<Row>("grade", "风险等级", row => Member.Of(row.Grade))],

@@ -17,7 +17,7 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
 
     public string Key => "rivers";
     public string Name => "河段";
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 80;
     public ModuleDb Db => db;
 

@@ -9,7 +9,7 @@ internal sealed class FindPeople(RegistryDb db) : ISourceSearch
 
     public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.ReadPeople) || text.Length < 2)
+        if (!db.Caller.May(Permission.ReadPeople) || text.Length < 2)
             return [];
         var (pattern, number) = (Listing.Contains(text), SearchedText.Plain(text));
         var initials = Listing.Contains(text.ToLowerInvariant());

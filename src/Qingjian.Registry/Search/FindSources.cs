@@ -18,7 +18,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
 
     public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.ReadSources))
+        if (!db.Caller.May(Permission.ReadSources))
             return [];
         var lower = text.ToLowerInvariant();
         var enterprises = await Enterprises(lower, most, ct);

@@ -18,7 +18,7 @@ internal static class CompleteFromRecords
     internal sealed record Answer(int Completed);
 
     public static void Map(RouteGroupBuilder sources) =>
-        sources.MapPost("/incomplete/from-records", Handle).Requires(Duty.KeepSources).WithSummary("按已封存的检查笔录补全地址和法定代表人");
+        sources.MapPost("/incomplete/from-records", Handle).Requires(Permission.KeepSources).WithSummary("按已封存的检查笔录补全地址和法定代表人");
 
     /// <summary>By source, from its latest record that has anything to give.</summary>
     public static async Task<Dictionary<string, Offer>> Offers(IEnumerable<Enterprise> sources, IRecordedParties records, CancellationToken ct)

@@ -13,8 +13,8 @@ internal static class EnterpriseActs
 {
     public static void Map(RouteGroupBuilder sources)
     {
-        sources.MapPost("/", Register).Requires(Duty.KeepSources).WithSummary("登记企业");
-        sources.MapPut("/{id}", Edit).Requires(Duty.KeepSources).WithSummary("修改企业");
+        sources.MapPost("/", Register).Requires(Permission.KeepSources).WithSummary("登记企业");
+        sources.MapPut("/{id}", Edit).Requires(Permission.KeepSources).WithSummary("修改企业");
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(

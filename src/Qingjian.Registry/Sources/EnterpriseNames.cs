@@ -11,7 +11,7 @@ internal sealed class EnterpriseNames(RegistryDb db) : IEnterpriseNames
 
     public async Task<IReadOnlyList<string>> RenamedTo(string text, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.ReadSources))
+        if (!db.Caller.May(Permission.ReadSources))
             return [];
         if (renamed.TryGetValue(text, out var known))
             return known;

@@ -20,7 +20,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
 
     private static readonly Register<Row, Row> Register = new(
         "区划待核对的企业",
-        Duty.ReadSources,
+        Permission.ReadSources,
         ("source.misplaced-export", "list", "sources"),
         (ListQuery query, MisplacedSources misplaced, CancellationToken ct) => misplaced.All(query, ct)
     )
@@ -37,7 +37,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
     public static void Map(RouteGroupBuilder sources)
     {
         Register.Map(sources, "/misplaced").WithSummary("列出坐标不在所登记县区的企业");
-        sources.MapPost("/misplaced/settle", Settle).Requires(Duty.KeepSources).WithSummary("把企业改到坐标所在的县区，或者保持不变");
+        sources.MapPost("/misplaced/settle", Settle).Requires(Permission.KeepSources).WithSummary("把企业改到坐标所在的县区，或者保持不变");
     }
 
     /// <summary>Those of the caller's area, by name.</summary>

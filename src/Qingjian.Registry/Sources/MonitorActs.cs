@@ -18,10 +18,10 @@ internal static class MonitorActs
 
     public static void Map(RouteGroupBuilder sources, RouteGroupBuilder monitors)
     {
-        sources.MapPost("/{id}/monitors", Register).Requires(Duty.ManageMonitors).WithSummary("给企业登记数采仪");
-        monitors.MapPut("/{id}", Edit).Requires(Duty.ManageMonitors).WithSummary("修改数采仪");
-        monitors.MapPost("/{id}/bindings", Bind).Requires(Duty.ManageMonitors).WithSummary("把数采仪绑定到排放口");
-        monitors.MapPost("/{id}/bindings/{bindingId}/end", End).Requires(Duty.ManageMonitors).WithSummary("结束数采仪与排放口的绑定");
+        sources.MapPost("/{id}/monitors", Register).Requires(Permission.ManageMonitors).WithSummary("给企业登记数采仪");
+        monitors.MapPut("/{id}", Edit).Requires(Permission.ManageMonitors).WithSummary("修改数采仪");
+        monitors.MapPost("/{id}/bindings", Bind).Requires(Permission.ManageMonitors).WithSummary("把数采仪绑定到排放口");
+        monitors.MapPost("/{id}/bindings/{bindingId}/end", End).Requires(Permission.ManageMonitors).WithSummary("结束数采仪与排放口的绑定");
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(

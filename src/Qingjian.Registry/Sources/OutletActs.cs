@@ -9,10 +9,10 @@ internal static class OutletActs
 {
     public static void Map(RouteGroupBuilder sources, RouteGroupBuilder outlets)
     {
-        sources.MapPost("/{id}/outlets", Register).Requires(Duty.EditSources).WithSummary("给企业登记排放口");
-        outlets.MapPut("/{id}", Edit).Requires(Duty.EditSources).WithSummary("修改排放口");
-        outlets.MapPost("/standards", ApplyStandard.Handle).Requires(Duty.EditSources).WithSummary("给几个排放口指定执行标准");
-        outlets.MapPut("/{id}/duties", SetDuties).Requires(Duty.EditSources).WithSummary("设置排放口的监测因子、标准和限值");
+        sources.MapPost("/{id}/outlets", Register).Requires(Permission.EditSources).WithSummary("给企业登记排放口");
+        outlets.MapPut("/{id}", Edit).Requires(Permission.EditSources).WithSummary("修改排放口");
+        outlets.MapPost("/standards", ApplyStandard.Handle).Requires(Permission.EditSources).WithSummary("给几个排放口指定执行标准");
+        outlets.MapPut("/{id}/duties", SetDuties).Requires(Permission.EditSources).WithSummary("设置排放口的监测因子、标准和限值");
     }
 
     private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(

@@ -8,13 +8,13 @@ internal static class RuleEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         app.MapGet("/api/factors", Ok<IReadOnlyList<KnownFactor>> (ISourceRules rules) => TypedResults.Ok(rules.Factors))
-            .Requires(Duty.SignedIn)
+            .Requires(Permission.SignedIn)
             .WithTags("sources")
             .WithSummary("监测因子目录");
         app.MapGet("/api/standards", Ok<IReadOnlyList<KnownStandard>> (ISourceRules rules, TimeProvider clock, DateOnly? day) =>
                 TypedResults.Ok(rules.StandardsOn(day ?? BeijingTime.DayOf(clock.GetUtcNow())))
             )
-            .Requires(Duty.SignedIn)
+            .Requires(Permission.SignedIn)
             .WithTags("sources")
             .WithSummary("排放标准目录");
     }

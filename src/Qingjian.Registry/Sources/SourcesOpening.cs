@@ -22,7 +22,7 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
                             "不在名单里的当事人也能办案；有了名单，工单、抽查和案件就能直接选到企业。",
                             "导入企业名单",
                             Import,
-                            Duty.KeepSources
+                            Permission.KeepSources
                         ),
                     ]
                 ),
@@ -35,7 +35,7 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
                     "区划决定哪个分局看得到这家企业。",
                     "核对区划",
                     "/sources/misplaced",
-                    Duty.KeepSources
+                    Permission.KeepSources
                 ),
             ]
             : [];
@@ -46,11 +46,11 @@ internal sealed class SourcesOpening(PaperLacks lacks, MisplacedSources misplace
             "告知书和决定书要写明当事人的名称、地址、法定代表人和信用代码；可以导出表格，填好后一次导入。",
             "补全企业信息",
             "/sources/incomplete",
-            Duty.KeepSources
+            Permission.KeepSources
         );
         return [Part($"{all - incomplete} 家的文书信息齐全", [lack, .. elsewhere])];
 
         OpeningPart Part(string summary, IReadOnlyList<OpeningLack> missing) =>
-            new(OpeningStep.Sources, all - incomplete, all, "家", summary, all == 0 ? Import : "/sources", Duty.KeepSources, missing);
+            new(OpeningStep.Sources, all - incomplete, all, "家", summary, all == 0 ? Import : "/sources", Permission.KeepSources, missing);
     }
 }

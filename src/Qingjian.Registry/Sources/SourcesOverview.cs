@@ -20,8 +20,8 @@ internal sealed class SourcesOverview(RegistryDb db) : IOverviewSource
         var running = enterprises.Where(e => e.Key == EnterpriseState.Operating).Sum(e => e.Count);
         return
         [
-            new("sources", "源", "登记企业", all, "家", "登记在册的企业，含停产的", "/sources", Duty.ReadSources),
-            new("sources-operating", "源", "在产企业", running, "家", "登记为在产的企业", "/sources?state=operating", Duty.ReadSources),
+            new("sources", "源", "登记企业", all, "家", "登记在册的企业，含停产的", "/sources", Permission.ReadSources),
+            new("sources-operating", "源", "在产企业", running, "家", "登记为在产的企业", "/sources?state=operating", Permission.ReadSources),
         ];
     }
 }

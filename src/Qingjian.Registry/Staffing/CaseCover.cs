@@ -79,15 +79,15 @@ internal sealed class CaseCover
     // Where two parts want the same person, the earlier one keeps him.
     private static readonly CasePart[] Apart = [CasePart.Investigation, CasePart.Investigation, CasePart.Decision, CasePart.Review, CasePart.LegalReview];
 
-    private static readonly Dictionary<CasePart, (Duty Duty, Role Role)> Needs = new()
+    private static readonly Dictionary<CasePart, (Permission Duty, Role Role)> Needs = new()
     {
-        [CasePart.Dispatch] = (Duty.DispatchTasks, Role.EnforcementLead),
-        [CasePart.Investigation] = (Duty.InvestigateCases, Role.EnforcementOfficer),
-        [CasePart.Review] = (Duty.ReviewCases, Role.CaseReviewer),
-        [CasePart.LegalReview] = (Duty.LegalReview, Role.LegalReviewer),
-        [CasePart.Decision] = (Duty.DecideCases, Role.BureauLeader),
-        [CasePart.Hearing] = (Duty.LegalReview, Role.LegalReviewer),
-        [CasePart.Discussion] = (Duty.DecideCases, Role.BureauLeader),
+        [CasePart.Dispatch] = (Permission.DispatchTasks, Role.EnforcementLead),
+        [CasePart.Investigation] = (Permission.InvestigateCases, Role.EnforcementOfficer),
+        [CasePart.Review] = (Permission.ReviewCases, Role.CaseReviewer),
+        [CasePart.LegalReview] = (Permission.LegalReview, Role.LegalReviewer),
+        [CasePart.Decision] = (Permission.DecideCases, Role.BureauLeader),
+        [CasePart.Hearing] = (Permission.LegalReview, Role.LegalReviewer),
+        [CasePart.Discussion] = (Permission.DecideCases, Role.BureauLeader),
     };
 
     /// <summary>Why somebody cannot take a part whose post he has asked for.</summary>
@@ -211,7 +211,7 @@ internal sealed class CaseCover
 
     private Seat? SeatFor(Member member, CasePart part, DateOnly day) =>
         member
-            .Seats.Where(seat => Reaches(seat) && seat.Since <= day && !(seat.Until < day) && Duties.Of(seat.Role).Contains(Needs[part].Duty))
+            .Seats.Where(seat => Reaches(seat) && seat.Since <= day && !(seat.Until < day) && Permissions.Of(seat.Role).Contains(Needs[part].Duty))
             .MinBy(seat => seat.Unapproved)
         ?? (part == CasePart.Discussion && VotesByTitle(member, day) ? new(Role.BureauLeader, member.Unit!.Division, day, null, Fresh: false) : null);
 

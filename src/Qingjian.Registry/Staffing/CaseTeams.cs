@@ -29,11 +29,11 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
     ];
 
     // Work beside cases without which the opening cannot be finished.
-    private static readonly (Duty Duty, string Title, string Why)[] Beside =
+    private static readonly (Permission Duty, string Title, string Why)[] Beside =
     [
-        (Duty.ManageMonitors, "没有人维护排放口和数采仪", "请给一人加上“监控中心”岗位，可以由执法人员兼任。"),
-        (Duty.ManageSettings, "还没有系统管理员", "服务器、备份和设置由系统管理员办理；登记在最高一级的机构。人手不够的，可以由局领导允许管理员兼任。"),
-        (Duty.ReadAudit, "还没有审计管理员", "审计记录只有审计管理员能查看；登记在最高一级的机构。人手不够的，可以由局领导允许管理员兼任。"),
+        (Permission.ManageMonitors, "没有人维护排放口和数采仪", "请给一人加上“监控中心”岗位，可以由执法人员兼任。"),
+        (Permission.ManageSettings, "还没有系统管理员", "服务器、备份和设置由系统管理员办理；登记在最高一级的机构。人手不够的，可以由局领导允许管理员兼任。"),
+        (Permission.ReadAudit, "还没有审计管理员", "审计记录只有审计管理员能查看；登记在最高一级的机构。人手不够的，可以由局领导允许管理员兼任。"),
     ];
 
     public int WarningDays => options.Value.CertificateWarningDays;
@@ -116,10 +116,10 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
             .Where(seat =>
                 roll.LiesIn(seat.Division) || (!Accounts.Administrators.Contains(seat.Role) && seat.Division.StartsWith(roll.Scope, StringComparison.Ordinal))
             );
-        var duties = seats.Where(seat => !seat.Unapproved).SelectMany(seat => Duties.Of(seat.Role)).ToHashSet();
+        var permissions = seats.Where(seat => !seat.Unapproved).SelectMany(seat => Permissions.Of(seat.Role)).ToHashSet();
         if (await office.HasNoLoggers(ct))
-            duties.Add(Duty.ManageMonitors);
-        return [.. Beside.Where(work => !duties.Contains(work.Duty)).Select(work => new OpeningLack(work.Title, work.Why, Import, Page, Duty.ManagePeople))];
+            permissions.Add(Permission.ManageMonitors);
+        return [.. Beside.Where(work => !permissions.Contains(work.Duty)).Select(work => new OpeningLack(work.Title, work.Why, Import, Page, Permission.ManagePeople))];
     }
 
     /// <summary>How many accounts of the caller's area hold a post that needs a person, and have none.</summary>
@@ -160,13 +160,13 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
             let asked = part?.Holders.FirstOrDefault(holder => holder.Why == CaseCover.Unapproved)
             let gap = part?.Holders.Any(holder => holder.Chosen) == true ? "还缺一人" : "没有人"
             let lack = asked is null
-                ? new OpeningLack($"{whose}{need.Part.InChinese()}{gap}", need.Why, part?.Holders.Count > 0 ? "补上缺的人" : Import, Page, Duty.ManagePeople)
+                ? new OpeningLack($"{whose}{need.Part.InChinese()}{gap}", need.Why, part?.Holders.Count > 0 ? "补上缺的人" : Import, Page, Permission.ManagePeople)
                 : new OpeningLack(
                     $"{asked.Name}担任{part.Post}，待局领导批准",
                     "局领导登录后在待办里批准，岗位才生效。",
                     "去批准",
                     SmallOffice.Page,
-                    Duty.DecideCases
+                    Permission.DecideCases
                 )
             select CaseCover.IsOnlyLarge(need.Part)
                 ? lack with
@@ -182,20 +182,20 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
         // One post that waits may be wanted for two parts.
         lacks = [.. lacks.DistinctBy(lack => lack.Title)];
         if (best is { Missing: 0 } && units.FindAll(unit => unit.Missing > 0) is { Count: > 0 } others)
-            lacks.Add(new($"{others.Count}个单位还不能独立办案", $"{Some(others)}的案件有环节没有人。", "查看缺谁", Page, Duty.ManagePeople));
+            lacks.Add(new($"{others.Count}个单位还不能独立办案", $"{Some(others)}的案件有环节没有人。", "查看缺谁", Page, Permission.ManagePeople));
         if (units.Where(unit => unit.LastDay is not null).MinBy(unit => unit.LastDay) is { LastDay: { } last } soon)
             lacks.Add(
-                new($"{soon.ShortName}只能办案到{BeijingTime.InChinese(last)}", "此后有执法证到期或者有人离岗，人数不够。", "查看是谁", Page, Duty.ManagePeople)
+                new($"{soon.ShortName}只能办案到{BeijingTime.InChinese(last)}", "此后有执法证到期或者有人离岗，人数不够。", "查看是谁", Page, Permission.ManagePeople)
             );
         if (Loose(roll, []) is > 0 and var loose)
-            lacks.Add(new($"{loose}个账号没有连到人员档案", "派给本人的任务到不了这些账号。", "关联人员", "/accounts?state=loose", Duty.ManagePeople));
+            lacks.Add(new($"{loose}个账号没有连到人员档案", "派给本人的任务到不了这些账号。", "关联人员", "/accounts?state=loose", Permission.ManagePeople));
         lacks.AddRange(await Unstaffed(roll, members, ct));
         var ready = units.Count(unit => unit.Missing == 0);
         var summary =
             ready > 0
                 ? $"{members.Count(member => member.Seats.Count > 0)}人有账号，{ready}个单位能办{(lacks.Exists(lack => lack.StopsLarge is not null) ? "一般案件" : "案")}"
                 : "";
-        return [new(OpeningStep.People, ready, units.Count, "个单位", summary, Page, Duty.ManagePeople, lacks)];
+        return [new(OpeningStep.People, ready, units.Count, "个单位", summary, Page, Permission.ManagePeople, lacks)];
 
         static string Some(List<CaseCover.UnitView> units) => string.Join('、', units.Take(3).Select(unit => unit.ShortName)) + (units.Count > 3 ? "等" : "");
     }

@@ -27,7 +27,7 @@ internal static class InviteEnterprises
 
     private sealed record Signer(string EnterpriseId, string AccountId, string UserName, bool MustChange);
 
-    private static readonly Register<Enterprise, Row> Register = new("企业账号", Duty.ManagePeople, ("account.export", "list", "enterprise-accounts"), Found)
+    private static readonly Register<Enterprise, Row> Register = new("企业账号", Permission.ManagePeople, ("account.export", "list", "enterprise-accounts"), Found)
     {
         Texts = [e => e.Name],
         County = e => e.Division,

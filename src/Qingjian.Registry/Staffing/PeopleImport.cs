@@ -14,7 +14,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
 
     public string Key => Kind;
     public string Name => "人员名单";
-    public Duty Duty => Duty.ManagePeople;
+    public Permission Duty => Permission.ManagePeople;
     public int Order => 70;
     public ModuleDb Db => db;
     public string ImportId { get; set; } = "";

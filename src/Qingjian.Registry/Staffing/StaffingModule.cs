@@ -22,11 +22,11 @@ internal static class StaffingModule
     {
         app.MapGet("/api/people-sheet", PeopleSheet.Show)
             .WithTags("people")
-            .Requires(Duty.ManagePeople)
+            .Requires(Permission.ManagePeople)
             .WithSummary("等待导入的人员名单，以及案件各环节有没有人");
 
         var people = app.MapGroup("/api/people").WithTags("people");
-        people.MapGet("/{id}/account", OpenAccount.Show).Requires(Duty.ManagePeople).WithSummary("人员的账号");
+        people.MapGet("/{id}/account", OpenAccount.Show).Requires(Permission.ManagePeople).WithSummary("人员的账号");
         people.MapPost("/{id}/account", OpenAccount.Handle).Grants("为人员开通账号");
 
         var accounts = app.MapGroup("/api/accounts").WithTags("accounts");
@@ -39,5 +39,5 @@ internal static class StaffingModule
     }
 
     private static void Grants(this RouteHandlerBuilder route, string summary) =>
-        route.Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary(summary);
+        route.Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary(summary);
 }

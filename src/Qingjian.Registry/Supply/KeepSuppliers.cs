@@ -50,9 +50,9 @@ internal static class KeepSuppliers
 
     public static void Map(RouteGroupBuilder suppliers)
     {
-        suppliers.MapGet("/", List).Requires(Duty.ManageSettings).WithSummary("列出接入平台");
-        suppliers.MapPost("/", Make).Requires(Duty.ManageSettings).WithSummary("登记接入平台");
-        suppliers.MapPost("/{id}/end", End).Requires(Duty.ManageSettings).WithSummary("终止接入平台");
+        suppliers.MapGet("/", List).Requires(Permission.ManageSettings).WithSummary("列出接入平台");
+        suppliers.MapPost("/", Make).Requires(Permission.ManageSettings).WithSummary("登记接入平台");
+        suppliers.MapPost("/{id}/end", End).Requires(Permission.ManageSettings).WithSummary("终止接入平台");
     }
 
     private static async Task<Ok<List<Row>>> List(RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken ct)

@@ -49,7 +49,7 @@ internal static class TakeSupply
             .TakesMoreFrom(async http => await Holder(http, http.RequestServices.GetRequiredService<RegistryDb>(), http.RequestAborted) is not null)
             .WithSummary("接入平台凭其密钥报送档案条目");
         supply.MapGet("/sources/{creditCode}", Read).Open().WithSummary("接入平台凭其密钥按信用代码查企业");
-        supply.MapGet("/kinds", KeepSuppliers.Offered).Requires(Duty.ManageSettings).WithSummary("接入平台可以报送的条目种类");
+        supply.MapGet("/kinds", KeepSuppliers.Offered).Requires(Permission.ManageSettings).WithSummary("接入平台可以报送的条目种类");
     }
 
     private static async Task<Results<Ok<List<Result>>, ProblemHttpResult>> Take(

@@ -21,7 +21,7 @@ internal static class ListThirdParties
 
     public static readonly Register<ThirdParty, Row> Register = new(
         "第三方环保服务机构",
-        Duty.ReadPeople,
+        Permission.ReadPeople,
         p => p.RegisteredAt,
         p => new Row(
             p.Id,

@@ -27,9 +27,9 @@ internal static class ListVehicles
 
     public static void Map(RouteGroupBuilder vehicles)
     {
-        vehicles.MapGet("/", Handle).Requires(Duty.ReadClues).WithSummary("列出移动源");
-        vehicles.MapGet("/export", Export).Requires(Duty.ReadClues);
-        vehicles.MapGet("/{plate}/checks", Checks).Requires(Duty.ReadClues).WithSummary("移动源的检测记录");
+        vehicles.MapGet("/", Handle).Requires(Permission.ReadClues).WithSummary("列出移动源");
+        vehicles.MapGet("/export", Export).Requires(Permission.ReadClues);
+        vehicles.MapGet("/{plate}/checks", Checks).Requires(Permission.ReadClues).WithSummary("移动源的检测记录");
     }
 
     private static readonly SheetColumns<Row> Columns = new()

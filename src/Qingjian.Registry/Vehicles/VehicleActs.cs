@@ -22,8 +22,8 @@ internal static class VehicleActs
 
     public static void Map(RouteGroupBuilder vehicles)
     {
-        vehicles.MapPost("/", Enter).Requires(Duty.EditSources).WithSummary("登记移动源");
-        vehicles.MapPost("/{plate}/remove", Remove).Requires(Duty.EditSources).WithSummary("删除移动源");
+        vehicles.MapPost("/", Enter).Requires(Permission.EditSources).WithSummary("登记移动源");
+        vehicles.MapPost("/{plate}/remove", Remove).Requires(Permission.EditSources).WithSummary("删除移动源");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request ask, VehicleImport list, RegistryDb db, CancellationToken ct)

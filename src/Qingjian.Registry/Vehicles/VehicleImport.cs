@@ -26,7 +26,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
 
     public string Key => "vehicles";
     public string Name => "移动源";
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 70;
     public ModuleDb Db => db;
 

@@ -64,6 +64,6 @@ internal sealed class Webhook : ILiving<WebhookState>
             "",
             State.InChinese(),
             $"/webhooks/{Id}",
-            State == WebhookState.Off ? [new Turn("重新启用", OffAt ?? MadeAt) { Of = Duty.ManagePeople }] : []
+            State == WebhookState.Off ? [new Turn("重新启用", OffAt ?? MadeAt) { Permission = Permission.ManagePeople }] : []
         );
 }

@@ -41,7 +41,7 @@ internal static class WebhookEndpoints
         string? Outcome
     );
 
-    private static readonly Register<Webhook, Row> Register = new("事件推送", Duty.ManagePeople, h => h.MadeAt)
+    private static readonly Register<Webhook, Row> Register = new("事件推送", Permission.ManagePeople, h => h.MadeAt)
     {
         ["name"] = new("对方系统", 26),
         ["state"] = new("状态"),
@@ -53,11 +53,11 @@ internal static class WebhookEndpoints
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        var hooks = app.MapGroup("/api/webhooks").WithTags("webhooks").WithMetadata(AskAgain.ByPolicy);
-        hooks.MapPost("/", AddWebhook.Handle).Requires(Duty.ManagePeople).WithSummary("新建事件推送，签名密钥只在这次答复中给出");
-        hooks.MapGet("/choices", Choose).Requires(Duty.ManagePeople).WithSummary("可推送的事件，以及各接口密钥有权接收哪些");
-        hooks.MapGet("/{id}/deliveries", Deliveries).Requires(Duty.ManagePeople).WithSummary("列出推送记录，最新的在前");
-        hooks.MapPost("/{id}/deliveries/{delivery}/resend", ResendDelivery.Handle).Requires(Duty.ManagePeople).WithSummary("重发一条推送");
+        var hooks = app.MapGroup("/api/webhooks").WithTags("webhooks").WithMetadata(Reauthentication.ByPolicy);
+        hooks.MapPost("/", AddWebhook.Handle).Requires(Permission.ManagePeople).WithSummary("新建事件推送，签名密钥只在这次答复中给出");
+        hooks.MapGet("/choices", Choose).Requires(Permission.ManagePeople).WithSummary("可推送的事件，以及各接口密钥有权接收哪些");
+        hooks.MapGet("/{id}/deliveries", Deliveries).Requires(Permission.ManagePeople).WithSummary("列出推送记录，最新的在前");
+        hooks.MapPost("/{id}/deliveries/{delivery}/resend", ResendDelivery.Handle).Requires(Permission.ManagePeople).WithSummary("重发一条推送");
         hooks.MapLife(WebhookLife.Table, Register);
     }
 

@@ -14,15 +14,15 @@ internal static class WebhookLife
     internal sealed record Forsaken(string Reason) : IReasoned;
 
     public static readonly Life<Webhook, WebhookState> Table = new Life<Webhook, WebhookState>("webhook", "事件推送")
-        .Act<RestartWebhook, RestartWebhook.Request>("restart", "重新启用", Duty.ManagePeople, Way.From(WebhookState.Off).To(WebhookState.Active))
-        .Act<Plain>("resume", "继续推送", Duty.ManagePeople, Way.From(WebhookState.Paused).To(WebhookState.Active))
-        .Act<TestWebhook, Plain>("test", "发送测试", Duty.ManagePeople, Living)
-        .Act<ChangeWebhook, ChangeWebhook.Request>("change", "修改", Duty.ManagePeople, Living)
-        .Act<RotateWebhook, RotateWebhook.Request, AddWebhook.Added>("rotate", "轮换密钥", Duty.ManagePeople, Living, (hook, _) =>
+        .Act<RestartWebhook, RestartWebhook.Request>("restart", "重新启用", Permission.ManagePeople, Way.From(WebhookState.Off).To(WebhookState.Active))
+        .Act<Plain>("resume", "继续推送", Permission.ManagePeople, Way.From(WebhookState.Paused).To(WebhookState.Active))
+        .Act<TestWebhook, Plain>("test", "发送测试", Permission.ManagePeople, Living)
+        .Act<ChangeWebhook, ChangeWebhook.Request>("change", "修改", Permission.ManagePeople, Living)
+        .Act<RotateWebhook, RotateWebhook.Request, AddWebhook.Added>("rotate", "轮换密钥", Permission.ManagePeople, Living, (hook, _) =>
             Task.FromResult(new AddWebhook.Added(hook.Id, hook.Secret!))
         )
-        .Act<Plain>("pause", "暂停", Duty.ManagePeople, Way.From(WebhookState.Active).To(WebhookState.Paused))
-        .Act<Reasoned>("end", "终止", Duty.ManagePeople, Living.To(WebhookState.Ended))
+        .Act<Plain>("pause", "暂停", Permission.ManagePeople, Way.From(WebhookState.Active).To(WebhookState.Paused))
+        .Act<Reasoned>("end", "终止", Permission.ManagePeople, Living.To(WebhookState.Ended))
         .House<Moves<Webhook, GivenUp>, GivenUp>("give-up", "自动停止", Way.From(WebhookState.Active).To(WebhookState.Off))
         .House<Moves<Webhook, Forsaken>, Forsaken>("forsake", "停止过久而终止", Way.From(WebhookState.Paused, WebhookState.Off).To(WebhookState.Ended))
         .House<Moves<Webhook, KeyEnded>, KeyEnded>("lapse", "随接口密钥终止", Living.To(WebhookState.Ended));

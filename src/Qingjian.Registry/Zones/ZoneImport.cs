@@ -22,7 +22,7 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
 
     public string Key => "zones";
     public string Name => "功能区、保护区和园区";
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 80;
     public ModuleDb Db => db;
 

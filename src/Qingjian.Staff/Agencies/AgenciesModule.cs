@@ -15,7 +15,7 @@ internal static class AgenciesModule
             .AddScoped<UnitGauges>()
             .AddLife<StaffDb, ModelUnitReview>(ModelUnitLife.Table)
             .Corrects<ModelUnitReview>(it =>
-                it.By(Duty.KeepStaffFiles)
+                it.By(Permission.KeepStaffFiles)
                     .Field(x => x.Statement)
                     .While(x => x.State == ModelUnitState.Applied)
                     .CorrectedBy("score")
@@ -29,13 +29,13 @@ internal static class AgenciesModule
     {
         var staff = app.MapGroup("/api").WithTags("staff");
         ListStaff.Map(staff);
-        staff.MapGet("/establishments", ReadAgencies.Handle).Requires(Duty.ReadPeople).WithSummary("各机构的编制和力量");
-        staff.MapPost("/establishments/{id}", SetEstablishment.Handle).Requires(Duty.KeepStaffFiles).WithSummary("登记机构的编制");
+        staff.MapGet("/establishments", ReadAgencies.Handle).Requires(Permission.ReadPeople).WithSummary("各机构的编制和力量");
+        staff.MapPost("/establishments/{id}", SetEstablishment.Handle).Requires(Permission.KeepStaffFiles).WithSummary("登记机构的编制");
 
         var units = app.MapGroup("/api/model-units").WithTags("staff");
-        units.MapPost("/", ApplyAsModelUnit.Handle).Requires(Duty.KeepStaffFiles).WithSummary("申报示范单位");
-        units.MapGet("/sheet", ReadUnitSheet.Empty).Requires(Duty.KeepStaffFiles).WithSummary("本单位的示范单位评分表");
-        units.MapGet("/{id}/sheet", ReadUnitSheet.Filled).Requires(Duty.ReadPeople).WithSummary("一次申报的示范单位评分表");
+        units.MapPost("/", ApplyAsModelUnit.Handle).Requires(Permission.KeepStaffFiles).WithSummary("申报示范单位");
+        units.MapGet("/sheet", ReadUnitSheet.Empty).Requires(Permission.KeepStaffFiles).WithSummary("本单位的示范单位评分表");
+        units.MapGet("/{id}/sheet", ReadUnitSheet.Filled).Requires(Permission.ReadPeople).WithSummary("一次申报的示范单位评分表");
         units.MapLife(ModelUnitLife.Table, ListModelUnits.Register);
     }
 }

@@ -9,7 +9,7 @@ internal sealed class AgencySet(StaffDb db, CountGaps gaps) : IDataset
 {
     private sealed record Row(string Title, string Path, string Division, bool? Equipped, bool ModelUnit) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("agencies", "执法机构", null, Duty.ReadPeople)
+    private static readonly DatasetModel Described = new("agencies", "执法机构", null, Permission.ReadPeople)
     {
         Measures =
         [

@@ -52,7 +52,7 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
 
     private static readonly Register<Computed<Row>, Row> Register = new Register<Computed<Row>, Row>(
         "在编在岗",
-        Duty.ReadPeople,
+        Permission.ReadPeople,
         ("staff-files.export", "list", "staff-files"),
         Found,
         one => one.Row

@@ -10,7 +10,7 @@ internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll)
     private sealed record Row(ListStaff.Row Staff, bool Uniformed, bool CertifiedAtYearEnd)
         : CountedRow(Staff.Name, $"/people/{Staff.Id}", Staff.Division, null);
 
-    private static readonly DatasetModel Described = new("officers", "在岗执法人员", null, Duty.ReadPeople)
+    private static readonly DatasetModel Described = new("officers", "在岗执法人员", null, Permission.ReadPeople)
     {
         Dimensions =
         [

@@ -7,7 +7,7 @@ internal sealed class TownshipSet(IPersonnel personnel, IOfficerRoll roll, IDivi
 {
     private sealed record Row(string Title, string Division, bool Covered) : CountedRow(Title, "/establishments", Division, null);
 
-    private static readonly DatasetModel Described = new("townships", "乡镇（街道）", null, Duty.ReadPeople)
+    private static readonly DatasetModel Described = new("townships", "乡镇（街道）", null, Permission.ReadPeople)
     {
         Measures =
         [

@@ -22,28 +22,28 @@ internal static class CareersModule
     public static void MapCareers(this IEndpointRouteBuilder app)
     {
         var files = app.MapGroup("/api/staff-files").WithTags("staff");
-        files.MapGet("/mine", ReadCareer.Mine).Requires(Duty.ReadPeople).WithSummary("本人的人员档案");
-        files.MapGet("/{id}", ReadCareer.Handle).Requires(Duty.ReadPeople).WithSummary("人员档案");
-        files.MapPost("/{id}", KeepStaffFile.Handle).Requires(Duty.KeepStaffFiles).WithSummary("填写人员档案");
-        files.MapPost("/{id}/notes", CareerNoteActs.Add).Requires(Duty.KeepStaffFiles).WithSummary("给人员档案增加记载");
-        files.MapPost("/{id}/notes/{noteId}/end", CareerNoteActs.End).Requires(Duty.KeepStaffFiles).WithSummary("结束人员档案的一项记载");
-        files.MapDelete("/{id}/notes/{noteId}", CareerNoteActs.Remove).Requires(Duty.KeepStaffFiles).WithSummary("删除人员档案的记载");
+        files.MapGet("/mine", ReadCareer.Mine).Requires(Permission.ReadPeople).WithSummary("本人的人员档案");
+        files.MapGet("/{id}", ReadCareer.Handle).Requires(Permission.ReadPeople).WithSummary("人员档案");
+        files.MapPost("/{id}", KeepStaffFile.Handle).Requires(Permission.KeepStaffFiles).WithSummary("填写人员档案");
+        files.MapPost("/{id}/notes", CareerNoteActs.Add).Requires(Permission.KeepStaffFiles).WithSummary("给人员档案增加记载");
+        files.MapPost("/{id}/notes/{noteId}/end", CareerNoteActs.End).Requires(Permission.KeepStaffFiles).WithSummary("结束人员档案的一项记载");
+        files.MapDelete("/{id}/notes/{noteId}", CareerNoteActs.Remove).Requires(Permission.KeepStaffFiles).WithSummary("删除人员档案的记载");
 
         var uniforms = app.MapGroup("/api/uniforms").WithTags("staff");
         ListUniforms.Map(uniforms);
         uniforms
             .MapGet("/garments", (UniformLaw law, TimeProvider clock) => TypedResults.Ok(law.On(BeijingTime.DayOf(clock.GetUtcNow()))))
-            .Requires(Duty.ReadPeople)
+            .Requires(Permission.ReadPeople)
             .WithSummary("制式服装的种类");
-        uniforms.MapPost("/", IssueUniform.Handle).Requires(Duty.KeepStaffFiles).WithSummary("发放制式服装");
-        uniforms.MapDelete("/{id}", IssueUniform.Remove).Requires(Duty.KeepStaffFiles).WithSummary("删除服装发放记录");
+        uniforms.MapPost("/", IssueUniform.Handle).Requires(Permission.KeepStaffFiles).WithSummary("发放制式服装");
+        uniforms.MapDelete("/{id}", IssueUniform.Remove).Requires(Permission.KeepStaffFiles).WithSummary("删除服装发放记录");
 
         var mentorings = app.MapGroup("/api/mentorings").WithTags("staff");
-        mentorings.MapPost("/", PairOfficers.Handle).Requires(Duty.KeepStaffFiles).WithSummary("建立老带新结对");
+        mentorings.MapPost("/", PairOfficers.Handle).Requires(Permission.KeepStaffFiles).WithSummary("建立老带新结对");
         mentorings.MapLife(MentoringLife.Table, ListMentorings.Register);
 
         var exemptions = app.MapGroup("/api/exemptions").WithTags("staff");
-        exemptions.MapPost("/", ApplyForExemption.Handle).Requires(Duty.HandleTasks).WithSummary("申请尽职免责");
+        exemptions.MapPost("/", ApplyForExemption.Handle).Requires(Permission.HandleTasks).WithSummary("申请尽职免责");
         exemptions.MapLife(ExemptionLife.Table, ListExemptions.Register);
     }
 }

@@ -38,7 +38,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
 
     public string Key => "staff-files";
     public string Name => "人员档案";
-    public Duty Duty => Duty.KeepStaffFiles;
+    public Permission Duty => Permission.KeepStaffFiles;
     public int Order => 94;
     public ModuleDb Db => db;
 

@@ -40,7 +40,7 @@ internal static class ReadCareer
     {
         if (await personnel.Find(id, ct) is null)
             return Problems.NotFound();
-        var (today, seesPrivate) = (db.Today, db.Caller.Is(id) || db.Caller.May(Duty.KeepStaffFiles));
+        var (today, seesPrivate) = (db.Today, db.Caller.Is(id) || db.Caller.May(Permission.KeepStaffFiles));
         var notes = await db.CareerNotes.AsNoTracking().Where(n => n.PersonId == id).OrderByDescending(n => n.FirstDay).ThenBy(n => n.Id).ToListAsync(ct);
         return TypedResults.Ok(
             new View(

@@ -118,7 +118,7 @@ internal sealed class Device : ILiving<EquipmentState>, IShared
     private IEnumerable<Turn> Turns()
     {
         if (State == EquipmentState.Repairing)
-            yield return new("取回入库", Since) { Of = Duty.KeepEquipment };
+            yield return new("取回入库", Since) { Permission = Permission.KeepEquipment };
         if (State == EquipmentState.Lent)
         {
             var late = new Turn("归还", DueAt ?? Since)
@@ -130,7 +130,7 @@ internal sealed class Device : ILiving<EquipmentState>, IShared
             string[] borrower = [BorrowerId ?? ""];
             yield return late with
             {
-                Of = Duty.KeepEquipment,
+                Permission = Permission.KeepEquipment,
                 Except = borrower,
             };
             yield return late with
@@ -143,13 +143,13 @@ internal sealed class Device : ILiving<EquipmentState>, IShared
             yield break;
         if (CalibratedUntil is not { } last)
         {
-            yield return new("登记检定", RegisteredAt) { Of = Duty.KeepEquipment };
+            yield return new("登记检定", RegisteredAt) { Permission = Permission.KeepEquipment };
             yield break;
         }
         var warned = BeijingTime.StartOf(last.AddDays(-DeviceLife.WarningDays));
         yield return new("登记检定", warned)
         {
-            Of = Duty.KeepEquipment,
+            Permission = Permission.KeepEquipment,
             ShowsFrom = warned,
             Due = BeijingTime.EndOf(last),
             Urges = true,

@@ -16,10 +16,10 @@ internal static class EquipmentModule
         services
             .AddLife<StaffDb, Device>(DeviceLife.Table)
             .Corrects<Device>(it => it.CorrectedBy("amend", "withdraw-calibration").WithdrawnBy("scrap"))
-            .AddAttachments<StaffDb, Device>(nameof(Device.Calibrations), Duty.ReadPeople, "id")
-            .AddAttachments<StaffDb, DeviceModel>(nameof(DeviceModel.Videos), Duty.ReadPeople, "id")
-            .AddAttachments<StaffDb, DeviceModel>(nameof(DeviceModel.Manuals), Duty.ReadPeople, "id")
-            .AddAttachments<StaffDb, LibraryItem>(nameof(LibraryItem.Files), Duty.ReadPeople, "id")
+            .AddAttachments<StaffDb, Device>(nameof(Device.Calibrations), Permission.ReadPeople, "id")
+            .AddAttachments<StaffDb, DeviceModel>(nameof(DeviceModel.Videos), Permission.ReadPeople, "id")
+            .AddAttachments<StaffDb, DeviceModel>(nameof(DeviceModel.Manuals), Permission.ReadPeople, "id")
+            .AddAttachments<StaffDb, LibraryItem>(nameof(LibraryItem.Files), Permission.ReadPeople, "id")
             .AddScoped<Holders>()
             .AddScoped<CountGaps>()
             .AddScoped<IDataset, NeedSet>()
@@ -49,20 +49,20 @@ internal static class EquipmentModule
         ReadDevice.Map(equipment);
         Holders.Map(equipment);
         UnfitValues.Map(equipment);
-        equipment.MapGet("/borrowers", Colleagues.Offer).Requires(Duty.KeepEquipment).WithSummary("可以借用装备的人员");
-        equipment.MapPost("/", RegisterDevice.Handle).Requires(Duty.KeepEquipment).WithSummary("登记装备");
+        equipment.MapGet("/borrowers", Colleagues.Offer).Requires(Permission.KeepEquipment).WithSummary("可以借用装备的人员");
+        equipment.MapPost("/", RegisterDevice.Handle).Requires(Permission.KeepEquipment).WithSummary("登记装备");
         equipment.MapLife(DeviceLife.Table);
         OpenArchive.Map(app.MapGroup("/api/public/equipment").WithTags("public"));
 
         var models = app.MapGroup("/api/equipment-models").WithTags("equipment");
         ReadModel.Map(models);
-        models.MapPost("/{id}/describe", DescribeModel.Handle).Requires(Duty.KeepEquipment).WithSummary("填写装备型号的说明");
+        models.MapPost("/{id}/describe", DescribeModel.Handle).Requires(Permission.KeepEquipment).WithSummary("填写装备型号的说明");
 
         var gaps = app.MapGroup("/api/equipment-gaps").WithTags("equipment");
         ListGaps.Map(gaps);
-        gaps.MapGet("/", SumGaps.Handle).Requires(Duty.ReadPeople).WithSummary("装备达标缺口的合计");
-        gaps.MapGet("/agencies", SumAgencyGaps.Handle).Requires(Duty.ReadPeople).WithSummary("各机构的装备缺口");
-        gaps.MapPost("/organisations/{id}", SetPremises.Handle).Requires(Duty.KeepEquipment).WithSummary("登记机构的装备测算条件");
-        gaps.MapPost("/prices/{kind}", SetKindPrice.Handle).Requires(Duty.KeepEquipment).WithSummary("设定一类装备的参考单价");
+        gaps.MapGet("/", SumGaps.Handle).Requires(Permission.ReadPeople).WithSummary("装备达标缺口的合计");
+        gaps.MapGet("/agencies", SumAgencyGaps.Handle).Requires(Permission.ReadPeople).WithSummary("各机构的装备缺口");
+        gaps.MapPost("/organisations/{id}", SetPremises.Handle).Requires(Permission.KeepEquipment).WithSummary("登记机构的装备测算条件");
+        gaps.MapPost("/prices/{kind}", SetKindPrice.Handle).Requires(Permission.KeepEquipment).WithSummary("设定一类装备的参考单价");
     }
 }

@@ -46,7 +46,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
 
     public string Key => "equipment";
     public string Name => "装备台账";
-    public Duty Duty => Duty.KeepEquipment;
+    public Permission Duty => Permission.KeepEquipment;
     public int Order => 95;
     public ModuleDb Db => db;
 

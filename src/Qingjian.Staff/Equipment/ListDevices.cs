@@ -30,7 +30,7 @@ internal static partial class ListDevices
 
     internal sealed record Label(string Number, string KindName, string ModelName, string OrganisationName, string Address);
 
-    private static readonly Register<Device, Row> Register = new("装备台账", Duty.ReadPeople, ("equipment.export", DeviceLife.Table.Type, "list"), WithTabs)
+    private static readonly Register<Device, Row> Register = new("装备台账", Permission.ReadPeople, ("equipment.export", DeviceLife.Table.Type, "list"), WithTabs)
     {
         Numbers = [d => d.Number, d => d.Serial],
         Texts = [d => d.KindName, d => d.ModelName, d => d.Location, d => d.BorrowerName],
@@ -68,8 +68,8 @@ internal static partial class ListDevices
     public static void Map(RouteGroupBuilder equipment)
     {
         Register.Map<Filter>(equipment);
-        equipment.MapGet("/labels", Labels).Requires(Duty.KeepEquipment).WithSummary("列出待打印的装备标签");
-        equipment.MapGet("/scanned", Scan).Requires(Duty.KeepEquipment).WithSummary("按扫到的码查找装备");
+        equipment.MapGet("/labels", Labels).Requires(Permission.KeepEquipment).WithSummary("列出待打印的装备标签");
+        equipment.MapGet("/scanned", Scan).Requires(Permission.KeepEquipment).WithSummary("按扫到的码查找装备");
     }
 
     private static Tabbed<Device> WithTabs(ListQuery query, Filter filter, StaffDb db) => new(Found(db, query, filter), TabsAt(db.Now));

@@ -10,7 +10,7 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
     private const int DaysBack = 365;
 
     public static void Map(RouteGroupBuilder equipment) =>
-        equipment.MapGet("/{id}/unfit-values", OfDevice).Requires(Duty.ReadClues).WithSummary("这台装备测得的不能作为依据的数值");
+        equipment.MapGet("/{id}/unfit-values", OfDevice).Requires(Permission.ReadClues).WithSummary("这台装备测得的不能作为依据的数值");
 
     public async Task<IReadOnlyList<UnfitValue>> Unfit(IReadOnlyList<MeasuredValue> values, CancellationToken ct)
     {

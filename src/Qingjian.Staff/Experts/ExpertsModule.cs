@@ -16,7 +16,7 @@ internal static class ExpertsModule
             .Corrects<Expert>(it => it.CorrectedBy("amend").WithdrawnBy("retire"))
             .AddLife<StaffDb, ExpertInvitation>(InvitationLife.Table)
             .Corrects<ExpertInvitation>(it =>
-                it.By(Duty.ReadCases)
+                it.By(Permission.ReadCases)
                     .NotFor((x, caller) => x.PersonId is null && x.NotInviter(caller) is not null, "代外聘专家录入的意见由邀请人或者执法负责人更正。")
                     .Later(x => x.Opinion)
                     .While(x => x.PersonId is null)
@@ -25,8 +25,8 @@ internal static class ExpertsModule
                     .NotCorrected("专家本人提交的意见不改写，需要的请再次邀请。问错的请撤回邀请，重新邀请。")
                     .WithdrawnBy("withdraw")
             )
-            .AddAttachments<StaffDb, ExpertInvitation>(nameof(ExpertInvitation.Material), Duty.ReadCases, "id")
-            .AddAttachments<StaffDb, ExpertInvitation>(nameof(ExpertInvitation.Enclosures), Duty.ReadCases, "id");
+            .AddAttachments<StaffDb, ExpertInvitation>(nameof(ExpertInvitation.Material), Permission.ReadCases, "id")
+            .AddAttachments<StaffDb, ExpertInvitation>(nameof(ExpertInvitation.Enclosures), Permission.ReadCases, "id");
 
     public static void MapExperts(this ModelBuilder model)
     {
@@ -40,21 +40,21 @@ internal static class ExpertsModule
     {
         var experts = app.MapGroup("/api/experts").WithTags("experts");
         ListExperts.Map(experts);
-        experts.MapGet("/ladder", ListExperts.Count).Requires(Duty.ReadPeople).WithSummary("专家的等级和专业领域");
-        experts.MapGet("/candidates", Colleagues.Offer).Requires(Duty.KeepStaffFiles).WithSummary("可以入库的本单位人员");
-        experts.MapGet("/{id}/sessions", ReadExpert.Sessions).Requires(Duty.ReadPeople).WithSummary("专家授课的培训班");
-        experts.MapPost("/", EnrolExpert.Handle).Requires(Duty.KeepStaffFiles).WithSummary("专家入库");
-        experts.MapFile<Expert, ReadExpert.View>(Duty.ReadPeople, ReadExpert.Of);
+        experts.MapGet("/ladder", ListExperts.Count).Requires(Permission.ReadPeople).WithSummary("专家的等级和专业领域");
+        experts.MapGet("/candidates", Colleagues.Offer).Requires(Permission.KeepStaffFiles).WithSummary("可以入库的本单位人员");
+        experts.MapGet("/{id}/sessions", ReadExpert.Sessions).Requires(Permission.ReadPeople).WithSummary("专家授课的培训班");
+        experts.MapPost("/", EnrolExpert.Handle).Requires(Permission.KeepStaffFiles).WithSummary("专家入库");
+        experts.MapFile<Expert, ReadExpert.View>(Permission.ReadPeople, ReadExpert.Of);
         experts.MapLife(ExpertLife.Table);
 
         var invitations = app.MapGroup("/api/expert-invitations").WithTags("experts");
         ListInvitations.Map(invitations);
-        invitations.MapGet("/{id}/files/{fileId}", ReadInvitation.File).Requires(Duty.ReadCases).WithSummary("下载专家咨询的材料");
-        invitations.MapPost("/", InviteExpert.Handle).Requires(Duty.ReadCases).WithSummary("邀请专家");
-        invitations.MapFile<ExpertInvitation, ReadInvitation.View>(Duty.ReadCases, ReadInvitation.Of);
+        invitations.MapGet("/{id}/files/{fileId}", ReadInvitation.File).Requires(Permission.ReadCases).WithSummary("下载专家咨询的材料");
+        invitations.MapPost("/", InviteExpert.Handle).Requires(Permission.ReadCases).WithSummary("邀请专家");
+        invitations.MapFile<ExpertInvitation, ReadInvitation.View>(Permission.ReadCases, ReadInvitation.Of);
         invitations.MapLife(InvitationLife.Table);
         app.MapGet("/api/advised-matters/{id}", ReadInvitation.OnMatter)
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithTags("experts")
             .WithSummary("一个案件或任务的专家咨询情况");
     }

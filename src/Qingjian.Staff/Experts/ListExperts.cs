@@ -37,7 +37,7 @@ internal static class ListExperts
 
     private static readonly Register<Computed<Row>, Row> Register = new Register<Computed<Row>, Row>(
         "专家库",
-        Duty.ReadPeople,
+        Permission.ReadPeople,
         ("experts.export", "list", "experts"),
         Rows,
         one => one.Row

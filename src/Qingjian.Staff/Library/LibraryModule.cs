@@ -14,8 +14,8 @@ internal static class LibraryModule
     {
         var library = app.MapGroup("/api/equipment-library").WithTags("equipment");
         ListLibrary.Map(library);
-        library.MapPost("/", KeepLibrary.Add).Requires(Duty.KeepEquipment).WithSummary("新增装备资料");
-        library.MapPut("/{id}", KeepLibrary.Rewrite).Requires(Duty.KeepEquipment).WithSummary("修改装备资料");
-        library.MapDelete("/{id}", KeepLibrary.Remove).Requires(Duty.KeepEquipment).WithSummary("删除装备资料");
+        library.MapPost("/", KeepLibrary.Add).Requires(Permission.KeepEquipment).WithSummary("新增装备资料");
+        library.MapPut("/{id}", KeepLibrary.Rewrite).Requires(Permission.KeepEquipment).WithSummary("修改装备资料");
+        library.MapDelete("/{id}", KeepLibrary.Remove).Requires(Permission.KeepEquipment).WithSummary("删除装备资料");
     }
 }

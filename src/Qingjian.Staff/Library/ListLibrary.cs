@@ -21,7 +21,7 @@ internal static class ListLibrary
         long Version
     );
 
-    private static readonly Register<LibraryItem, Row> Register = new("装备资料库", Duty.ReadPeople, ("library.export", KeepLibrary.Type, "list"), Found)
+    private static readonly Register<LibraryItem, Row> Register = new("装备资料库", Permission.ReadPeople, ("library.export", KeepLibrary.Type, "list"), Found)
     {
         Show = RowOf,
         Topic = "library",
@@ -40,7 +40,7 @@ internal static class ListLibrary
     public static void Map(RouteGroupBuilder library)
     {
         Register.Map<Filter>(library);
-        library.MapGet("/{id}/files/{fileId}", File).Requires(Duty.ReadPeople).WithSummary("下载装备资料的文件");
+        library.MapGet("/{id}/files/{fileId}", File).Requires(Permission.ReadPeople).WithSummary("下载装备资料的文件");
     }
 
     private static Row RowOf(LibraryItem item, StaffDb db) =>

@@ -15,7 +15,7 @@ internal static class PracticeModule
             .Corrects<TrainingBase>(it => it.CorrectedBy("amend").WithdrawnBy("close"))
             .AddLife<StaffDb, BaseBooking>(BookingLife.Table)
             .Corrects<BaseBooking>(it =>
-                it.By(Duty.KeepStaffFiles)
+                it.By(Permission.KeepStaffFiles)
                     .Field(x => x.Purpose)
                     .Field(x => x.People)
                     .Then(slip =>
@@ -30,7 +30,7 @@ internal static class PracticeModule
             )
             .AddLife<StaffDb, Scene>(SceneLife.Table)
             .Corrects<Scene>(it => it.CorrectedBy("amend", "place-spots").WithdrawnBy("withdraw"))
-            .AddAttachments<StaffDb, Scene>(nameof(Scene.Pictures), Duty.ReadPeople)
+            .AddAttachments<StaffDb, Scene>(nameof(Scene.Pictures), Permission.ReadPeople)
             .AddLife<StaffDb, SceneRun>(RunLife.Table)
             .Corrects<SceneRun>(it => it.NotCorrected("成绩由作答算出，可以再练一次。").NotWithdrawn("每一次实训都如实计入次数。"));
 
@@ -48,29 +48,29 @@ internal static class PracticeModule
     public static void MapPractice(this IEndpointRouteBuilder app)
     {
         var bases = app.MapGroup("/api/training-bases").WithTags("practice");
-        bases.MapGet("/", ShowBases.Handle).Requires(Duty.ReadPeople).WithSummary("列出实训基地");
-        bases.MapPost("/", OpenBase.Handle).Requires(Duty.RunTraining).WithSummary("登记实训基地");
-        bases.MapFile<TrainingBase, ShowBases.View>(Duty.ReadPeople, ShowBases.Of);
+        bases.MapGet("/", ShowBases.Handle).Requires(Permission.ReadPeople).WithSummary("列出实训基地");
+        bases.MapPost("/", OpenBase.Handle).Requires(Permission.RunTraining).WithSummary("登记实训基地");
+        bases.MapFile<TrainingBase, ShowBases.View>(Permission.ReadPeople, ShowBases.Of);
         bases.MapLife(BaseLife.Table);
 
         var bookings = app.MapGroup("/api/base-bookings").WithTags("practice");
-        bookings.MapPost("/", BookBase.Handle).Requires(Duty.KeepStaffFiles).WithSummary("预约实训基地");
+        bookings.MapPost("/", BookBase.Handle).Requires(Permission.KeepStaffFiles).WithSummary("预约实训基地");
         bookings.MapLife(BookingLife.Table, ListBookings.Register);
 
         var scenes = app.MapGroup("/api/scenes").WithTags("practice");
-        scenes.MapGet("/", ShowShelf.Handle).Requires(Duty.ReadPeople).WithSummary("列出模拟场景");
-        scenes.MapGet("/{id}/pictures/{picture}", ReadScene.Picture).Requires(Duty.ReadPeople).WithSummary("模拟场景的图片");
-        scenes.MapGet("/{id}/spots", ReadScene.Spots).Requires(Duty.RunTraining).WithSummary("模拟场景的问题点");
-        scenes.MapPost("/", BeginScene.Handle).Requires(Duty.RunTraining).WithSummary("新建模拟场景");
-        scenes.MapFile<Scene, ReadScene.View>(Duty.RunTraining, ReadScene.Of);
+        scenes.MapGet("/", ShowShelf.Handle).Requires(Permission.ReadPeople).WithSummary("列出模拟场景");
+        scenes.MapGet("/{id}/pictures/{picture}", ReadScene.Picture).Requires(Permission.ReadPeople).WithSummary("模拟场景的图片");
+        scenes.MapGet("/{id}/spots", ReadScene.Spots).Requires(Permission.RunTraining).WithSummary("模拟场景的问题点");
+        scenes.MapPost("/", BeginScene.Handle).Requires(Permission.RunTraining).WithSummary("新建模拟场景");
+        scenes.MapFile<Scene, ReadScene.View>(Permission.RunTraining, ReadScene.Of);
         scenes.MapLife(SceneLife.Table);
 
         var runs = app.MapGroup("/api/scene-runs").WithTags("practice");
         ListRuns.Map(runs);
-        runs.MapGet("/scores", SumScores.Handle).Requires(Duty.ReadPeople).WithSummary("模拟实训的平均成绩");
-        runs.MapGet("/{id}/play", ShowRun.Handle).Requires(Duty.ReadPeople).WithSummary("模拟实训当前的场景和作答");
-        runs.MapGet("/{id}/pictures/{picture}", ShowRun.Picture).Requires(Duty.ReadPeople).WithSummary("模拟实训的场景图片");
-        runs.MapPost("/", BeginRun.Handle).Requires(Duty.ReadPeople).WithSummary("开始模拟实训");
+        runs.MapGet("/scores", SumScores.Handle).Requires(Permission.ReadPeople).WithSummary("模拟实训的平均成绩");
+        runs.MapGet("/{id}/play", ShowRun.Handle).Requires(Permission.ReadPeople).WithSummary("模拟实训当前的场景和作答");
+        runs.MapGet("/{id}/pictures/{picture}", ShowRun.Picture).Requires(Permission.ReadPeople).WithSummary("模拟实训的场景图片");
+        runs.MapPost("/", BeginRun.Handle).Requires(Permission.ReadPeople).WithSummary("开始模拟实训");
         runs.MapLife(RunLife.Table, (run, work) => Task.FromResult(ShowRun.Of(run, work.Now)));
     }
 }

@@ -28,7 +28,7 @@ internal static class ListQualifications
 
     private static readonly Register<Computed<Row>, Row> Register = new Register<Computed<Row>, Row>(
         "培训资格",
-        Duty.ReadPeople,
+        Permission.ReadPeople,
         ("qualifications.export", "list", "qualifications"),
         Rows,
         one => one.Row

@@ -11,7 +11,7 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ReadPeople))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ReadPeople))
             return InboxSlice.Empty;
         var today = db.Today;
         var people = await Concerned(today, ct);
@@ -32,7 +32,7 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
     // Every open page asks at each change, so the database first says whether anybody is near an end.
     private async Task<List<string>> Concerned(DateOnly today, CancellationToken ct)
     {
-        var (me, keeps, horizon) = (db.Caller.PersonId, db.Caller.May(Duty.KeepStaffFiles), today.AddDays(QualificationTerms.Ahead));
+        var (me, keeps, horizon) = (db.Caller.PersonId, db.Caller.May(Permission.KeepStaffFiles), today.AddDays(QualificationTerms.Ahead));
         var old = horizon.AddYears(-law.YearsOn(today));
         var standing = db.Qualifications.IgnoreQueryFilters().Where(q => q.WithdrawnFor == null);
         var trainings = standing.Where(q => q.Kind == QualificationKind.PostTraining);
@@ -63,6 +63,6 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
         {
             Matter = $"{held.Row.Title}{held.Standing.InChinese()}",
             // It falls to the officer himself and to the head of his own team.
-            OfAnotherPost = !db.Caller.Is(held.Row.PersonId) && !(db.Caller.May(Duty.DispatchTasks) && held.Row.Division == db.Caller.DivisionCode),
+            OfAnotherPost = !db.Caller.Is(held.Row.PersonId) && !(db.Caller.May(Permission.DispatchTasks) && held.Row.Division == db.Caller.DivisionCode),
         };
 }

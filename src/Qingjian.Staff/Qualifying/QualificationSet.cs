@@ -7,7 +7,7 @@ internal sealed class QualificationSet(StaffDb db) : IDataset
 {
     private sealed record Row(Qualification Held) : CountedRow($"{Held.PersonName} {Held.Title}", $"/people/{Held.PersonId}", Held.Division, Held.ValidFrom);
 
-    private static readonly DatasetModel Described = new("trainings", "培训合格", "取得日期", Duty.ReadPeople)
+    private static readonly DatasetModel Described = new("trainings", "培训合格", "取得日期", Permission.ReadPeople)
     {
         OfOfficers = true,
         Dimensions =

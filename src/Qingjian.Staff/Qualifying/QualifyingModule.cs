@@ -17,7 +17,7 @@ internal static class QualifyingModule
     {
         var qualifications = app.MapGroup("/api/qualifications").WithTags("staff");
         ListQualifications.Map(qualifications);
-        qualifications.MapPost("/", EnterQualification.Handle).Requires(Duty.KeepStaffFiles).WithSummary("登记人员资格");
-        qualifications.MapPost("/{id}/withdraw", WithdrawQualification.Handle).Requires(Duty.KeepStaffFiles).WithSummary("撤销人员资格");
+        qualifications.MapPost("/", EnterQualification.Handle).Requires(Permission.KeepStaffFiles).WithSummary("登记人员资格");
+        qualifications.MapPost("/{id}/withdraw", WithdrawQualification.Handle).Requires(Permission.KeepStaffFiles).WithSummary("撤销人员资格");
     }
 }

@@ -14,10 +14,10 @@ internal static class TrainingModule
             .AddScoped<Trainers>()
             .AddLife<StaffDb, Course>(CourseLife.Table)
             .Corrects<Course>(it => it.CorrectedBy("change").WithdrawnBy("retire"))
-            .AddAttachments<StaffDb, Course>(nameof(Course.Material), Duty.ReadPeople, "id")
+            .AddAttachments<StaffDb, Course>(nameof(Course.Material), Permission.ReadPeople, "id")
             .AddLife<StaffDb, TrainingOrder>(TrainingOrderLife.Table)
             .Corrects<TrainingOrder>(it =>
-                it.By(Duty.KeepStaffFiles)
+                it.By(Permission.KeepStaffFiles)
                     .NotWhen(x => x.State != TrainingOrderState.Ordered, "点单已经安排或者结束，请联系培训班的组织者。")
                     .Field(x => x.People)
                     .Field(x => x.Manner)
@@ -27,7 +27,7 @@ internal static class TrainingModule
             )
             .AddLife<StaffDb, TrainingSession>(TrainingSessionLife.Table)
             .Corrects<TrainingSession>(it =>
-                it.By(Duty.RunTraining)
+                it.By(Permission.RunTraining)
                     .NotWhen(x => x.State is TrainingSessionState.Held or TrainingSessionState.Cancelled, "培训班已经结束。出勤记错的请重新登记出勤。")
                     .Field(x => x.Place)
                     .Field(x => x.Manner)
@@ -45,20 +45,20 @@ internal static class TrainingModule
     public static void MapTraining(this IEndpointRouteBuilder app)
     {
         var courses = app.MapGroup("/api/courses").WithTags("training");
-        courses.MapPost("/", OfferCourse.Handle).Requires(Duty.RunTraining).WithSummary("开设课程");
-        courses.MapGet("/choices", ListCourses.Choices).Requires(Duty.ReadPeople).WithSummary("可选的课程");
-        courses.MapGet("/{id}/material/{file}", ListCourses.Material).Requires(Duty.ReadPeople).WithSummary("下载课程材料");
+        courses.MapPost("/", OfferCourse.Handle).Requires(Permission.RunTraining).WithSummary("开设课程");
+        courses.MapGet("/choices", ListCourses.Choices).Requires(Permission.ReadPeople).WithSummary("可选的课程");
+        courses.MapGet("/{id}/material/{file}", ListCourses.Material).Requires(Permission.ReadPeople).WithSummary("下载课程材料");
         courses.MapLife(CourseLife.Table, ListCourses.Register);
 
         var orders = app.MapGroup("/api/training-orders").WithTags("training");
-        orders.MapPost("/", OrderTraining.Handle).Requires(Duty.KeepStaffFiles).WithSummary("培训点单");
-        orders.MapGet("/demand", GatherDemand.Handle).Requires(Duty.RunTraining).WithSummary("培训需求汇总");
+        orders.MapPost("/", OrderTraining.Handle).Requires(Permission.KeepStaffFiles).WithSummary("培训点单");
+        orders.MapGet("/demand", GatherDemand.Handle).Requires(Permission.RunTraining).WithSummary("培训需求汇总");
         orders.MapLife(TrainingOrderLife.Table, ListTrainingOrders.Register);
 
         var sessions = app.MapGroup("/api/training-sessions").WithTags("training");
-        sessions.MapPost("/", PlanSession.Handle).Requires(Duty.RunTraining).WithSummary("安排培训班");
-        sessions.MapGet("/trainers", Colleagues.Offer).Requires(Duty.RunTraining).WithSummary("可以授课的人员");
-        sessions.MapGet("/{id}/roll", ShowRoll.Handle).Requires(Duty.ReadPeople).WithSummary("培训班的学员名册");
+        sessions.MapPost("/", PlanSession.Handle).Requires(Permission.RunTraining).WithSummary("安排培训班");
+        sessions.MapGet("/trainers", Colleagues.Offer).Requires(Permission.RunTraining).WithSummary("可以授课的人员");
+        sessions.MapGet("/{id}/roll", ShowRoll.Handle).Requires(Permission.ReadPeople).WithSummary("培训班的学员名册");
         sessions.MapLife(TrainingSessionLife.Table, ListTrainingSessions.Register);
     }
 

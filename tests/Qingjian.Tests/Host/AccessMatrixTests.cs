@@ -20,7 +20,7 @@ namespace Qingjian.Tests.Host;
 [Trait("run", "sweep")]
 public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
-    private sealed record Call(string Method, string Pattern, Duty? Duty, bool Upload)
+    private sealed record Call(string Method, string Pattern, Permission? Duty, bool Upload)
     {
         public string Path(string id = "00000000000000000000000000000000") =>
             Regex.Replace(Pattern, @"\{[^}]+\}", m =>
@@ -40,7 +40,7 @@ public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHos
                     (e.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? ["GET"]).Select(m => new Call(
                         m,
                         e.RoutePattern.RawText!,
-                        e.Metadata.GetMetadata<AccessRule>()!.Duty,
+                        e.Metadata.GetMetadata<AccessRule>()!.Permission,
                         e.Metadata.GetMetadata<IAcceptsMetadata>()?.ContentTypes.Contains("multipart/form-data") == true
                     ))
                 )
@@ -64,7 +64,7 @@ public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHos
             roles[role] = await host.As(role);
         foreach (var same in calls.Where(c => c.Duty is not null && c.Pattern is not ("/api/session/" or "/api/live")).GroupBy(c => c.Duty!.Value))
         {
-            var (have, lack) = (roles.Keys.Where(role => Duties.Of(role).Contains(same.Key)).ToList(), new List<Role>());
+            var (have, lack) = (roles.Keys.Where(role => Permissions.Of(role).Contains(same.Key)).ToList(), new List<Role>());
             lack.AddRange(roles.Keys.Except(have));
             foreach (var (turn, call) in same.Index())
             foreach (var role in turn == 0 ? roles.Keys : new[] { have, lack }.Where(each => each.Count > 0).Select(each => each[turn % each.Count]))
@@ -83,7 +83,7 @@ public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHos
     {
         using var superior = await host.As(Role.SuperiorReader);
         var before = await Refusals();
-        var calls = Calls().Where(c => c.Method != "GET" && c.Duty is { } duty && !Duties.Of(Role.SuperiorReader).Contains(duty)).ToList();
+        var calls = Calls().Where(c => c.Method != "GET" && c.Duty is { } permission && !Permissions.Of(Role.SuperiorReader).Contains(permission)).ToList();
         foreach (var call in calls)
             (await Status(superior, call)).ShouldBe(HttpStatusCode.Forbidden, call.ToString());
         (await Refusals())

@@ -28,7 +28,7 @@ public abstract class AdministrationTests(HostFixture host) : IDisposable
     [Fact]
     public void Every_duty_and_job_has_its_words()
     {
-        Enum.GetValues<Duty>().Except(DutyWords.All.Select(each => each.Duty)).ShouldBeEmpty("add a line to DutyWords");
+        Enum.GetValues<Permission>().Except(PermissionLabels.All.Select(each => each.Duty)).ShouldBeEmpty("add a line to DutyWords");
         host.Services.GetServices<JobKind>().Where(job => job.Title == job.Type.Name).Select(job => job.Key).ShouldBeEmpty("put [Job(\"…\")] above the class");
     }
 

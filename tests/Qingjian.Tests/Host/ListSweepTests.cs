@@ -19,11 +19,11 @@ public abstract class ListSweepTests(HostFixture host)
         var roles = new Dictionary<Role, HttpClient>();
         foreach (var role in Enum.GetValues<Role>())
             roles[role] = await host.As(role);
-        var duties = host
+        var permissions = host
             .Services.GetRequiredService<EndpointDataSource>()
             .Endpoints.OfType<RouteEndpoint>()
             .Where(endpoint => endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods.Contains("GET") == true)
-            .ToLookup(endpoint => endpoint.RoutePattern.RawText!.TrimEnd('/'), endpoint => endpoint.Metadata.GetMetadata<AccessRule>()?.Duty);
+            .ToLookup(endpoint => endpoint.RoutePattern.RawText!.TrimEnd('/'), endpoint => endpoint.Metadata.GetMetadata<AccessRule>()?.Permission);
         var document = await roles.Values.First().GetFromJsonAsync<JsonElement>("/openapi/v1.json");
         var (lists, faults) = (0, new List<string>());
         foreach (var path in document.GetProperty("paths").EnumerateObject().Where(path => !path.Name.Contains('{', StringComparison.Ordinal)))
@@ -38,9 +38,9 @@ public abstract class ListSweepTests(HostFixture host)
             if (path.Name.EndsWith("/export", StringComparison.Ordinal) && !Abuse.Campaign.Asks(path.Name))
                 continue;
             // Who sees an area and who sees one enterprise are asked differently, so one of each does.
-            var duty = duties[path.Name].First();
+            var permission = permissions[path.Name].First();
             var readers = roles
-                .Where(each => duty is null || Duties.Of(each.Key).Contains(duty.Value))
+                .Where(each => permission is null || Permissions.Of(each.Key).Contains(permission.Value))
                 .DistinctBy(each => each.Key == Role.Enterprise)
                 .Select(each => each.Value)
                 .ToList();

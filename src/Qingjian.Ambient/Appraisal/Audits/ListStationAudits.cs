@@ -19,7 +19,7 @@ internal static class ListStationAudits
         StationAuditState State
     );
 
-    public static readonly Register<StationAudit, Row> Register = new("质量核查", Duty.ReadReports, a => a.BegunAt)
+    public static readonly Register<StationAudit, Row> Register = new("质量核查", Permission.ReadReports, a => a.BegunAt)
     {
         ["laboratoryName"] = new("监测站"),
         ["state"] = new("状态"),

@@ -83,18 +83,18 @@ internal sealed class StationAudit : ILiving<StationAuditState>
             $"/station-audits/{Id}",
             State switch
             {
-                StationAuditState.Auditing => [new("反馈", Since) { Of = Duty.WriteReports, People = [AuditorId] }],
+                StationAuditState.Auditing => [new("反馈", Since) { Permission = Permission.WriteReports, People = [AuditorId] }],
                 StationAuditState.Mending =>
                 [
                     new("报告整改", Since)
                     {
-                        Of = Duty.WriteReports,
+                        Permission = Permission.WriteReports,
                         Except = [AuditorId],
                         Due = DueAt,
                         Urges = true,
                     },
                 ],
-                StationAuditState.Mended => [new("复核通过", Since) { Of = Duty.WriteReports, People = [AuditorId] }],
+                StationAuditState.Mended => [new("复核通过", Since) { Permission = Permission.WriteReports, People = [AuditorId] }],
                 _ => [],
             }
         );

@@ -7,10 +7,10 @@ internal static class StationAuditLife
 {
     public static readonly Life<StationAudit, StationAuditState> Table = new Life<StationAudit, StationAuditState>("station-audit", "质量核查")
         .Entering<TimeProvider>((_, audit, now) => audit.Since = now)
-        .Act<NoteStationFinding, NoteStationFinding.Request>("find", "记录问题", Duty.WriteReports, From(Auditing))
-        .Act<TellStationFindings, TellStationFindings.Request>("tell", "反馈", Duty.WriteReports, From(Auditing).To(Mending).Or(Closed))
-        .Act<Reasoned>("cancel", "撤销", Duty.WriteReports, From(Auditing).To(Cancelled), not: (audit, caller) => audit.NotAuditing(caller))
-        .Act<MendStation, MendStation.Request>("mend", "报告整改", Duty.WriteReports, From(Mending).To(Mended))
-        .Act<Plain>("confirm", "复核通过", Duty.WriteReports, From(Mended).To(Closed), not: (audit, caller) => audit.NotAuditing(caller))
-        .Act<Reasoned>("send-back", "退回", Duty.WriteReports, From(Mended).To(Mending), not: (audit, caller) => audit.NotAuditing(caller));
+        .Act<NoteStationFinding, NoteStationFinding.Request>("find", "记录问题", Permission.WriteReports, From(Auditing))
+        .Act<TellStationFindings, TellStationFindings.Request>("tell", "反馈", Permission.WriteReports, From(Auditing).To(Mending).Or(Closed))
+        .Act<Reasoned>("cancel", "撤销", Permission.WriteReports, From(Auditing).To(Cancelled), not: (audit, caller) => audit.NotAuditing(caller))
+        .Act<MendStation, MendStation.Request>("mend", "报告整改", Permission.WriteReports, From(Mending).To(Mended))
+        .Act<Plain>("confirm", "复核通过", Permission.WriteReports, From(Mended).To(Closed), not: (audit, caller) => audit.NotAuditing(caller))
+        .Act<Reasoned>("send-back", "退回", Permission.WriteReports, From(Mended).To(Mending), not: (audit, caller) => audit.NotAuditing(caller));
 }

@@ -67,8 +67,8 @@ internal sealed class MonitoringPlan : ILiving<MonitoringPlanState>
             $"/monitoring-plans/{Id}",
             State switch
             {
-                MonitoringPlanState.Draft => [new("提交", Since) { Of = Duty.WriteReports }],
-                MonitoringPlanState.Submitted => [new("批准", Since) { Of = Duty.ApproveReports, Except = [SubmitterId ?? ""] }],
+                MonitoringPlanState.Draft => [new("提交", Since) { Permission = Permission.WriteReports }],
+                MonitoringPlanState.Submitted => [new("批准", Since) { Permission = Permission.ApproveReports, Except = [SubmitterId ?? ""] }],
                 _ => [],
             }
         );

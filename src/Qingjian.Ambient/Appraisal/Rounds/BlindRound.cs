@@ -76,7 +76,7 @@ internal sealed class BlindRound : ILiving<BlindRoundState>, IShared
         foreach (var division in waiting)
             yield return new("报送结果", SentAt)
             {
-                Of = Duty.ReviewData,
+                Permission = Permission.ReviewData,
                 In = division,
                 Except = [OrganiserId],
                 Due = DueAt,
@@ -84,7 +84,7 @@ internal sealed class BlindRound : ILiving<BlindRoundState>, IShared
             };
         yield return new("揭晓", SentAt)
         {
-            Of = Duty.WriteReports,
+            Permission = Permission.WriteReports,
             People = [OrganiserId],
             ShowsFrom = waiting.Count > 0 ? DueAt : null,
         };

@@ -19,7 +19,7 @@ internal static class ListBlindRounds
         BlindRoundState State
     );
 
-    public static readonly Register<BlindRound, Row> Register = new("盲样考核", Duty.ReadReports, round => round.SentAt, round => Of(round))
+    public static readonly Register<BlindRound, Row> Register = new("盲样考核", Permission.ReadReports, round => round.SentAt, round => Of(round))
     {
         ["title"] = new("名称"),
         ["state"] = new("状态"),

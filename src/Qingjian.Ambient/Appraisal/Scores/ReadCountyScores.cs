@@ -7,9 +7,9 @@ internal static class ReadCountyScores
 
     public static void Map(RouteGroupBuilder appraisals)
     {
-        appraisals.MapGet("/sheet", Present).Requires(Duty.ReadReports).WithSummary("一年的监测绩效评分表");
-        appraisals.MapGet("/sheet/export", ExportPresent).Requires(Duty.ReadReports);
-        appraisals.MapGet("/{id}/export", ExportKept).Requires(Duty.ReadReports);
+        appraisals.MapGet("/sheet", Present).Requires(Permission.ReadReports).WithSummary("一年的监测绩效评分表");
+        appraisals.MapGet("/sheet/export", ExportPresent).Requires(Permission.ReadReports);
+        appraisals.MapGet("/{id}/export", ExportKept).Requires(Permission.ReadReports);
     }
 
     private static async Task<Results<Ok<CountyScores>, ProblemHttpResult>> Present(int? year, AmbientDb db, ScoreCounties scores, CancellationToken ct) =>

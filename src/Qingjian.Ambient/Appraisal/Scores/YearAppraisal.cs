@@ -39,6 +39,6 @@ internal sealed class YearAppraisal : ILiving<YearAppraisalState>, IShared
             Submitter,
             State.InChinese(),
             $"/monitoring-appraisals/{Id}",
-            State is YearAppraisalState.Submitted ? [new Turn("审定", SubmittedAt) { Of = Duty.ApproveReports, Except = [SubmitterId] }] : []
+            State is YearAppraisalState.Submitted ? [new Turn("审定", SubmittedAt) { Permission = Permission.ApproveReports, Except = [SubmitterId] }] : []
         );
 }

@@ -30,7 +30,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
 
     public string Key => "emission-cuts";
     public string Name => "应急减排清单";
-    public Duty Duty => Duty.WriteReports;
+    public Permission Duty => Permission.WriteReports;
     public int Order => 88;
     public ModuleDb Db => db;
 

@@ -21,8 +21,8 @@ internal static class KeepCuts
 
     public static void Map(RouteGroupBuilder cuts)
     {
-        cuts.MapPost("/", Keep).Requires(Duty.WriteReports).WithSummary("登记应急减排措施");
-        cuts.MapDelete("/{id}", Remove).Requires(Duty.WriteReports).WithSummary("删除一项应急减排措施");
+        cuts.MapPost("/", Keep).Requires(Permission.WriteReports).WithSummary("登记应急减排措施");
+        cuts.MapDelete("/{id}", Remove).Requires(Permission.WriteReports).WithSummary("删除一项应急减排措施");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Keep(

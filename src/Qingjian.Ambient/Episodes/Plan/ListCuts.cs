@@ -23,7 +23,7 @@ internal static class ListCuts
 
     private static readonly Register<EmissionCut, Row> Register = new(
         "应急减排清单",
-        Duty.ReadReports,
+        Permission.ReadReports,
         ("emission-cut.export", EmissionCut.Type, "list"),
         Found
     )
@@ -45,7 +45,7 @@ internal static class ListCuts
     public static void Map(RouteGroupBuilder cuts)
     {
         Register.Map(cuts);
-        cuts.MapGet("/totals", Totals).Requires(Duty.ReadReports).WithSummary("应急减排清单的合计");
+        cuts.MapGet("/totals", Totals).Requires(Permission.ReadReports).WithSummary("应急减排清单的合计");
     }
 
     private static IQueryable<EmissionCut> Found(AmbientDb db) => db.EmissionCuts.AsNoTracking();

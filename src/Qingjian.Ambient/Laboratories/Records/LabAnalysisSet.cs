@@ -8,7 +8,7 @@ internal sealed class LabAnalysisSet(AmbientDb db) : IDataset
     private sealed record Row(LabSample Sample, LabAnalysis Made)
         : CountedRow($"{Sample.Number} {Made.Item}", $"/lab-samples/{Sample.Id}", Sample.Division, BeijingTime.DayOf(Sample.ReceivedAt));
 
-    private static readonly DatasetModel Described = new("lab-analyses", "实验室分析", "接收日期", Duty.ReadReports)
+    private static readonly DatasetModel Described = new("lab-analyses", "实验室分析", "接收日期", Permission.ReadReports)
     {
         Dimensions =
         [

@@ -105,9 +105,9 @@ internal sealed class LabSample : ILiving<LabSampleState>, IHoldsFiles
             $"/lab-samples/{Id}",
             State switch
             {
-                LabSampleState.Received => [new("录入分析", Since) { Of = Duty.ReviewData }],
-                LabSampleState.Analysed => [new("审核", Since) { Of = Duty.ReviewData, Except = Hands() }],
-                LabSampleState.Reviewed => [new("签发", Since) { Of = Duty.ApproveReports, Except = Hands() }],
+                LabSampleState.Received => [new("录入分析", Since) { Permission = Permission.ReviewData }],
+                LabSampleState.Analysed => [new("审核", Since) { Permission = Permission.ReviewData, Except = Hands() }],
+                LabSampleState.Reviewed => [new("签发", Since) { Permission = Permission.ApproveReports, Except = Hands() }],
                 _ => [],
             }
         );

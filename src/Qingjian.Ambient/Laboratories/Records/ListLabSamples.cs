@@ -33,7 +33,7 @@ internal static class ListLabSamples
     /// <param name="Reported">Its result as a report writes it.</param>
     internal sealed record Analysis(LabAnalysis Made, string Reported);
 
-    public static readonly Register<LabSample, Row> Register = new("实验室样品", Duty.ReadReports, sample => sample.ReceivedAt, sample => Of(sample))
+    public static readonly Register<LabSample, Row> Register = new("实验室样品", Permission.ReadReports, sample => sample.ReceivedAt, sample => Of(sample))
     {
         Numbers = [each => each.Number],
         ["number"] = new("样品编号", 27),

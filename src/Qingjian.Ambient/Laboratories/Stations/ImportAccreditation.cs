@@ -39,7 +39,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
 
     public string Key => "accredited-items";
     public string Name => "资质认定项目";
-    public Duty Duty => Duty.ManageMonitors;
+    public Permission Duty => Permission.ManageMonitors;
     public int Order => 96;
     public ModuleDb Db => db;
 

@@ -42,9 +42,9 @@ internal static class ReadLaboratories
 
     public static void Map(RouteGroupBuilder stations)
     {
-        stations.MapGet("/", All).Requires(Duty.ReadReports).WithSummary("列出监测站");
-        stations.MapGet("/organisations", Unregistered).Requires(Duty.ManageMonitors).WithSummary("可以登记为监测站的机构");
-        stations.MapGet("/{id}", One).Requires(Duty.ReadReports).WithSummary("监测站详情");
+        stations.MapGet("/", All).Requires(Permission.ReadReports).WithSummary("列出监测站");
+        stations.MapGet("/organisations", Unregistered).Requires(Permission.ManageMonitors).WithSummary("可以登记为监测站的机构");
+        stations.MapGet("/{id}", One).Requires(Permission.ReadReports).WithSummary("监测站详情");
     }
 
     private static async Task<Ok<List<Row>>> All(AmbientDb db, StationCapability capability, CancellationToken ct)

@@ -29,7 +29,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
 
     public string Key => "payments";
     public string Name => "罚没款缴款明细";
-    public Duty Duty => Duty.ExecuteDecisions;
+    public Permission Duty => Permission.ExecuteDecisions;
     public int Order => 85;
     public ModuleDb Db => db;
 

@@ -48,7 +48,7 @@ internal static class ReadFines
 
     internal sealed record Filter(DateOnly? On = null);
 
-    private static readonly Register<Line, Line> Register = new(Title, Duty.ReadCases, ("fines.export", "case", "ledger"), WithTabs)
+    private static readonly Register<Line, Line> Register = new(Title, Permission.ReadCases, ("fines.export", "case", "ledger"), WithTabs)
     {
         Numbers = [line => line.Number],
         County = line => line.Division,
@@ -87,7 +87,7 @@ internal static class ReadFines
     public static void Map(RouteGroupBuilder fines)
     {
         Register.Map<Filter>(fines);
-        fines.MapGet("/totals", Total).Requires(Duty.ReadCases).WithSummary("罚款执行的合计");
+        fines.MapGet("/totals", Total).Requires(Permission.ReadCases).WithSummary("罚款执行的合计");
     }
 
     /// <summary>The day that was asked, today without one.</summary>

@@ -21,7 +21,7 @@ internal static class ListGrounds
     /// <param name="Kind">What followed.</param>
     internal sealed record Filter(string? Item = null, Word<LeniencyKind>? Kind = null);
 
-    private static readonly Register<CaseGround, Row> Register = new("适用清单的决定", Duty.ReadCases, ("case.ground.export", "list", "case-grounds"), Found)
+    private static readonly Register<CaseGround, Row> Register = new("适用清单的决定", Permission.ReadCases, ("case.ground.export", "list", "case-grounds"), Found)
     {
         County = each => each.Division,
         FiltersItself = true,

@@ -11,7 +11,7 @@ internal sealed class AmendTable(Rulebook book) : ActOn<OwnTable, AmendTable.Req
 
     /// <summary>Why the caller may not load or correct tables, or null.</summary>
     public static Refusal? NotKeeper(Caller caller) =>
-        caller.May(Duty.ConfirmRules) || caller.May(Duty.DispatchTasks) ? null : Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者执法负责人导入和更正。");
+        caller.May(Permission.ConfirmRules) || caller.May(Permission.DispatchTasks) ? null : Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者执法负责人导入和更正。");
 
     /// <summary>Why these cannot be the days of a table, or null.</summary>
     public static Refusal? WrongDays(DateOnly first, DateOnly? last) =>

@@ -16,7 +16,7 @@ internal sealed class ConfirmTable(IDivisions divisions) : ActOn<OwnTable, Confi
             : null
         );
 
-    private static bool Confirms(Caller caller) => caller.May(Duty.ConfirmRules) || caller.May(Duty.DecideCases);
+    private static bool Confirms(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.DecideCases);
 
     public override Task<Refusal?> Do(OwnTable entity, Request ask, Work work)
     {

@@ -114,6 +114,6 @@ internal sealed class OwnTable : ILiving<OwnTableState>, IShared
             ImportedByName,
             State.InChinese(),
             $"/discretion-tables/{Id}",
-            State == OwnTableState.Drafted ? [new Turn("核对原文并确认", ImportedAt) { Of = Duty.ConfirmRules, Except = [AmendedBy ?? ImportedBy] }] : []
+            State == OwnTableState.Drafted ? [new Turn("核对原文并确认", ImportedAt) { Permission = Permission.ConfirmRules, Except = [AmendedBy ?? ImportedBy] }] : []
         );
 }

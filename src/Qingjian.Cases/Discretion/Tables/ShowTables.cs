@@ -62,7 +62,7 @@ internal static class ShowTables
     /// <param name="Said">The calculation, or why there is none.</param>
     internal sealed record Trial(Money Expected, Money? Computed, string Said);
 
-    public static readonly Register<OwnTable, Row> Register = new("裁量表", Duty.ReadCases, t => t.ImportedAt)
+    public static readonly Register<OwnTable, Row> Register = new("裁量表", Permission.ReadCases, t => t.ImportedAt)
     {
         ["title"] = new("名称", 37),
         ["state"] = new("状态"),
@@ -79,23 +79,23 @@ internal static class ShowTables
     public static void Map(RouteGroupBuilder own, RouteGroupBuilder shipped)
     {
         own.MapGet("/{id}/sheet", async (string id, [AsParameters] Shelf shelf, CancellationToken ct) => shelf.ShowOwn(await shelf.Own(id, ct)))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("裁量表的内容");
         own.MapGet("/{id}/workbook", async (string id, [AsParameters] Shelf shelf, CancellationToken ct) => DownloadOwn(await shelf.Own(id, ct)))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("下载裁量表");
-        own.MapGet("/{id}/tiers", Tiers).Requires(Duty.ReadCases).WithSummary("裁量表可以对应的案由和档次");
+        own.MapGet("/{id}/tiers", Tiers).Requires(Permission.ReadCases).WithSummary("裁量表可以对应的案由和档次");
         shipped
             .MapGet("/", ([AsParameters] Shelf shelf) => TypedResults.Ok(shelf.AllShipped().Select(shelf.SheetOf).ToList()))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("列出内置的裁量表");
         shipped
             .MapGet("/{id}/sheet", (string id, [AsParameters] Shelf shelf) => shelf.Show(shelf.Shipped(id)))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("内置裁量表的内容");
         shipped
             .MapGet("/{id}/workbook", (string id, [AsParameters] Shelf shelf) => Download(shelf.Shipped(id)))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("下载内置的裁量表");
     }
 

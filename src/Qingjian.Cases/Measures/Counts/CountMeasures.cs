@@ -14,7 +14,7 @@ internal static class CountMeasures
     /// <param name="Areas">Every county, or city itself, that has any.</param>
     internal sealed record Table(IReadOnlyList<Figure> Sum, IReadOnlyList<Line> Months, IReadOnlyList<Line> Areas);
 
-    public static void Map(RouteGroupBuilder measures) => measures.MapGet("/statistics", Handle).Requires(Duty.ReadCases).WithSummary("配套措施统计");
+    public static void Map(RouteGroupBuilder measures) => measures.MapGet("/statistics", Handle).Requires(Permission.ReadCases).WithSummary("配套措施统计");
 
     private static async Task<Ok<Table>> Handle(
         string? division,

@@ -9,7 +9,7 @@ internal static class ListCounted
 
     internal sealed record Row(string Id, string Kind, string Title, string CaseId, string CaseNumber, string Division, string Area, DateTimeOffset At);
 
-    private static readonly Register<CountedRow, Row> Register = new("措施清单", Duty.ReadCases, ("case.export", "case", "list"), Found)
+    private static readonly Register<CountedRow, Row> Register = new("措施清单", Permission.ReadCases, ("case.export", "case", "list"), Found)
     {
         Numbers = [row => row.CaseNumber],
         County = row => row.Division,

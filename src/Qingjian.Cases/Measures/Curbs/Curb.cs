@@ -111,7 +111,7 @@ internal sealed class Curb : Restraint, ILiving<CurbState>, IHoldsFiles
                 Box = InboxBox.Done,
             };
         if (State == CurbState.Relapsed)
-            yield return By(Duty.DecideCases, "报请停业关闭");
+            yield return By(Permission.DecideCases, "报请停业关闭");
         var step = State switch
         {
             CurbState.Ordered => "送达决定书",

@@ -12,29 +12,29 @@ internal static class CurbLife
         .AllSingly("限产停产须逐件办理。")
         .House<IssueCurb, Case>("issue", "制作决定书", From(CurbState.Ordered))
         .House<CurbServed, PaperServed>("served", "文书送达", From(Enum.GetValues<CurbState>()).Or(InForce))
-        .Act<FileCurbPlan, FileCurbPlan.Request>("file-plan", "备案整改方案", Duty.InvestigateCases, From(InForce), also: Duty.StateDefence)
+        .Act<FileCurbPlan, FileCurbPlan.Request>("file-plan", "备案整改方案", Permission.InvestigateCases, From(InForce), also: Permission.StateDefence)
         .Act<FileCompletion, FileCompletion.Request>(
             "file-completion",
             "备案整改完成情况",
-            Duty.InvestigateCases,
+            Permission.InvestigateCases,
             From(InForce).To(Lifted),
-            also: Duty.StateDefence
+            also: Permission.StateDefence
         )
         .Under("限制生产停产整治办法第十六条、第十七条")
-        .Act<RecordHalt, RecordHalt.Request>("record-halt", "登记停止排污", Duty.InvestigateCases, From(InForce))
+        .Act<RecordHalt, RecordHalt.Request>("record-halt", "登记停止排污", Permission.InvestigateCases, From(InForce))
         .Under("按日连续处罚办法第二十条")
-        .Act<ExtendCurb, Ticked>("extend", "延长期限", Duty.DecideCases, From(InForce))
+        .Act<ExtendCurb, Ticked>("extend", "延长期限", Permission.DecideCases, From(InForce))
         .Under("限制生产停产整治办法第十五条")
         .House<ExpireCurb, TimeUp>("expire", "期限届满", From(InForce).To(Lifted))
-        .Act<FollowUpCurb, FollowUpCurb.Request>("follow-up", "跟踪检查", Duty.InvestigateCases, From(Lifted).To(FollowedUp).Or(Relapsed))
+        .Act<FollowUpCurb, FollowUpCurb.Request>("follow-up", "跟踪检查", Permission.InvestigateCases, From(Lifted).To(FollowedUp).Or(Relapsed))
         .Under("限制生产停产整治办法第二十条")
-        .Act<ReferForClosing, ReferForClosing.Request>("refer", "报请停业关闭", Duty.DecideCases, From(InForce, Lifted, Relapsed).To(Referred))
+        .Act<ReferForClosing, ReferForClosing.Request>("refer", "报请停业关闭", Permission.DecideCases, From(InForce, Lifted, Relapsed).To(Referred))
         .Act<RecordClosingReply, RecordClosingReply.Request>(
             "record-reply",
             "登记政府批复",
-            Duty.InvestigateCases,
+            Permission.InvestigateCases,
             From(Referred).Or(ShutDown, InForce, Lifted, FollowedUp)
         )
         .Under("限制生产停产整治办法第八条")
-        .Act<EndCurb, Reasoned>("end", "终止", Duty.DecideCases, From(CurbState.Ordered, InForce, Lifted).To(Ended));
+        .Act<EndCurb, Reasoned>("end", "终止", Permission.DecideCases, From(CurbState.Ordered, InForce, Lifted).To(Ended));
 }

@@ -15,7 +15,7 @@ internal sealed class CurbTrustInbox(MattersDb db, MeasureLaw law, IRuleConfirma
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules) || await confirmations.Missing([law.Digest(db.Today)], ct) is not [var rule, ..])
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules) || await confirmations.Missing([law.Digest(db.Today)], ct) is not [var rule, ..])
             return InboxSlice.Empty;
         var ids = await db.Awaiting("case", PenaltyKinds.CurbStep).ToListAsync(ct);
         ids.AddRange(await db.Set<Curb>().Where(curb => Running.Contains(curb.State)).Select(curb => curb.CaseId).ToListAsync(ct));

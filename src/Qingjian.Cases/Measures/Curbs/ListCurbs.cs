@@ -27,7 +27,7 @@ internal static class ListCurbs
         DateOnly? FollowedUpOn
     );
 
-    public static readonly Register<Curb, Row> Register = new("限产停产", Duty.ReadCases, one => one.BegunAt)
+    public static readonly Register<Curb, Row> Register = new("限产停产", Permission.ReadCases, one => one.BegunAt)
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 32),

@@ -31,7 +31,7 @@ internal static class ListDailyFines
         DateOnly To
     );
 
-    private static readonly Register<Case, Row> Register = new("按日连续处罚", Duty.ReadCases, ("case.export", "case", "list"), Found)
+    private static readonly Register<Case, Row> Register = new("按日连续处罚", Permission.ReadCases, ("case.export", "case", "list"), Found)
     {
         Topic = "cases",
         Show = View,

@@ -21,7 +21,7 @@ internal static class ListPreservations
         DateOnly? EndedOn
     );
 
-    public static readonly Register<Preservation, Row> Register = new("先行登记保存", Duty.ReadCases, p => p.BegunAt)
+    public static readonly Register<Preservation, Row> Register = new("先行登记保存", Permission.ReadCases, p => p.BegunAt)
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

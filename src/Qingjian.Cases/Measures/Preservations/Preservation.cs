@@ -90,8 +90,8 @@ internal sealed class Preservation : Measure, ILiving<PreservationState>
     private IEnumerable<Turn> Turns() =>
         State switch
         {
-            PreservationState.Proposed => [By(Duty.DecideCases, "审批先行登记保存")],
-            PreservationState.Unapproved => [By(Duty.DecideCases, "补办审批")],
+            PreservationState.Proposed => [By(Permission.DecideCases, "审批先行登记保存")],
+            PreservationState.Unapproved => [By(Permission.DecideCases, "补办审批")],
             PreservationState.Approved => [ByOfficers("实施登记保存")],
             PreservationState.Kept => [ByOfficers("作出处理")],
             PreservationState.Dropped => [Tells("负责人不予批准", InboxBox.Returned)],

@@ -34,7 +34,7 @@ internal static class ListSeizures
         IReadOnlyList<PartRelease> Releases
     );
 
-    public static readonly Register<Seizure, Row> Register = new("查封扣押", Duty.ReadCases, one => one.BegunAt, one => View(one))
+    public static readonly Register<Seizure, Row> Register = new("查封扣押", Permission.ReadCases, one => one.BegunAt, one => View(one))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

@@ -188,7 +188,7 @@ internal sealed class Seizure : Restraint, ILiving<SeizureState>, IHoldsFiles
                 Box = InboxBox.Done,
             };
         if (State == SeizureState.Seized && WarnOn is { } day)
-            foreach (var turn in new[] { ByOfficers("即将期满，报请延长或者解除"), By(Duty.DecideCases, "即将期满，延长或者解除") })
+            foreach (var turn in new[] { ByOfficers("即将期满，报请延长或者解除"), By(Permission.DecideCases, "即将期满，延长或者解除") })
                 yield return turn with
                 {
                     Box = InboxBox.Urged,
@@ -205,12 +205,12 @@ internal sealed class Seizure : Restraint, ILiving<SeizureState>, IHoldsFiles
     private IEnumerable<Turn> OfState() =>
         State switch
         {
-            SeizureState.Proposed => [By(Duty.DecideCases, "审批查封扣押")],
+            SeizureState.Proposed => [By(Permission.DecideCases, "审批查封扣押")],
             SeizureState.Approved => [ByOfficers("实施查封扣押")],
-            SeizureState.Unapproved => [By(Duty.DecideCases, "补办审批")],
-            SeizureState.Seized when Report is not null => [By(Duty.DecideCases, "决定解除、延长或者维持")],
+            SeizureState.Unapproved => [By(Permission.DecideCases, "补办审批")],
+            SeizureState.Seized when Report is not null => [By(Permission.DecideCases, "决定解除、延长或者维持")],
             SeizureState.Seized => [ByOfficers(Application is null ? "期满前报请决定" : "核查解除申请")],
-            SeizureState.Overdue => [By(Duty.DecideCases, "立即解除"), ByOfficers("催请负责人立即解除")],
+            SeizureState.Overdue => [By(Permission.DecideCases, "立即解除"), ByOfficers("催请负责人立即解除")],
             SeizureState.Released => [ByOfficers("送达解除决定")],
             SeizureState.ToReturn or SeizureState.Announced => [ByOfficers("登记领回")],
             SeizureState.Dropped => [Tells("负责人决定不予实施", InboxBox.Returned)],

@@ -24,8 +24,8 @@ internal static class ReadApprovals
 
     public static void Map(RouteGroupBuilder approvals)
     {
-        approvals.MapGet("/{id}", ReadTaken).Requires(Duty.ReadCases).WithSummary("案件历次审核审批勾选的事项");
-        approvals.MapGet("/{id}/{act}", ReadSheet).Requires(Duty.ReadCases).WithSummary("一个审核审批步骤须勾选的事项");
+        approvals.MapGet("/{id}", ReadTaken).Requires(Permission.ReadCases).WithSummary("案件历次审核审批勾选的事项");
+        approvals.MapGet("/{id}/{act}", ReadSheet).Requires(Permission.ReadCases).WithSummary("一个审核审批步骤须勾选的事项");
     }
 
     private static async Task<Results<Ok<List<Taken>>, ProblemHttpResult>> ReadTaken(string id, CaseOffice office, CancellationToken ct)

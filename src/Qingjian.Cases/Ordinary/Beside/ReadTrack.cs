@@ -17,7 +17,7 @@ internal static class ReadTrack
     }
 
     public static void Map(RouteGroupBuilder cases) =>
-        cases.MapGet("/{id}/tracks/{track}", Handle).Requires(Duty.ReadCases).WithSummary("案件的一项并行程序的详情");
+        cases.MapGet("/{id}/tracks/{track}", Handle).Requires(Permission.ReadCases).WithSummary("案件的一项并行程序的详情");
 
     private static async Task<Results<Ok<TrackFile>, ProblemHttpResult>> Handle(string id, string track, MattersDb db, Desk<Case> desk, CancellationToken ct)
     {

@@ -77,7 +77,7 @@ internal abstract class SideTrack : ILiving, IOfEnterprise
     protected Turn ByOfficers(string step) =>
         new(step, ActedAt)
         {
-            Of = Duty.ReadCases,
+            Permission = Permission.ReadCases,
             People = Officers(),
             Due = DueAt,
             Urges = true,
@@ -87,10 +87,10 @@ internal abstract class SideTrack : ILiving, IOfEnterprise
     protected Turn Tells(string what, InboxBox box) => ByOfficers(what) with { Box = box, Due = null, ShowsUntil = ActedAt + Remembered };
 
     /// <summary>A turn of everybody with the duty who does not handle the case.</summary>
-    protected Turn By(Duty duty, string step) =>
+    protected Turn By(Permission permission, string step) =>
         new(step, ActedAt)
         {
-            Of = duty,
+            Permission = permission,
             Except = Officers(),
             Due = DueAt,
             Urges = true,

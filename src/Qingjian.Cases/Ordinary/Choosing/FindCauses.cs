@@ -63,7 +63,7 @@ internal static class FindCauses
     /// <param name="Kept">Those that were asked for by their code and not found.</param>
     internal sealed record Answer(IReadOnlyList<CauseOffer> Found, IReadOnlyList<CauseOffer> Kept);
 
-    public static void Map(RouteGroupBuilder search) => search.MapPost("/", Handle).Requires(Duty.InvestigateCases).WithSummary("按案情或者俗称查找案由");
+    public static void Map(RouteGroupBuilder search) => search.MapPost("/", Handle).Requires(Permission.InvestigateCases).WithSummary("按案情或者俗称查找案由");
 
     private static Ok<Answer> Handle(Request request, Rulebook book, CaseLaw law, Statutes statutes, CallerContext caller)
     {

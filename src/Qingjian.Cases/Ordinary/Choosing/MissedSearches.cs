@@ -33,9 +33,9 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
 
     public static void Map(RouteGroupBuilder search)
     {
-        search.MapPost("/missed", Note).Requires(Duty.InvestigateCases).WithSummary("记下没有找到案由的检索词");
-        search.MapGet("/missed", List).Requires(Duty.ConfirmRules).WithSummary("近期没有找到案由的检索词");
-        search.MapPost("/missed/clear", Dismiss).Requires(Duty.ConfirmRules).WithSummary("清除一个没有找到案由的检索词");
+        search.MapPost("/missed", Note).Requires(Permission.InvestigateCases).WithSummary("记下没有找到案由的检索词");
+        search.MapGet("/missed", List).Requires(Permission.ConfirmRules).WithSummary("近期没有找到案由的检索词");
+        search.MapPost("/missed/clear", Dismiss).Requires(Permission.ConfirmRules).WithSummary("清除一个没有找到案由的检索词");
     }
 
     /// <summary>The most frequent first; without those that find a cause by now.</summary>

@@ -18,8 +18,8 @@ internal static class DiscussionSettings
     public static void Map(IEndpointRouteBuilder app)
     {
         var settings = app.SettingRoutes();
-        settings.MapGet("/discussion", Show).Requires(Duty.ManageSettings).WithSummary("查看哪些案件须经集体讨论");
-        settings.MapPut("/discussion", Set).Requires(Duty.ManageSettings).WithSummary("设置本局自定的集体讨论标准");
+        settings.MapGet("/discussion", Show).Requires(Permission.ManageSettings).WithSummary("查看哪些案件须经集体讨论");
+        settings.MapPut("/discussion", Set).Requires(Permission.ManageSettings).WithSummary("设置本局自定的集体讨论标准");
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<DiscussionOptions> options, Heads heads, MattersDb db, CancellationToken ct)

@@ -84,8 +84,8 @@ internal sealed class ProposeFiling(
 
     public static void Map(RouteGroupBuilder clues)
     {
-        clues.MapGet("/{clue}/case-draft", Draft).Requires(Duty.InvestigateCases).WithSummary("由线索预填的立案内容");
-        clues.MapPost("/{clue}/case", Handle).Requires(Duty.InvestigateCases).WithSummary("由线索提请立案");
+        clues.MapGet("/{clue}/case-draft", Draft).Requires(Permission.InvestigateCases).WithSummary("由线索预填的立案内容");
+        clues.MapPost("/{clue}/case", Handle).Requires(Permission.InvestigateCases).WithSummary("由线索提请立案");
     }
 
     private static async Task<Results<Ok<CaseDraft>, ProblemHttpResult>> Draft(string clue, MattersDb db, CaseOrigin origin, CancellationToken ct) =>

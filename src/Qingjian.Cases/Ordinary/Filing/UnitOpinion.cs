@@ -41,7 +41,7 @@ internal sealed class UnitHeads(IPostHolders holders)
     /// <summary>With a proposal, and with one that is made again.</summary>
     public async Task Ask(Case file, Caller proposer, CancellationToken ct)
     {
-        var heads = await holders.HoldingIn(Duty.DispatchTasks, file.Division, ct);
+        var heads = await holders.HoldingIn(Permission.DispatchTasks, file.Division, ct);
         var unit =
             heads.Count == 0 ? new UnitOpinion(UnitStanding.NoPost)
             : heads.Contains(proposer.PersonId)
@@ -51,7 +51,7 @@ internal sealed class UnitHeads(IPostHolders holders)
                     ByName = proposer.Name,
                     At = file.Filing.ProposedAt,
                 }
-            : new UnitOpinion(UnitStanding.Asked) { Holds = !heads.Overlaps(await holders.HoldingIn(Duty.ApproveFiling, file.Division, ct)) };
+            : new UnitOpinion(UnitStanding.Asked) { Holds = !heads.Overlaps(await holders.HoldingIn(Permission.ApproveFiling, file.Division, ct)) };
         file.Filing = file.Filing with { Unit = unit };
     }
 
@@ -67,7 +67,7 @@ internal sealed class UnitHeads(IPostHolders holders)
     {
         if (work.Case.Filing.Unit is not { } unit || !unit.Lacking())
             return work.Case.Filing.Unit;
-        var heads = await holders.HoldingIn(Duty.DispatchTasks, work.Case.Division, work.Cancellation);
+        var heads = await holders.HoldingIn(Permission.DispatchTasks, work.Case.Division, work.Cancellation);
         return heads.Count == 0 ? new(UnitStanding.NoPost)
             : work.Caller.IsAmong(heads)
                 ? new(UnitStanding.Approver)

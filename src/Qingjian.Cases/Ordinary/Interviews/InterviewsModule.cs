@@ -27,12 +27,12 @@ internal static class InterviewsModule
 
     private static readonly Life<CaseInterview, InterviewState> Life = new Life<CaseInterview, InterviewState>("interview", "询问笔录", topic: "cases")
         .AllSingly("询问笔录须逐件办理。")
-        .Act<FinishInterview, Plain>("finish", "定稿", Duty.InvestigateCases, From(Draft).To(Signing))
-        .Act<FileInterview, FileInterview.Request>("file", "上传签名的笔录", Duty.InvestigateCases, From(Signing).To(Filed))
-        .Act<UnfixInterview, Reasoned>("reopen", "退回修改", Duty.InvestigateCases, From(Signing).To(Draft))
-        .Act<UnfixInterview, Reasoned>("drop", "作废", Duty.InvestigateCases, From(Draft, Signing).To(Dropped));
+        .Act<FinishInterview, Plain>("finish", "定稿", Permission.InvestigateCases, From(Draft).To(Signing))
+        .Act<FileInterview, FileInterview.Request>("file", "上传签名的笔录", Permission.InvestigateCases, From(Signing).To(Filed))
+        .Act<UnfixInterview, Reasoned>("reopen", "退回修改", Permission.InvestigateCases, From(Signing).To(Draft))
+        .Act<UnfixInterview, Reasoned>("drop", "作废", Permission.InvestigateCases, From(Draft, Signing).To(Dropped));
 
-    private static readonly Register<CaseInterview, Row> Register = new("询问笔录", Duty.ReadCases, each => each.BegunAt)
+    private static readonly Register<CaseInterview, Row> Register = new("询问笔录", Permission.ReadCases, each => each.BegunAt)
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["number"] = new("编号", 32),
@@ -58,17 +58,17 @@ internal static class InterviewsModule
     {
         var interviews = app.MapGroup("/api/interviews").WithTags("cases");
         interviews.MapLife(Life, Register);
-        interviews.MapGet("/{id}/draft", InterviewDraft.Read).Requires(Duty.InvestigateCases).WithSummary("询问笔录的草稿");
-        interviews.MapPut("/{id}/draft", InterviewDraft.Save).Requires(Duty.InvestigateCases).WithSummary("保存询问笔录的草稿");
-        interviews.MapGet("/{id}/sheet", Text).Requires(Duty.ReadCases).WithSummary("阅读定稿的询问笔录");
+        interviews.MapGet("/{id}/draft", InterviewDraft.Read).Requires(Permission.InvestigateCases).WithSummary("询问笔录的草稿");
+        interviews.MapPut("/{id}/draft", InterviewDraft.Save).Requires(Permission.InvestigateCases).WithSummary("保存询问笔录的草稿");
+        interviews.MapGet("/{id}/sheet", Text).Requires(Permission.ReadCases).WithSummary("阅读定稿的询问笔录");
         interviews
             .MapGet("/{id}/sheet/docx", Docx)
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载定稿的询问笔录（Word）");
         interviews
             .MapGet("/{id}/sheet/pdf", Pdf)
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, LooseSheet.PdfType)
             .WithSummary("下载定稿的询问笔录（PDF）");
     }

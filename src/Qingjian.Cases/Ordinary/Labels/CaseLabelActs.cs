@@ -20,14 +20,14 @@ internal static class CaseLabelActs
 
     public static void Map(RouteGroupBuilder cases, RouteGroupBuilder labels)
     {
-        cases.MapPut("/{id}/labels", Choose).Requires(Duty.HandleTasks).WithSummary("给案件设置标签");
+        cases.MapPut("/{id}/labels", Choose).Requires(Permission.HandleTasks).WithSummary("给案件设置标签");
         Register.Map(labels);
-        labels.MapGet("/names", Names).Requires(Duty.ReadCases).WithSummary("案件标签的名称");
-        labels.MapPost("/", Make).Requires(Duty.HandleTasks).WithSummary("新建案件标签");
-        labels.MapDelete("/{id}", Remove).Requires(Duty.HandleTasks).WithSummary("删除案件标签");
+        labels.MapGet("/names", Names).Requires(Permission.ReadCases).WithSummary("案件标签的名称");
+        labels.MapPost("/", Make).Requires(Permission.HandleTasks).WithSummary("新建案件标签");
+        labels.MapDelete("/{id}", Remove).Requires(Permission.HandleTasks).WithSummary("删除案件标签");
     }
 
-    private static readonly Register<CaseLabel, Row> Register = new("案件标签", Duty.ReadCases, ("case.label.export", "list", "case-labels"), (MattersDb db) =>
+    private static readonly Register<CaseLabel, Row> Register = new("案件标签", Permission.ReadCases, ("case.label.export", "list", "case-labels"), (MattersDb db) =>
         db.Set<CaseLabel>().AsNoTracking()
     )
     {

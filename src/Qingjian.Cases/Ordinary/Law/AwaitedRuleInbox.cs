@@ -11,7 +11,7 @@ internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirma
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules))
             return InboxSlice.Empty;
         var cases = await db.Set<Case>()
             .Where(file => file.AwaitedRules != null && CaseLife.Undecided.Contains(file.State))

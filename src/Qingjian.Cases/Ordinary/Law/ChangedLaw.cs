@@ -37,12 +37,12 @@ internal static class ChangedLaw
     public static bool ChoosesBasis(this Case file) => file.State == CaseState.Investigating || file.TakesPaperFile();
 
     /// <summary>Who sends a case back from a state after the report.</summary>
-    public static (Duty Duty, CaseRoleKind Role, string Name) Returner(CaseState state) =>
+    public static (Permission Duty, CaseRoleKind Role, string Name) Returner(CaseState state) =>
         state switch
         {
-            CaseState.UnderReview => (Duty.ReviewCases, CaseRoleKind.Reviewer, "案件审查人员"),
-            CaseState.LegalReview => (Duty.LegalReview, CaseRoleKind.LegalReviewer, "法制审核人员"),
-            _ => (Duty.DecideCases, CaseRoleKind.Decider, "局领导"),
+            CaseState.UnderReview => (Permission.ReviewCases, CaseRoleKind.Reviewer, "案件审查人员"),
+            CaseState.LegalReview => (Permission.LegalReview, CaseRoleKind.LegalReviewer, "法制审核人员"),
+            _ => (Permission.DecideCases, CaseRoleKind.Decider, "局领导"),
         };
 
     /// <summary>A table that holds now and that a fine was weighed without, or null. One left aside on purpose does not count.</summary>

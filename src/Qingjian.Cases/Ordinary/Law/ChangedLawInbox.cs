@@ -12,7 +12,7 @@ internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weigh
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        var (investigates, returnable) = (db.Caller.May(Duty.InvestigateCases), CaseLife.Undecided.Where(MayReturn).ToList());
+        var (investigates, returnable) = (db.Caller.May(Permission.InvestigateCases), CaseLife.Undecided.Where(MayReturn).ToList());
         if (box != InboxBox.Todo || (!investigates && returnable.Count == 0))
             return InboxSlice.Empty;
         var named = $"%\"{db.Caller.PersonId}\"%";

@@ -10,12 +10,12 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
         Reviewer = "案件审查人员",
         UnitHead = "承办机构负责人";
 
-    private static readonly (string Desk, Duty Duty, CaseRoleKind Role)[] All =
+    private static readonly (string Desk, Permission Duty, CaseRoleKind Role)[] All =
     [
-        (UnitHead, Duty.DispatchTasks, CaseRoleKind.FilingApprover),
-        (Reviewer, Duty.ReviewCases, CaseRoleKind.Reviewer),
-        (Legal, Duty.LegalReview, CaseRoleKind.LegalReviewer),
-        (Heads, Duty.DecideCases, CaseRoleKind.Decider),
+        (UnitHead, Permission.DispatchTasks, CaseRoleKind.FilingApprover),
+        (Reviewer, Permission.ReviewCases, CaseRoleKind.Reviewer),
+        (Legal, Permission.LegalReview, CaseRoleKind.LegalReviewer),
+        (Heads, Permission.DecideCases, CaseRoleKind.Decider),
     ];
 
     /// <summary>Somebody who may vote in a discussion.</summary>
@@ -40,7 +40,7 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
             All.ToDictionary(each => each.Desk, each => Holding(each.Duty, each.Role)),
             [.. voters.Select(each => new Head(each.PersonId, each.Name, each.JobTitle, each.Organisation.Id == file.Agency.Id))],
             [
-                .. Fit(Duty.LegalReview, CaseRoleKind.HearingChair)
+                .. Fit(Permission.LegalReview, CaseRoleKind.HearingChair)
                     .Where(post => !file.Roles.Exists(held => held.PersonId == post.PersonId && held.Role == CaseRoleKind.WithdrawnFromHearing))
                     .OrderByDescending(post => post.Division.Length)
                     .DistinctBy(post => post.PersonId)
@@ -48,12 +48,12 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
             ]
         );
 
-        List<Caller> Fit(Duty duty, CaseRoleKind role) =>
-            posts.FindAll(post => post.May(duty) && CaseSeparation.Check(file.Roles, post.PersonId, role) is null);
+        List<Caller> Fit(Permission permission, CaseRoleKind role) =>
+            posts.FindAll(post => post.May(permission) && CaseSeparation.Check(file.Roles, post.PersonId, role) is null);
 
-        IReadOnlyList<string> Holding(Duty duty, CaseRoleKind role)
+        IReadOnlyList<string> Holding(Permission permission, CaseRoleKind role)
         {
-            var fit = Fit(duty, role);
+            var fit = Fit(permission, role);
             var nearest = fit.Max(post => (int?)post.Division.Length);
             var near = fit.Where(post => post.Division.Length == nearest).DistinctBy(post => post.PersonId).ToList();
             // The chair would review his own hearing. No article forbids it, so he does where his bureau has nobody else.

@@ -279,7 +279,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
 
     // Whoever the track waits for.
     private static Lack? BeforeClosing(SideTrack track, string officers) =>
-        track.BeforeClosing() is { } what ? new(what, null, track.Standing().Turns is [{ Of: Duty.LegalReview }, ..] ? Legal : officers) : null;
+        track.BeforeClosing() is { } what ? new(what, null, track.Standing().Turns is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
 
     private static IEnumerable<Lack> BeforeClosing(Case file, Money owed, string officers)
     {

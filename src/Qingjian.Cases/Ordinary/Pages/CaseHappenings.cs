@@ -6,15 +6,15 @@ namespace Qingjian.Cases.Ordinary.Pages;
 /// <summary>Tells the file of an enterprise of its cases, of what runs beside them, and of orders that were made on site.</summary>
 internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks, IDivisions divisions) : ISourceHappenings
 {
-    public IReadOnlyDictionary<string, Duty> Matters { get; } =
-        tracks.Select(kind => kind.Type).Concat(["case", "site-order"]).ToDictionary(type => type, _ => Duty.ReadCases);
+    public IReadOnlyDictionary<string, Permission> Matters { get; } =
+        tracks.Select(kind => kind.Type).Concat(["case", "site-order"]).ToDictionary(type => type, _ => Permission.ReadCases);
 
-    public IReadOnlyDictionary<string, Duty> Stepwise { get; } =
-        tracks.Select(kind => kind.Type).Append("site-order").ToDictionary(type => type, _ => Duty.ReadCases);
+    public IReadOnlyDictionary<string, Permission> Stepwise { get; } =
+        tracks.Select(kind => kind.Type).Append("site-order").ToDictionary(type => type, _ => Permission.ReadCases);
 
     public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.ReadCases))
+        if (!db.Caller.May(Permission.ReadCases))
             return [];
         var cases = await db.Set<Case>()
             .AsNoTracking()

@@ -38,6 +38,6 @@ internal sealed class CasesOverview(MattersDb db) : IOverviewSource
         ];
 
         static OverviewCard Case(string key, string title, string definition, int value, string path) =>
-            new(key, "案件", title, value, "件", definition, path, Duty.ReadCases);
+            new(key, "案件", title, value, "件", definition, path, Permission.ReadCases);
     }
 }

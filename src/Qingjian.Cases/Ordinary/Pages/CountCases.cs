@@ -8,7 +8,7 @@ internal static class CountCases
 {
     internal sealed record Answer(Tally Proposed, Tally Unapproved, Tally Underway, Tally Late);
 
-    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/cases", Handle).Requires(Duty.ReadCases).WithSummary("驾驶舱：案件");
+    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/cases", Handle).Requires(Permission.ReadCases).WithSummary("驾驶舱：案件");
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, CancellationToken ct)
     {

@@ -28,7 +28,7 @@ internal sealed class FilingStage(MattersDb db) : IStageSource
                 [new Figure("调查中", open, "件", "已立案、正在调查的案件", "/cases?state=investigating" + StageSpan.Area('&', division))],
                 StageSpan.Median(cases.Where(c => c.FoundOn >= span.From).Select(c => Days(c.FoundOn, c.FiledOn)).OfType<TimeSpan>()),
                 StageSpan.Median(cases.Where(c => c.FoundOn < span.From).Select(c => Days(c.FoundOn, c.FiledOn)).OfType<TimeSpan>()),
-                Duty.ReadCases
+                Permission.ReadCases
             ),
         ];
     }

@@ -10,7 +10,7 @@ internal sealed class FindCases(MattersDb db, IIndexedIds index) : ISourceSearch
 
     public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.ReadCases))
+        if (!db.Caller.May(Permission.ReadCases))
             return [];
         var ids = await index.Of<Case>(text, ct);
         var found = await db.Set<Case>()

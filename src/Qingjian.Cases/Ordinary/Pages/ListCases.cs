@@ -33,7 +33,7 @@ internal static class ListCases
 
     private const string Newest = "-created";
 
-    private static readonly Register<Case, Row> Register = new("案件清单", Duty.ReadCases, ("case.export", "case", "list"), Found)
+    private static readonly Register<Case, Row> Register = new("案件清单", Permission.ReadCases, ("case.export", "case", "list"), Found)
     {
         Numbers = [c => c.Number, c => c.ClueNumber],
         County = c => c.Division,

@@ -28,7 +28,7 @@ internal static class ListPartyCases
 
     private static readonly string[] Asked = ["statement", "pay_fine", "instalment"];
 
-    private static readonly Register<Case, Row> Register = new("我的案件", Duty.StateDefence, ("case.export", "case", "list"), Found)
+    private static readonly Register<Case, Row> Register = new("我的案件", Permission.StateDefence, ("case.export", "case", "list"), Found)
     {
         Topic = "cases",
         Show = Rows,

@@ -87,7 +87,7 @@ internal static class PartyCases
     // Clocks that run for the party.
     private static readonly string[] Own = ["statement", "hearing_request", "pay_fine", "instalment", "demand", .. DeadlineInstance.Remedies];
 
-    public static void Map(RouteGroupBuilder mine) => mine.MapGet("/{id}", Read).Requires(Duty.StateDefence).WithSummary("本企业的案件详情");
+    public static void Map(RouteGroupBuilder mine) => mine.MapGet("/{id}", Read).Requires(Permission.StateDefence).WithSummary("本企业的案件详情");
 
     private static async Task<Results<Ok<PartyCase>, ProblemHttpResult>> Read(
         string id,

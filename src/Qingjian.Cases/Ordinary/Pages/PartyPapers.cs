@@ -5,10 +5,10 @@ internal static class PartyPapers
 {
     public static void Map(RouteGroupBuilder mine)
     {
-        mine.MapGet("/{id}/papers/{paper}", Text).Requires(Duty.StateDefence).WithSummary("阅读送达本企业的文书");
-        mine.MapGet("/{id}/papers/{paper}/docx", Docx).Requires(Duty.StateDefence).WithSummary("下载送达本企业的文书（Word）");
-        mine.MapGet("/{id}/papers/{paper}/pdf", Pdf).Requires(Duty.StateDefence).WithSummary("下载送达本企业的文书（PDF）");
-        mine.MapGet("/{id}/papers/{paper}/ofd", Ofd).Requires(Duty.StateDefence).WithSummary("下载送达本企业的盖章文书（OFD）");
+        mine.MapGet("/{id}/papers/{paper}", Text).Requires(Permission.StateDefence).WithSummary("阅读送达本企业的文书");
+        mine.MapGet("/{id}/papers/{paper}/docx", Docx).Requires(Permission.StateDefence).WithSummary("下载送达本企业的文书（Word）");
+        mine.MapGet("/{id}/papers/{paper}/pdf", Pdf).Requires(Permission.StateDefence).WithSummary("下载送达本企业的文书（PDF）");
+        mine.MapGet("/{id}/papers/{paper}/ofd", Ofd).Requires(Permission.StateDefence).WithSummary("下载送达本企业的盖章文书（OFD）");
     }
 
     private static async Task<Results<Ok<ReadPaper.PaperText>, ProblemHttpResult>> Text(

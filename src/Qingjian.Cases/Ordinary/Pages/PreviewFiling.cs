@@ -37,7 +37,7 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
     internal sealed record Gap(string What, string How, string? Field = null);
 
     public static void Map(RouteGroupBuilder clues) =>
-        clues.MapPost("/{clue}/case-preview", Handle).Requires(Duty.InvestigateCases).WithSummary("预览提请立案：案件名称、案卷还缺什么、立案审批表");
+        clues.MapPost("/{clue}/case-preview", Handle).Requires(Permission.InvestigateCases).WithSummary("预览提请立案：案件名称、案卷还缺什么、立案审批表");
 
     private static Task<Results<Ok<Outlook>, ProblemHttpResult>> Handle(
         string clue,

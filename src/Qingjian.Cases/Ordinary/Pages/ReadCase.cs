@@ -218,9 +218,9 @@ internal static class ReadCase
 
     public static void Map(RouteGroupBuilder cases)
     {
-        cases.MapGet("/{id}", Handle).Requires(Duty.ReadCases).WithSummary("案件详情：文书、期限、经过和可办的事");
-        cases.MapGet("/{id}/choices", ReadCaseChoices.Handle).Requires(Duty.ReadCases).WithSummary("办理案件时的可选项");
-        cases.MapGet("/{id}/basis-outlook", CheckBasis.Handle).Requires(Duty.ReadCases).WithSummary("选定某一档依据后的新旧法比较和可以认定的情形");
+        cases.MapGet("/{id}", Handle).Requires(Permission.ReadCases).WithSummary("案件详情：文书、期限、经过和可办的事");
+        cases.MapGet("/{id}/choices", ReadCaseChoices.Handle).Requires(Permission.ReadCases).WithSummary("办理案件时的可选项");
+        cases.MapGet("/{id}/basis-outlook", CheckBasis.Handle).Requires(Permission.ReadCases).WithSummary("选定某一档依据后的新旧法比较和可以认定的情形");
     }
 
     private static async Task<Results<Ok<CaseFile>, ProblemHttpResult>> Handle(

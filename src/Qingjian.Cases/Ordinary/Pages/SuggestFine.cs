@@ -44,7 +44,7 @@ internal static class SuggestFine
     }
 
     public static void Map(RouteGroupBuilder cases) =>
-        cases.MapPost("/{id}/assess/suggest", Handle).Requires(Duty.InvestigateCases).WithSummary("试算建议的罚款金额");
+        cases.MapPost("/{id}/assess/suggest", Handle).Requires(Permission.InvestigateCases).WithSummary("试算建议的罚款金额");
 
     private static async Task<Results<Ok<Suggestion>, ProblemHttpResult>> Handle(
         string id,

@@ -16,7 +16,7 @@ internal static class ReadLinked
     /// <param name="Fell">It ended without a penalty, or its decision no longer stands.</param>
     internal sealed record Line(string Id, string Number, string Party, string? Position, CaseState State, string Basis, string? Penalty, bool Fell);
 
-    public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/linked", Handle).Requires(Duty.ReadCases).WithSummary("双罚的关联案件");
+    public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/linked", Handle).Requires(Permission.ReadCases).WithSummary("双罚的关联案件");
 
     private static async Task<Results<Ok<Family>, ProblemHttpResult>> Handle(string id, MattersDb db, LinkedCases linked, CancellationToken ct)
     {

@@ -13,16 +13,16 @@ internal sealed class ReadBlankReceipt(MattersDb db, SideTracks tracks, IStandIn
     {
         papers
             .MapGet("/{id}/receipt", (string id, ReadBlankReceipt read, CancellationToken ct) => read.Text(id, ct))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("文书的空白送达回证");
         papers
             .MapGet("/{id}/receipt/docx", (string id, ReadBlankReceipt read, CancellationToken ct) => read.Docx(id, ct))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载空白送达回证（Word）");
         papers
             .MapGet("/{id}/receipt/pdf", (string id, ReadBlankReceipt read, CancellationToken ct) => read.Pdf(id, ct))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, LooseSheet.PdfType)
             .WithSummary("下载空白送达回证（PDF）");
     }

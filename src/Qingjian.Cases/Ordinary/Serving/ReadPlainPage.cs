@@ -14,17 +14,17 @@ internal sealed class ReadPlainPage(MattersDb db, SideTracks tracks, IEnumerable
     {
         papers
             .MapGet("/{id}/plain", async (string id, ReadPlainPage read, CancellationToken ct) => await read.Text(await read.Find(id, ct), ct))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("文书的通俗说明");
         papers
             .MapGet("/{id}/plain/docx", async (string id, ReadPlainPage read, CancellationToken ct) => await read.Docx(await read.Find(id, ct), ct))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .Produces<string>(StatusCodes.Status200OK, ReadPaper.DocxType)
             .WithSummary("下载文书的通俗说明（Word）");
         mine.MapGet("/{id}/papers/{paper}/plain", async (string id, string paper, MattersDb db, ReadPlainPage read, CancellationToken ct) =>
                 await read.Text(await PartyPapers.Served(db, id, paper, ct), ct)
             )
-            .Requires(Duty.StateDefence)
+            .Requires(Permission.StateDefence)
             .WithSummary("送达本企业的文书的通俗说明");
     }
 

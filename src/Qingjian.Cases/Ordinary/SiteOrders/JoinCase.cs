@@ -18,7 +18,7 @@ internal sealed class JoinCase(MattersDb db) : ActOn<SiteOrder, JoinCase.Request
             return Refusal.Of("no-case", "这个当事人没有在办的案件。这次检查批准立案时会自动并入。");
         if (all.FindAll(each => number.Length == 0 || each.Number == number) is not [var file])
             return Refusal.OfField("which-case", "caseNumber", $"请填写其中一个：{string.Join('、', all.Select(each => each.Number))}。");
-        if (!work.Caller.May(Duty.DispatchTasks) && !file.IsHandledBy(work.Caller.PersonId))
+        if (!work.Caller.May(Permission.DispatchTasks) && !file.IsHandledBy(work.Caller.PersonId))
             return Refusal.OfCaller("not-handler", "由案件的承办人或者执法机构负责人并入。");
         if (!file.HasRoomFor(entity))
             return Refusal.Of("order-open", "案件里另有一份同期的责令改正决定。已经复查的，请先在案件里登记；两份同时有效的，这一份在这里单独复查。");

@@ -97,21 +97,21 @@ internal sealed class SiteOrder : ILiving<SiteOrderState>, IHoldsFiles
     {
         string[] crew = [.. NameList.In(OfficerIds)];
         if (ReviewedBy is null && State != SiteOrderState.Revoked)
-            yield return new("审核", MadeAt) { Of = Duty.TriageClues, Except = crew };
+            yield return new("审核", MadeAt) { Permission = Permission.TriageClues, Except = crew };
         if (State == SiteOrderState.Defied)
-            yield return new("立案或者另行处理", MadeAt) { Of = Duty.TriageClues };
+            yield return new("立案或者另行处理", MadeAt) { Permission = Permission.TriageClues };
         if (State != SiteOrderState.Open)
             yield break;
         yield return new("登记复查", MadeAt)
         {
-            Of = Duty.HandleTasks,
+            Permission = Permission.HandleTasks,
             People = crew,
             Due = DueAt,
             Urges = true,
         };
         yield return new("安排复查", MadeAt)
         {
-            Of = Duty.DispatchTasks,
+            Permission = Permission.DispatchTasks,
             Due = DueAt,
             Urges = true,
             ShowsFrom = BeijingTime.EndOf(MendBy),

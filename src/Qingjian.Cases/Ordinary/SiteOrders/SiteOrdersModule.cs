@@ -33,17 +33,17 @@ internal static class SiteOrdersModule
     );
 
     private static readonly Life<SiteOrder, SiteOrderState> Table = new Life<SiteOrder, SiteOrderState>("site-order", "现场责令改正")
-        .Act<ReviewSiteOrder, Plain>("review", "审核无误", Duty.TriageClues, Way.From(Open, Defied, InCase, Closed))
+        .Act<ReviewSiteOrder, Plain>("review", "审核无误", Permission.TriageClues, Way.From(Open, Defied, InCase, Closed))
         .Together()
-        .Act<ReinspectSiteOrder, ReinspectSiteOrder.Request>("reinspect", "登记复查", Duty.HandleTasks, Way.From(Open).Or(Defied, Closed))
+        .Act<ReinspectSiteOrder, ReinspectSiteOrder.Request>("reinspect", "登记复查", Permission.HandleTasks, Way.From(Open).Or(Defied, Closed))
         .Singly("每次复查有自己的情况和笔录，请逐件登记。")
-        .Act<Reasoned>("close", "另行处理后办结", Duty.TriageClues, Way.From(Defied).To(Closed))
-        .Act<ReopenSiteOrder, Reasoned>("reopen", "重新登记复查", Duty.TriageClues, Way.From(Defied, Closed).To(Open))
-        .Act<JoinCase, JoinCase.Request>("join", "并入案件", Duty.HandleTasks, Way.From(Open, Defied, Closed).To(InCase))
+        .Act<Reasoned>("close", "另行处理后办结", Permission.TriageClues, Way.From(Defied).To(Closed))
+        .Act<ReopenSiteOrder, Reasoned>("reopen", "重新登记复查", Permission.TriageClues, Way.From(Defied, Closed).To(Open))
+        .Act<JoinCase, JoinCase.Request>("join", "并入案件", Permission.HandleTasks, Way.From(Open, Defied, Closed).To(InCase))
         .House<FollowCase, Case>("follow", "并入案件", Way.From(Open, Defied, Closed).To(InCase))
-        .Act<RevokeSiteOrder, Reasoned>("revoke", "撤销决定", Duty.DecideCases, Way.From(Open, Defied, InCase, Closed).To(Revoked));
+        .Act<RevokeSiteOrder, Reasoned>("revoke", "撤销决定", Permission.DecideCases, Way.From(Open, Defied, InCase, Closed).To(Revoked));
 
-    private static readonly Register<SiteOrder, Row> Register = new("现场责令改正", Duty.ReadCases, each => each.MadeAt)
+    private static readonly Register<SiteOrder, Row> Register = new("现场责令改正", Permission.ReadCases, each => each.MadeAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("文号", 36),
@@ -62,7 +62,7 @@ internal static class SiteOrdersModule
             .AddRows(model => model.Entity<SiteOrder>().Property(each => each.FileIds).AsJson())
             .AddLife<MattersDb, SiteOrder>(Table)
             .Corrects<SiteOrder>(it =>
-                it.By(Duty.ServeDocuments)
+                it.By(Permission.ServeDocuments)
                     .NotWhen(x => x.State == SiteOrderState.InCase, "已经并入案件，送达的记录请在案件里更正。")
                     .NotWhen(x => x.State == SiteOrderState.Revoked, "这份决定已经撤销。")
                     .Field(x => x.ServedOn)
@@ -84,20 +84,20 @@ internal static class SiteOrdersModule
     {
         app.MapGet("/api/field/order-wording", (string? have, OrderWording wording, CancellationToken ct) => wording.Read(have, ct))
             .WithTags("field")
-            .Requires(Duty.Inspect)
+            .Requires(Permission.Inspect)
             .WithSummary("手机离线制作责令改正决定书所需的条文和救济途径");
         app.MapPost("/api/field/order-number", (NumberSiteOrder.Request request, NumberSiteOrder number, CancellationToken ct) =>
                 number.Handle(request, ct)
             )
             .WithTags("field")
-            .Requires(Duty.Inspect)
+            .Requires(Permission.Inspect)
             .WithSummary("联网时为现场责令改正决定书取本局的文号");
         var orders = app.MapGroup("/api/site-orders").WithTags("cases");
         orders
             .MapPost("/", (ReceiveSiteOrder.Request request, ReceiveSiteOrder receive, MattersDb db, CancellationToken ct) =>
                 receive.Handle(request, db.Caller.PersonId, ct)
             )
-            .Requires(Duty.Inspect)
+            .Requires(Permission.Inspect)
             .WithSummary("收下在手机上制作并送达的责令改正决定书");
         orders.MapLife(Table, Register);
     }

@@ -38,7 +38,7 @@ internal static class ListClocks
         public required EntityLine Thing { get; init; }
     }
 
-    private static readonly Register<Running, Row> Register = new("办案期限", Duty.ReadCases, ("deadline.export", "deadline", "list"), WithTabs)
+    private static readonly Register<Running, Row> Register = new("办案期限", Permission.ReadCases, ("deadline.export", "deadline", "list"), WithTabs)
     {
         Texts = [each => each.Thing.Title, each => each.Clock.Name],
         County = each => each.Clock.Division,
@@ -65,7 +65,7 @@ internal static class ListClocks
     public static void Map(RouteGroupBuilder clocks)
     {
         Register.Map<Filter>(clocks);
-        clocks.MapGet("/days", Days).Requires(Duty.ReadCases).WithSummary("按日统计将到的办案期限");
+        clocks.MapGet("/days", Days).Requires(Permission.ReadCases).WithSummary("按日统计将到的办案期限");
     }
 
     private static Tabbed<Running> WithTabs(ListQuery query, Filter filter, MattersDb db, Clocks clocks) => new(Found(query, filter, db, clocks), TabsOf(db));

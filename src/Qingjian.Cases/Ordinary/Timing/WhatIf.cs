@@ -31,8 +31,8 @@ internal static class WhatIf
 
     public static void Map(RouteGroupBuilder clocks)
     {
-        clocks.MapGet("/limits", Limits).Requires(Duty.SignedIn).WithSummary("可以试算的期限");
-        clocks.MapGet("/what-if", Suppose).Requires(Duty.SignedIn).WithSummary("试算期限：假如某日送达");
+        clocks.MapGet("/limits", Limits).Requires(Permission.SignedIn).WithSummary("可以试算的期限");
+        clocks.MapGet("/what-if", Suppose).Requires(Permission.SignedIn).WithSummary("试算期限：假如某日送达");
     }
 
     private static Ok<List<Limit>> Limits(Clocks clocks, TimeProvider time) =>

@@ -76,17 +76,17 @@ internal sealed class FileReview : ILiving<FileReviewState>
     private Turn[] Turns() =>
         State switch
         {
-            FileReviewState.Waiting => [new("评分", ActedAt) { Of = Duty.ScoreFiles, Except = Involved }],
+            FileReviewState.Waiting => [new("评分", ActedAt) { Permission = Permission.ScoreFiles, Except = Involved }],
             FileReviewState.Scored =>
             [
                 new("确认结果", ActedAt)
                 {
-                    Of = Duty.InvestigateCases,
+                    Permission = Permission.InvestigateCases,
                     People = Handlers,
                     Due = ObjectBy,
                 },
             ],
-            FileReviewState.Objected => [new("答复异议", ActedAt) { Of = Duty.ScoreFiles, Except = [.. Involved, Scoring?.ById ?? ""] }],
+            FileReviewState.Objected => [new("答复异议", ActedAt) { Permission = Permission.ScoreFiles, Except = [.. Involved, Scoring?.ById ?? ""] }],
             _ => [],
         };
 }

@@ -27,7 +27,7 @@ internal static class ListFileReviews
 
     private static readonly Register<FileReview, Row> Register = new(
         "案卷评查",
-        Duty.ReadCases,
+        Permission.ReadCases,
         ("file-review.export", "file-review", "list"),
         (MattersDb db, ListQuery query, Filter filter) => Rows(db, query, filter.Round)
     )

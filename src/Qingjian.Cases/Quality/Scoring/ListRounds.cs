@@ -24,7 +24,7 @@ internal static class ListRounds
         DateTimeOffset SealedAt
     );
 
-    public static readonly Register<ReviewRound, Row> Register = new("评查批次", Duty.ReadCases, r => r.SealedAt)
+    public static readonly Register<ReviewRound, Row> Register = new("评查批次", Permission.ReadCases, r => r.SealedAt)
     {
         Numbers = [each => each.Number],
         ["number"] = new("批次", 29),
@@ -38,7 +38,7 @@ internal static class ListRounds
     };
 
     public static void Map(RouteGroupBuilder rounds) =>
-        rounds.MapGet("/{id}/file", Download).Requires(Duty.ReadCases).WithSummary("下载评查批次抽取的核验文件");
+        rounds.MapGet("/{id}/file", Download).Requires(Permission.ReadCases).WithSummary("下载评查批次抽取的核验文件");
 
     // The picks are those that lie before the reviewers, not what the method would give: that is what a reader compares them with.
     private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)

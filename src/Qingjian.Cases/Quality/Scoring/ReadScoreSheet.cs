@@ -18,7 +18,7 @@ internal static class ReadScoreSheet
         IReadOnlyList<DefectFound> Found
     );
 
-    public static void Map(RouteGroupBuilder reviews) => reviews.MapGet("/{id}/sheet", Handle).Requires(Duty.ReadCases).WithSummary("案卷评查的评分表");
+    public static void Map(RouteGroupBuilder reviews) => reviews.MapGet("/{id}/sheet", Handle).Requires(Permission.ReadCases).WithSummary("案卷评查的评分表");
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, FileReader reader, ScoringLaw law, CancellationToken ct)
     {

@@ -53,7 +53,7 @@ internal sealed class ReviewRound : ILiving<ReviewRoundState>
             "",
             State.InChinese(),
             $"/review-rounds/{Id}",
-            State == ReviewRoundState.Sealed ? [new Turn("抽取案卷", SealedAt) { Of = Duty.ScoreFiles, ShowsFrom = BeijingTime.StartOf(ValueOn) }] : []
+            State == ReviewRoundState.Sealed ? [new Turn("抽取案卷", SealedAt) { Permission = Permission.ScoreFiles, ShowsFrom = BeijingTime.StartOf(ValueOn) }] : []
         );
 }
 

@@ -10,7 +10,7 @@ internal sealed class ScoreSet(MattersDb db, IWorkplaces workplaces) : IStoredDa
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, DossierKind Kind, decimal? Score)
         : HandledRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("file-scores", "案卷评查", "抽取日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("file-scores", "案卷评查", "抽取日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         OfOfficers = true,

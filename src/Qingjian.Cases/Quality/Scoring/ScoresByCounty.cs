@@ -15,7 +15,7 @@ internal static class ScoresByCounty
 
     private sealed record Count(string Division, int? Hundredths, int Files);
 
-    public static void Map(RouteGroupBuilder reviews) => reviews.MapGet("/results", Handle).Requires(Duty.ReadCases).WithSummary("各地区的案卷评查得分");
+    public static void Map(RouteGroupBuilder reviews) => reviews.MapGet("/results", Handle).Requires(Permission.ReadCases).WithSummary("各地区的案卷评查得分");
 
     private static async Task<Ok<List<Row>>> Handle([AsParameters] AreaAndDays asked, string? round, MattersDb db, IDivisions divisions, CancellationToken ct)
     {

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Quality.Tallies;
 /// <summary>Cases of the ordinary procedure by the day of filing.</summary>
 internal sealed class CaseSet(CountedCases cases) : IStoredDataset
 {
-    private static readonly DatasetModel Described = new("cases", "立案", "立案日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("cases", "立案", "立案日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         // A table of decisions lacks the cases that were dropped, or decided after its last day.

@@ -7,7 +7,7 @@ internal sealed class DecisionSet(CountedCases cases) : IStoredDataset
 {
     private const string Net = "立案至决定的日数，扣除不计入的期间";
 
-    private static readonly DatasetModel Described = new("decisions", "处罚决定", "决定日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("decisions", "处罚决定", "决定日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         Imported = "Decision",

@@ -13,7 +13,7 @@ internal sealed class DiscretionSet(MattersDb db) : IStoredDataset
     private static readonly Member Highest = new("highest", "法定上限");
     private static readonly Member Between = new("between", "上下限之间");
 
-    private static readonly DatasetModel Described = new("discretion", "罚款裁量", "决定日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("discretion", "罚款裁量", "决定日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         OfOfficers = true,

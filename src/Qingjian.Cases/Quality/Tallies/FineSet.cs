@@ -30,7 +30,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
         public required string Payments { get; init; }
     }
 
-    private static readonly DatasetModel Described = new("fines", "罚没款执行", "送达日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("fines", "罚没款执行", "送达日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         OfOfficers = true,

@@ -26,7 +26,7 @@ internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces w
         new("crime", "移送涉嫌犯罪"),
     ];
 
-    private static readonly DatasetModel Described = new("case-kinds", "各类案件", "决定、实施或者移送日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("case-kinds", "各类案件", "决定、实施或者移送日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         Imported = "Decision",

@@ -81,8 +81,8 @@ internal static class ListTallies
 
     public static void Map(RouteGroupBuilder tallies)
     {
-        tallies.MapGet("/", Handle).Requires(Duty.ReadCases).WithSummary("列出案件质量明细");
-        tallies.MapGet("/export", Export).Requires(Duty.ReadCases);
+        tallies.MapGet("/", Handle).Requires(Permission.ReadCases).WithSummary("列出案件质量明细");
+        tallies.MapGet("/export", Export).Requires(Permission.ReadCases);
     }
 
     private static async Task<Ok<Page<Row>>> Handle([AsParameters] ListQuery query, [AsParameters] TallyFilter filter, MattersDb db, CancellationToken ct) =>

@@ -11,7 +11,7 @@ internal static class ListUndone
 
     private static readonly Register<UndoneDecision, Row> Register = new(
         "被纠正的决定",
-        Duty.ReadCases,
+        Permission.ReadCases,
         ("case.export", "case", "list"),
         (MattersDb db, ListQuery query, Filter filter) => Rows(db, query, filter.Ground)
     )

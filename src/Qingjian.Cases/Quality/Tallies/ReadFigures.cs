@@ -18,8 +18,8 @@ internal static class ReadFigures
 
     public static void Map(RouteGroupBuilder quality)
     {
-        quality.MapGet("/", Handle).Requires(Duty.ReadCases).WithSummary("案件质量指标");
-        quality.MapGet("/export", Export).Requires(Duty.ReadCases);
+        quality.MapGet("/", Handle).Requires(Permission.ReadCases).WithSummary("案件质量指标");
+        quality.MapGet("/export", Export).Requires(Permission.ReadCases);
     }
 
     private static async Task<Ok<QualityFigures.View>> Handle([AsParameters] AreaAndDays asked, QualityFigures figures, CancellationToken ct) =>

@@ -13,7 +13,7 @@ internal sealed class RemedySet(MattersDb db, IWorkplaces workplaces) : IStoredD
 
     private static readonly List<CaseRole> Nobody = [];
 
-    private static readonly DatasetModel Described = new("remedies", "复议诉讼", "申请日期", Duty.ReadCases)
+    private static readonly DatasetModel Described = new("remedies", "复议诉讼", "申请日期", Permission.ReadCases)
     {
         OfEnterprises = true,
         OfOfficers = true,

@@ -169,7 +169,7 @@ internal sealed class CrimeTransfer : Transfer, ILiving<CrimeState>
         [
             .. State switch
             {
-                Proposed => [By(Duty.DecideCases, "批准移送")],
+                Proposed => [By(Permission.DecideCases, "批准移送")],
                 Approved => [ByOfficers("移送公安机关")],
                 Delivered => ByOutside(Role.Police, "签收"),
                 Received or CrimeState.Ordered => ByOutside(Role.Police, "决定是否立案"),
@@ -189,7 +189,7 @@ internal sealed class CrimeTransfer : Transfer, ILiving<CrimeState>
         ];
 
     // It is a head who ends the case after a conviction.
-    private static Turn[] ToOfficersAndHeads(Turn news) => [news, news with { Of = Duty.DecideCases, People = [], Except = news.People }];
+    private static Turn[] ToOfficersAndHeads(Turn news) => [news, news with { Permission = Permission.DecideCases, People = [], Except = news.People }];
 
     // He supervises the filing (衔接办法 arts 6, 15), so his copy lies before him until the next step is his own.
     private IEnumerable<Turn> CopyToProsecutor() =>
@@ -199,7 +199,7 @@ internal sealed class CrimeTransfer : Transfer, ILiving<CrimeState>
                 new($"抄送：{State.InChinese()}", ActedAt)
                 {
                     Box = InboxBox.Copied,
-                    Of = Duty.ReadTransfers,
+                    Permission = Permission.ReadTransfers,
                     Roles = [Role.Prosecutor],
                     In = AddressedTo,
                 },

@@ -17,7 +17,7 @@ internal static class ListCrimeTransfers
         public DateTimeOffset? DueAt { get; } = track.DueAt;
     }
 
-    public static readonly Register<CrimeTransfer, Row> Register = new("涉嫌犯罪移送", Duty.ReadTransfers, track => track.BegunAt, track => new Row(track))
+    public static readonly Register<CrimeTransfer, Row> Register = new("涉嫌犯罪移送", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

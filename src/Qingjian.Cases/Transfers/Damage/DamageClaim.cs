@@ -147,12 +147,12 @@ internal sealed class DamageClaim : SideTrack, ILiving<DamageState>, IHoldsFiles
         State switch
         {
             Raised => [ByOfficers("初步核查")],
-            Screened => [By(Duty.DecideCases, "决定是否启动索赔")],
+            Screened => [By(Permission.DecideCases, "决定是否启动索赔")],
             Appraising => [ByOfficers("登记鉴定评估")],
             Negotiating => [ByOfficers("磋商")],
             Suing => [ByOfficers("登记裁判")],
             Performing => [ByOfficers("督促履行") with { Due = PerformBy is { } day ? BeijingTime.EndOf(day) : null }],
-            Performed => [By(Duty.DecideCases, "验收")],
+            Performed => [By(Permission.DecideCases, "验收")],
             NotStarted => [Tells("负责人决定不启动索赔", InboxBox.Copied)],
             _ => [],
         };

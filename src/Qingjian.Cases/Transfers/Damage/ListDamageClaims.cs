@@ -22,7 +22,7 @@ internal static class ListDamageClaims
         IReadOnlyList<DamageEntry> Entries
     );
 
-    public static readonly Register<DamageClaim, Row> Register = new("生态环境损害赔偿", Duty.ReadCases, c => c.BegunAt)
+    public static readonly Register<DamageClaim, Row> Register = new("生态环境损害赔偿", Permission.ReadCases, c => c.BegunAt)
     {
         Numbers = [each => each.CaseNumber],
         ["liable"] = new("赔偿义务人", 31),

@@ -12,7 +12,7 @@ internal static class ListDemands
         public string? TransferId { get; } = track.TransferId;
     }
 
-    public static readonly Register<TransferDemand, Row> Register = new("检察意见", Duty.ReadTransfers, track => track.BegunAt, track => new Row(track))
+    public static readonly Register<TransferDemand, Row> Register = new("检察意见", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

@@ -16,7 +16,7 @@ internal static class SendDemand
 
     internal sealed record Sent(string Id);
 
-    public static void Map(RouteGroupBuilder demands) => demands.MapPost("/", Handle).Requires(Duty.SuperviseTransfers).WithSummary("提出检察意见");
+    public static void Map(RouteGroupBuilder demands) => demands.MapPost("/", Handle).Requires(Permission.SuperviseTransfers).WithSummary("提出检察意见");
 
     private static async Task<Results<Created<Sent>, ProblemHttpResult>> Handle(Request request, MattersDb db, Desk<Case> desk, CancellationToken ct)
     {

@@ -63,7 +63,7 @@ internal sealed class TransferDemand : Correspondence, ILiving<DemandState>
             DemandState.Open =>
             [
                 ByOfficers(TransferId is null ? "提请移送涉嫌犯罪" : "已提请移送，按期报批、送出"),
-                By(Duty.DecideCases, "检察院建议移送") with
+                By(Permission.DecideCases, "检察院建议移送") with
                 {
                     Box = InboxBox.Copied,
                 },

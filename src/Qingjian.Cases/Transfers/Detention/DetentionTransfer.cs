@@ -108,9 +108,9 @@ internal sealed class DetentionTransfer : Transfer, ILiving<DetentionState>
     private IEnumerable<Turn> Turns() =>
         State switch
         {
-            Proposed => [By(Duty.LegalReview, "法制审核")],
+            Proposed => [By(Permission.LegalReview, "法制审核")],
             SentBack => [ByOfficers("补正后再次提请")],
-            Checked => [By(Duty.DecideCases, "批准移送")],
+            Checked => [By(Permission.DecideCases, "批准移送")],
             Approved => [ByOfficers("移送公安机关")],
             Delivered => ByOutside(Role.Police, "受理"),
             Received => ByOutside(Role.Police, "决定是否拘留"),

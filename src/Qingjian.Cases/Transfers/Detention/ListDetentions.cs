@@ -17,7 +17,7 @@ internal static class ListDetentions
         public int? Days { get; } = track.Days;
     }
 
-    public static readonly Register<DetentionTransfer, Row> Register = new("行政拘留移送", Duty.ReadTransfers, track => track.BegunAt, track => new Row(track))
+    public static readonly Register<DetentionTransfer, Row> Register = new("行政拘留移送", Permission.ReadTransfers, track => track.BegunAt, track => new Row(track))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

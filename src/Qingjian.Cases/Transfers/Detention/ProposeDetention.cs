@@ -21,7 +21,7 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
     internal sealed record Choice(string Code, string Name, string Basis, string? Term, bool Fits);
 
     public static void Map(RouteGroupBuilder cases) =>
-        cases.MapGet("/{id}/detention-grounds", Choices).Requires(Duty.ReadCases).WithSummary("可选的行政拘留移送事由");
+        cases.MapGet("/{id}/detention-grounds", Choices).Requires(Permission.ReadCases).WithSummary("可选的行政拘留移送事由");
 
     protected override Rule<CaseWork>[] Rules =>
         [

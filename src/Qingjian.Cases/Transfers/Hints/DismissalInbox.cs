@@ -12,7 +12,7 @@ internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSo
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.DecideCases))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.DecideCases))
             return InboxSlice.Empty;
         var underway = db.Set<Case>().AsNoTracking().Where(file => HintsOfCase.Answered.Contains(file.State));
         var checks = await db.Set<CrimeCheck>().AsNoTracking().Where(check => underway.Any(file => file.Id == check.CaseId)).ToListAsync(ct);

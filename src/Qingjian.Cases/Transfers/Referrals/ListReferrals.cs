@@ -9,7 +9,7 @@ internal static class ListReferrals
         public string? Designation { get; } = track.Designation;
     }
 
-    public static readonly Register<Referral, Row> Register = new("移送其他机关", Duty.ReadCases, track => track.BegunAt, track => new Row(track))
+    public static readonly Register<Referral, Row> Register = new("移送其他机关", Permission.ReadCases, track => track.BegunAt, track => new Row(track))
     {
         Numbers = [each => each.Number, each => each.CaseNumber],
         ["partyName"] = new("当事人", 31),

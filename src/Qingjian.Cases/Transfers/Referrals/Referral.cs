@@ -67,7 +67,7 @@ internal sealed class Referral : Transfer, ILiving<ReferralState>
     private IEnumerable<Turn> Turns() =>
         State switch
         {
-            Proposed => [By(Duty.DecideCases, "批准移送")],
+            Proposed => [By(Permission.DecideCases, "批准移送")],
             Approved => [ByOfficers("制作移送函")],
             Delivered => [ByOfficers("登记回执")],
             Refused => [Tells("负责人不批准移送", InboxBox.Returned)],

@@ -48,7 +48,7 @@ internal sealed class ConcludedEvaluation : ILiving<EvaluationState>
             ConcludedByName,
             State.InChinese(),
             $"/evaluations/{Id}",
-            State == EvaluationState.Concluded ? [new Turn("交办改进事项", ConcludedAt) { Of = Duty.ApproveReports, People = [ConcludedBy] }] : []
+            State == EvaluationState.Concluded ? [new Turn("交办改进事项", ConcludedAt) { Permission = Permission.ApproveReports, People = [ConcludedBy] }] : []
         );
 }
 

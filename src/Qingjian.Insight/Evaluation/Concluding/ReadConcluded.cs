@@ -19,7 +19,7 @@ internal static class ReadConcluded
         EvaluationState State
     );
 
-    public static readonly Register<ConcludedEvaluation, Row> Register = new("评估结论", Duty.ReadReports, e => e.ConcludedAt)
+    public static readonly Register<ConcludedEvaluation, Row> Register = new("评估结论", Permission.ReadReports, e => e.ConcludedAt)
     {
         ["title"] = new("名称", 37),
         ["area"] = new("地区", 20),
@@ -32,10 +32,10 @@ internal static class ReadConcluded
 
     public static void Map(RouteGroupBuilder concluded)
     {
-        concluded.MapGet("/{id}/sheet", Sheet).Requires(Duty.ReadReports).WithSummary("评估结论所依据的评估表");
-        concluded.MapGet("/{id}/improvements", Improvements).Requires(Duty.ReadReports).WithSummary("评估结论的改进事项");
-        concluded.MapGet("/{id}/export", Export).Requires(Duty.ReadReports);
-        concluded.MapGet("/{id}/paper", Paper).Requires(Duty.ReadReports).WithSummary("下载评估结论的文书");
+        concluded.MapGet("/{id}/sheet", Sheet).Requires(Permission.ReadReports).WithSummary("评估结论所依据的评估表");
+        concluded.MapGet("/{id}/improvements", Improvements).Requires(Permission.ReadReports).WithSummary("评估结论的改进事项");
+        concluded.MapGet("/{id}/export", Export).Requires(Permission.ReadReports);
+        concluded.MapGet("/{id}/paper", Paper).Requires(Permission.ReadReports).WithSummary("下载评估结论的文书");
     }
 
     private static async Task<Results<Ok<EvaluationSheet>, ProblemHttpResult>> Sheet(string id, InsightDb db, CancellationToken ct) =>

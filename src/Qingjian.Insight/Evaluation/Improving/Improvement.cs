@@ -65,7 +65,7 @@ internal sealed class Improvement : ILiving<ImprovementState>
     public static async Task<Refusal?> Unfit(Employee? owner, string division, DateOnly dueOn, IPostHolders holders, Work work) =>
         owner is not { Left: false } || !division.StartsWith(DivisionScope.Prefix(owner.Division), StringComparison.Ordinal)
             ? Refusal.OfField("improvement-owner", "ownerId", "请选择管辖这个地区的机构的在岗人员。")
-        : !(await holders.Holding(Duty.ReadReports, work.Cancellation)).ContainsKey(owner.Id)
+        : !(await holders.Holding(Permission.ReadReports, work.Cancellation)).ContainsKey(owner.Id)
             ? Refusal.OfField("improvement-no-account", "ownerId", $"{owner.Name}没有能办理改进事项的账号。请另选责任人，或者请安全管理员先开通。")
         : dueOn < work.Today || dueOn > work.Today.AddYears(5) ? Refusal.OfField("improvement-due", "dueOn", "完成期限应在今天起的五年之内，请改正。")
         : null;
@@ -85,7 +85,7 @@ internal sealed class Improvement : ILiving<ImprovementState>
             [
                 new("报告改进情况", AssignedAt)
                 {
-                    Of = Duty.ReadReports,
+                    Permission = Permission.ReadReports,
                     People = [OwnerId],
                     Due = DueAt,
                     Urges = true,
@@ -93,7 +93,7 @@ internal sealed class Improvement : ILiving<ImprovementState>
                 new("催办", DueAt)
                 {
                     Box = InboxBox.Urged,
-                    Of = Duty.ApproveReports,
+                    Permission = Permission.ApproveReports,
                     People = [AssignedBy],
                     Except = [OwnerId],
                     Due = DueAt,
@@ -104,7 +104,7 @@ internal sealed class Improvement : ILiving<ImprovementState>
             [
                 new("验收", ReportedAt ?? AssignedAt)
                 {
-                    Of = Duty.ApproveReports,
+                    Permission = Permission.ApproveReports,
                     In = ByDivision,
                     Except = [OwnerId],
                 },

@@ -25,7 +25,7 @@ internal static class ReadImprovements
 
     internal sealed record Owner(string Id, string Name, string Organisation);
 
-    public static readonly Register<Improvement, Row> Register = new("改进事项", Duty.ReadReports, i => i.AssignedAt)
+    public static readonly Register<Improvement, Row> Register = new("改进事项", Permission.ReadReports, i => i.AssignedAt)
     {
         ["title"] = new("薄弱环节", 29),
         ["area"] = new("地区", 17),
@@ -40,8 +40,8 @@ internal static class ReadImprovements
 
     public static void Map(RouteGroupBuilder improvements)
     {
-        improvements.MapGet("/owners", Owners).Requires(Duty.ApproveReports).WithSummary("可以承办改进事项的人员");
-        improvements.MapGet("/{id}/figure", Figure).Requires(Duty.ReadReports).WithSummary("改进事项所针对指标的数值");
+        improvements.MapGet("/owners", Owners).Requires(Permission.ApproveReports).WithSummary("可以承办改进事项的人员");
+        improvements.MapGet("/{id}/figure", Figure).Requires(Permission.ReadReports).WithSummary("改进事项所针对指标的数值");
     }
 
     /// <summary>Those of one evaluation, in the order in which they were assigned.</summary>
@@ -55,7 +55,7 @@ internal static class ReadImprovements
 
     private static async Task<Ok<IEnumerable<Owner>>> Owners(IPersonnel personnel, IPostHolders holders, CancellationToken ct)
     {
-        var (present, able) = (await personnel.Present(ct), await holders.Holding(Duty.ReadReports, ct));
+        var (present, able) = (await personnel.Present(ct), await holders.Holding(Permission.ReadReports, ct));
         return TypedResults.Ok(present.Where(person => able.ContainsKey(person.Id)).Select(person => new Owner(person.Id, person.Name, person.Organisation)));
     }
 

@@ -11,7 +11,7 @@ internal sealed class FreeOfficers(MattersDb db, IOfficers officers, IPostHolder
         // Also a visit in another county, or one under a seal, keeps him.
         var crews = await db.Tasks.IgnoreQueryFilters().Where(Crew.IsOutOn(db.Today)).Select(t => new { t.LeadPersonId, t.SecondPersonId }).ToListAsync(ct);
         var busy = crews.SelectMany(t => new[] { t.LeadPersonId, t.SecondPersonId }).ToHashSet();
-        busy.UnionWith((await holders.Holding(Duty.ReadCases, ct)).Keys.Except((await holders.Holding(Duty.Inspect, ct)).Keys));
+        busy.UnionWith((await holders.Holding(Permission.ReadCases, ct)).Keys.Except((await holders.Holding(Permission.Inspect, ct)).Keys));
         var qualified = new List<Officer>();
         foreach (var division in divisions)
             qualified.AddRange(await officers.Qualified(division, db.Now, ct));

@@ -11,7 +11,7 @@ internal static class OfferPairs
     /// <param name="Free">How many of the unit could go.</param>
     internal sealed record Pair(string Unit, Member Lead, Member Second, int Free);
 
-    public static void Map(RouteGroupBuilder command) => command.MapGet("/pairs", Handle).Requires(Duty.DispatchTasks).WithSummary("可派出的两人组合");
+    public static void Map(RouteGroupBuilder command) => command.MapGet("/pairs", Handle).Requires(Permission.DispatchTasks).WithSummary("可派出的两人组合");
 
     private static async Task<Results<Ok<List<Pair>>, ProblemHttpResult>> Handle(
         MattersDb db,
@@ -37,7 +37,7 @@ internal static class OfferPairs
             && (task is not { DrawnCrew.Count: > 0 } || task.DrawnCrew.Contains(each.PersonId))
             && seals.TrueForAll(readers => readers.Contains($"|{each.PersonId}|", StringComparison.Ordinal))
         );
-        var reached = await holders.Holding(Duty.HandleTasks, ct);
+        var reached = await holders.Holding(Permission.HandleTasks, ct);
         var held = await skills.Held(db.Today, able.ConvertAll(each => each.PersonId), ct);
         var needed = task?.Devices.Select(device => device.Code).ToList() ?? [];
         var offers = new List<(int Level, Pair Pair)>();

@@ -28,7 +28,7 @@ internal static class ReadBoard
     /// <param name="Units">Of the caller's own level and the next below.</param>
     internal sealed record Answer(IReadOnlyList<Waiting> Tasks, int Count, IReadOnlyList<Unit> Units);
 
-    public static void Map(RouteGroupBuilder command) => command.MapGet("/board", Handle).Requires(Duty.ReadDuty).WithSummary("待派的任务和空闲的人员");
+    public static void Map(RouteGroupBuilder command) => command.MapGet("/board", Handle).Requires(Permission.ReadDuty).WithSummary("待派的任务和空闲的人员");
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, Sites sites, FreeOfficers free, IPersonnel personnel, CancellationToken ct)
     {

@@ -12,7 +12,7 @@ internal static class ReadOwnVisits
     /// <param name="Unfit">Why he may not.</param>
     internal sealed record Trips(IReadOnlyList<Trip> Items, DateOnly? CertificateTo, string? Unfit);
 
-    public static void Map(RouteGroupBuilder workbench) => workbench.MapGet("/visits", Handle).Requires(Duty.HandleTasks).WithSummary("本人还要去的现场");
+    public static void Map(RouteGroupBuilder workbench) => workbench.MapGet("/visits", Handle).Requires(Permission.HandleTasks).WithSummary("本人还要去的现场");
 
     private static async Task<Ok<Trips>> Handle(MattersDb db, Sites sites, IOfficers officers, CancellationToken ct)
     {

@@ -15,7 +15,7 @@ internal static class ListPressing
     /// <param name="Counts">How many there are, by division code.</param>
     internal sealed record Answer(IReadOnlyList<Pressing> Matters, IReadOnlyDictionary<string, int> Counts);
 
-    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/pressing", Handle).Requires(Duty.ReadCases).WithSummary("驾驶舱：急需处理的事");
+    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/pressing", Handle).Requires(Permission.ReadCases).WithSummary("驾驶舱：急需处理的事");
 
     private static async Task<Ok<Answer>> Handle(MattersDb db, IOpenAlarms desk, ISources sources, Sites sites, CancellationToken ct)
     {

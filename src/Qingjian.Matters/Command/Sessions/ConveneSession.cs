@@ -21,7 +21,7 @@ internal static class ConveneSession
 
     private sealed record Subject(string Id, string Words, string Path, string? EnterpriseId);
 
-    public static void Map(RouteGroupBuilder sessions) => sessions.MapPost("/", Handle).Requires(Duty.TriageClues).WithSummary("发起会商");
+    public static void Map(RouteGroupBuilder sessions) => sessions.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("发起会商");
 
     /// <summary>The record is read by the whole bureau.</summary>
     public static async Task<Refusal?> Sealed(MattersDb db, string aboutId, CancellationToken ct) =>

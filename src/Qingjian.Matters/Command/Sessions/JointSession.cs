@@ -71,6 +71,6 @@ internal sealed class JointSession : ILiving<JointSessionState>, IShared
             Chair,
             State.InChinese(),
             $"/joint-sessions/{Id}",
-            State == JointSessionState.Open ? [new Turn("形成记录", HeldAt) { Of = Duty.TriageClues, People = [ChairId] }] : []
+            State == JointSessionState.Open ? [new Turn("形成记录", HeldAt) { Permission = Permission.TriageClues, People = [ChairId] }] : []
         );
 }

@@ -35,7 +35,7 @@ internal static class ListJointSessions
         TaskState? Visit
     );
 
-    public static readonly Register<JointSession, Row> Register = new("会商记录", Duty.ReadDuty, s => s.HeldAt)
+    public static readonly Register<JointSession, Row> Register = new("会商记录", Permission.ReadDuty, s => s.HeldAt)
     {
         Numbers = [each => each.Number],
         ["topic"] = new("议题", 37),
@@ -51,9 +51,9 @@ internal static class ListJointSessions
     {
         sessions
             .MapGet("/people", async (Attendees attendees, CancellationToken ct) => TypedResults.Ok(await attendees.All(ct)))
-            .Requires(Duty.TriageClues)
+            .Requires(Permission.TriageClues)
             .WithSummary("可以参加会商的人员");
-        sessions.MapGet("/{id}/progress", Follow).Requires(Duty.ReadDuty).WithSummary("会商议定事项的进展");
+        sessions.MapGet("/{id}/progress", Follow).Requires(Permission.ReadDuty).WithSummary("会商议定事项的进展");
     }
 
     private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Follow(string id, MattersDb db, CancellationToken ct)

@@ -19,7 +19,7 @@ internal static class ListResolutions
         ResolutionState State
     );
 
-    public static readonly Register<Resolution, Row> Register = new("议定事项", Duty.ReadDuty, r => r.GivenAt)
+    public static readonly Register<Resolution, Row> Register = new("议定事项", Permission.ReadDuty, r => r.GivenAt)
     {
         Numbers = [each => each.TaskNumber],
         ["text"] = new("议定事项", 46),

@@ -6,11 +6,11 @@ namespace Qingjian.Matters.Command.Sessions;
 internal static class ResolutionLife
 {
     /// <summary>Anybody who reads the record may be given one of its decisions.</summary>
-    public const Duty Owns = Duty.ReadDuty;
+    public const Permission Owns = Permission.ReadDuty;
 
     public static readonly Life<Resolution, ResolutionState> Table = new Life<Resolution, ResolutionState>("resolution", "议定事项")
         .Act<FinishResolution, FinishResolution.Request>("finish", "报告完成", Owns, From(Open).To(Done))
         .ForGuests()
-        .Act<ChangeResolution, ChangeResolution.Request>("change", "调整负责人或期限", Duty.TriageClues, From(Open))
-        .Act<DropResolution, Reasoned>("drop", "不再办理", Duty.TriageClues, From(Open).To(Dropped));
+        .Act<ChangeResolution, ChangeResolution.Request>("change", "调整负责人或期限", Permission.TriageClues, From(Open))
+        .Act<DropResolution, Reasoned>("drop", "不再办理", Permission.TriageClues, From(Open).To(Dropped));
 }

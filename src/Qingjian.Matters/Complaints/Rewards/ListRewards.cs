@@ -19,7 +19,7 @@ internal static class ListRewards
         RewardState State
     );
 
-    public static readonly Register<Reward, Row> Register = new("举报奖励", Duty.ReadCases, r => r.ProposedAt)
+    public static readonly Register<Reward, Row> Register = new("举报奖励", Permission.ReadCases, r => r.ProposedAt)
     {
         Numbers = [each => each.ComplaintNumber],
         ["complaintNumber"] = new("举报件", 29),

@@ -11,7 +11,7 @@ internal static class ProposeReward
 
     internal sealed record Proposed(string Id, Money Amount, string Working);
 
-    public static void Map(RouteGroupBuilder complaints) => complaints.MapPost("/{id}/reward", Handle).Requires(Duty.TriageClues).WithSummary("提请举报奖励");
+    public static void Map(RouteGroupBuilder complaints) => complaints.MapPost("/{id}/reward", Handle).Requires(Permission.TriageClues).WithSummary("提请举报奖励");
 
     private static async Task<Results<Ok<Proposed>, ProblemHttpResult>> Handle(
         string id,

@@ -65,6 +65,6 @@ internal sealed class Reward : ILiving<RewardState>
             ProposedByName,
             State.InChinese(),
             $"/rewards/{Id}",
-            State == RewardState.Proposed ? [new Turn("批准", ProposedAt) { Of = Duty.ApproveFiling, Except = [ProposedBy] }] : []
+            State == RewardState.Proposed ? [new Turn("批准", ProposedAt) { Permission = Permission.ApproveFiling, Except = [ProposedBy] }] : []
         );
 }

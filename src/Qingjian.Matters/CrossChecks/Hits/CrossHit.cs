@@ -27,11 +27,11 @@ internal sealed class CrossHit : ILiving<CrossHitState>
     public const string Pages = "/cross-checks?hit=";
 
     public static readonly Life<CrossHit, CrossHitState> Life = new Life<CrossHit, CrossHitState>("cross-hit", "碰撞结果")
-        .Act<RaiseCrossHit, RaiseCrossHit.Request>("raise", "转为线索", Duty.CheckOrders, From(Open).To(Raised))
-        .Act<SettleCrossHit, Reasoned>("settle", "属正常", Duty.CheckOrders, From(Open).To(Usual))
-        .Act<IdentifyCrossParty, IdentifyCrossParty.Request>("identify", "对应到企业", Duty.CheckOrders, From(Open, Usual, Lapsed))
+        .Act<RaiseCrossHit, RaiseCrossHit.Request>("raise", "转为线索", Permission.CheckOrders, From(Open).To(Raised))
+        .Act<SettleCrossHit, Reasoned>("settle", "属正常", Permission.CheckOrders, From(Open).To(Usual))
+        .Act<IdentifyCrossParty, IdentifyCrossParty.Request>("identify", "对应到企业", Permission.CheckOrders, From(Open, Usual, Lapsed))
         .Singly("每一家对应的企业不同，请逐家办理。")
-        .Act<ReopenCrossHit, Reasoned>("reopen", "重新核实", Duty.CheckOrders, From(Usual, Raised).To(Open))
+        .Act<ReopenCrossHit, Reasoned>("reopen", "重新核实", Permission.CheckOrders, From(Usual, Raised).To(Open))
         .House<RenewCrossHit, RenewCrossHit.As>("renew", "重新比对", From(Open, Usual, Raised, Lapsed).To(Open))
         .House<LapseCrossHit, Plain>("lapse", "撤回", From(Open).To(Lapsed));
 

@@ -58,7 +58,7 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
         IReadOnlyList<Neighbour> Around
     );
 
-    public static readonly Register<CrossHit, Row> Register = new("碰撞结果", Duty.ReadClues, hit => hit.FoundAt)
+    public static readonly Register<CrossHit, Row> Register = new("碰撞结果", Permission.ReadClues, hit => hit.FoundAt)
     {
         Numbers = [hit => hit.CheckCode],
         ["party"] = new("对象", 30),
@@ -75,9 +75,9 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
     {
         hits.MapLife(CrossHit.Life, Register);
         hits.MapGet("/{id}/detail", (string id, ReadCrossHits read, CancellationToken ct) => read.Show(id, ct))
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .WithSummary("一条碰撞结果依据的各行");
-        hits.MapGet("/{id}/sheet", Download).Requires(Duty.ReadClues).WithSummary("导出比对表");
+        hits.MapGet("/{id}/sheet", Download).Requires(Permission.ReadClues).WithSummary("导出比对表");
     }
 
     public async Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken ct) =>

@@ -26,9 +26,9 @@ internal static class ChangeChecks
 
     public static void Map(RouteGroupBuilder checks)
     {
-        checks.MapGet("/tables", Tables).Requires(Duty.ReadClues).WithSummary("可以比对的表和它们的列");
-        checks.MapPost("/try", Try).Requires(Duty.DispatchTasks).WithSummary("试算一项比对，不保存");
-        checks.MapPost("/", Save).Requires(Duty.DispatchTasks).WithSummary("修改容差，停用比对，或者保存本局自建的比对");
+        checks.MapGet("/tables", Tables).Requires(Permission.ReadClues).WithSummary("可以比对的表和它们的列");
+        checks.MapPost("/try", Try).Requires(Permission.DispatchTasks).WithSummary("试算一项比对，不保存");
+        checks.MapPost("/", Save).Requires(Permission.DispatchTasks).WithSummary("修改容差，停用比对，或者保存本局自建的比对");
     }
 
     private static Ok<List<Table>> Tables() =>

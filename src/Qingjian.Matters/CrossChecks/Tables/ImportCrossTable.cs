@@ -23,7 +23,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
     public string Key => $"cross-{table.Key}";
     public string Name => table.Name;
     public string Group => Heading;
-    public Duty Duty => Duty.CheckOrders;
+    public Permission Duty => Permission.CheckOrders;
     public int Order => 900;
     public ModuleDb Db => db;
     public string ImportId { get; set; } = "";

@@ -28,8 +28,8 @@ internal static class LoadCalendarYear
 
     public static void Map(RouteGroupBuilder calendar)
     {
-        calendar.MapPost("/", Handle).Requires(Duty.ManageSettings).ForWholeInstallation().WithSummary("载入一年的节假日安排");
-        calendar.MapPost("/preview", Preview).Requires(Duty.ManageSettings).WithSummary("载入之前看日历文件读成了什么");
+        calendar.MapPost("/", Handle).Requires(Permission.ManageSettings).ForWholeInstallation().WithSummary("载入一年的节假日安排");
+        calendar.MapPost("/preview", Preview).Requires(Permission.ManageSettings).WithSummary("载入之前看日历文件读成了什么");
     }
 
     private static Results<Ok<Understood>, ProblemHttpResult> Preview(Table table) =>

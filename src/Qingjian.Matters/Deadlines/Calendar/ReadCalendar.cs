@@ -17,8 +17,8 @@ internal static class ReadCalendar
 
     public static void Map(RouteGroupBuilder calendar)
     {
-        calendar.MapGet("/", Years).Requires(Duty.SignedIn).WithSummary("列出各年的工作日历");
-        calendar.MapGet("/{year:int}", Year).Requires(Duty.SignedIn).WithSummary("一年的工作日历");
+        calendar.MapGet("/", Years).Requires(Permission.SignedIn).WithSummary("列出各年的工作日历");
+        calendar.MapGet("/{year:int}", Year).Requires(Permission.SignedIn).WithSummary("一年的工作日历");
     }
 
     private static async Task<Ok<List<YearView>>> Years(ILawInForce law, MattersDb db, CancellationToken ct)

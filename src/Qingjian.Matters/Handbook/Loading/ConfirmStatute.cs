@@ -6,7 +6,7 @@ internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : Sta
 {
     public override async Task<Refusal?> Not(StatuteText entity, Work work)
     {
-        if (!StatuteText.Confirming.Any(duty => work.Caller.May(duty)))
+        if (!StatuteText.Confirming.Any(permission => work.Caller.May(permission)))
             return Refusal.OfCaller("no-duty", "法规文本由法制审核人员或者局领导核对后启用。");
         if (await base.Not(entity, work) is { } beyond)
             return beyond;

@@ -43,7 +43,7 @@ internal static class ShowStatuteTexts
     /// <param name="Now">Empty where the article is gone.</param>
     internal sealed record Change(string Label, IReadOnlyList<string> Was, IReadOnlyList<string> Now);
 
-    public static readonly Register<StatuteText, Row> Register = new("法规文本", Duty.ReadDrafts, text => text.EnteredAt)
+    public static readonly Register<StatuteText, Row> Register = new("法规文本", Permission.ReadDrafts, text => text.EnteredAt)
     {
         ["title"] = new("法规", 40),
         ["state"] = new("状态"),

@@ -19,7 +19,7 @@ internal enum StatuteTextState
 internal sealed class StatuteText : ILiving<StatuteTextState>, IOfHouse
 {
     /// <summary>Who may confirm one. Many bureaus have a single lawyer, so a head may.</summary>
-    public static readonly Duty[] Confirming = [Duty.ConfirmRules, Duty.DecideCases];
+    public static readonly Permission[] Confirming = [Permission.ConfirmRules, Permission.DecideCases];
 
     public required string Id { get; init; }
 
@@ -68,8 +68,8 @@ internal sealed class StatuteText : ILiving<StatuteTextState>, IOfHouse
             State.InChinese(),
             $"/statute-texts/{Id}",
             State != StatuteTextState.Drafted ? []
-                : Faults().Count > 0 ? [new Turn("补全", EnteredAt) { Of = Duty.ConfirmRules, People = [EnteredBy] }]
-                : [.. Confirming.Select(duty => new Turn("核对并启用", EnteredAt) { Of = duty, Except = [EnteredBy] })]
+                : Faults().Count > 0 ? [new Turn("补全", EnteredAt) { Permission = Permission.ConfirmRules, People = [EnteredBy] }]
+                : [.. Confirming.Select(permission => new Turn("核对并启用", EnteredAt) { Permission = permission, Except = [EnteredBy] })]
         );
 
     /// <summary>Takes these articles, and notes who last had a hand in it.</summary>

@@ -6,11 +6,11 @@ namespace Qingjian.Matters.Handbook.Loading;
 internal static class StatuteTextLife
 {
     public static readonly Life<StatuteText, StatuteTextState> Table = new Life<StatuteText, StatuteTextState>("statute-text", "法规文本")
-        .Act<ConfirmStatute, Plain>("confirm", "核对无误，启用", Duty.ReadDrafts, From(Drafted).To(InUse))
-        .Act<DescribeStatute, DescribeStatute.Request>("describe", "修改登记内容", Duty.ConfirmRules, From(Drafted))
-        .Act<MendArticles, MendArticles.Request>("mend", "改正条文", Duty.ConfirmRules, From(Drafted))
-        .Act<CorrectStatute, Reasoned>("correct", "更正", Duty.ConfirmRules, From(InUse, Replaced, Withdrawn))
-        .Act<WithdrawStatute, Reasoned>("withdraw", "撤回", Duty.ConfirmRules, From(Drafted, InUse).To(Withdrawn))
+        .Act<ConfirmStatute, Plain>("confirm", "核对无误，启用", Permission.ReadDrafts, From(Drafted).To(InUse))
+        .Act<DescribeStatute, DescribeStatute.Request>("describe", "修改登记内容", Permission.ConfirmRules, From(Drafted))
+        .Act<MendArticles, MendArticles.Request>("mend", "改正条文", Permission.ConfirmRules, From(Drafted))
+        .Act<CorrectStatute, Reasoned>("correct", "更正", Permission.ConfirmRules, From(InUse, Replaced, Withdrawn))
+        .Act<WithdrawStatute, Reasoned>("withdraw", "撤回", Permission.ConfirmRules, From(Drafted, InUse).To(Withdrawn))
         .House<Moves<StatuteText, Plain>, Plain>("replace", "由新的文本替换", From(InUse).To(Replaced));
 
     /// <summary>A text holds for the whole installation, so only posts whose jurisdiction covers all of it bring one in or change it.</summary>

@@ -17,7 +17,7 @@ internal static class ListAudits
         AuditState State
     );
 
-    public static readonly Register<SelfAudit, Row> Register = new("企业自查", Duty.ReadOrders, a => a.MadeAt)
+    public static readonly Register<SelfAudit, Row> Register = new("企业自查", Permission.ReadOrders, a => a.MadeAt)
     {
         ["title"] = new("自查表", 29),
         ["enterpriseName"] = new("企业", 31),

@@ -13,8 +13,8 @@ internal static class MakeAudit
 
     public static void Map(RouteGroupBuilder audits)
     {
-        audits.MapGet("/forms", Forms).Requires(Duty.AnswerOrders).WithSummary("企业自查表");
-        audits.MapPost("/own", Handle).Requires(Duty.AnswerOrders).WithSummary("企业提交自查");
+        audits.MapGet("/forms", Forms).Requires(Permission.AnswerOrders).WithSummary("企业自查表");
+        audits.MapPost("/own", Handle).Requires(Permission.AnswerOrders).WithSummary("企业提交自查");
     }
 
     private static async Task<Results<Ok<IReadOnlyList<FormDefinition>>, ProblemHttpResult>> Forms(

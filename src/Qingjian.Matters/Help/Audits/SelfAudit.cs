@@ -56,7 +56,7 @@ internal sealed class SelfAudit : ILiving<AuditState>, IOfEnterprise
                 [
                     new Turn("登记整改", MadeAt)
                     {
-                        Of = Duty.AnswerOrders,
+                        Permission = Permission.AnswerOrders,
                         Due = MendBy is { } day ? BeijingTime.EndOf(day) : null,
                         Urges = true,
                     },
@@ -71,7 +71,7 @@ internal static class AuditLife
     public static readonly Life<SelfAudit, AuditState> Table = new Life<SelfAudit, AuditState>("self-audit", "企业自查").Act<MendProblem, MendProblem.Request>(
         "mend",
         "登记整改",
-        Duty.AnswerOrders,
+        Permission.AnswerOrders,
         Way.From(AuditState.Open).Or(AuditState.Mended)
     );
 }

@@ -54,7 +54,7 @@ internal sealed class Lesson : ILiving<LessonState>, IOfEnterprise
                 [
                     new Turn("确认已学", PublishedAt)
                     {
-                        Of = Duty.TakeLessons,
+                        Permission = Permission.TakeLessons,
                         Due = DueAt,
                         Urges = true,
                     },

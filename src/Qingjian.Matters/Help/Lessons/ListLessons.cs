@@ -17,7 +17,7 @@ internal static class ListLessons
         LessonState State
     );
 
-    public static readonly Register<Lesson, Row> Register = new("培训", Duty.ReadOrders, l => l.PublishedAt)
+    public static readonly Register<Lesson, Row> Register = new("培训", Permission.ReadOrders, l => l.PublishedAt)
     {
         ["title"] = new("培训", 34),
         ["enterpriseName"] = new("企业", 31),

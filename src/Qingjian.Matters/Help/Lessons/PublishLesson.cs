@@ -24,8 +24,8 @@ internal static class PublishLesson
 
     public static void Map(RouteGroupBuilder lessons)
     {
-        lessons.MapPost("/", Handle).Requires(Duty.CheckOrders).WithSummary("发布企业培训");
-        lessons.MapGet("/{id}/files/{fileId}", Open).Requires(Duty.ReadOrders).WithSummary("下载企业培训的材料");
+        lessons.MapPost("/", Handle).Requires(Permission.CheckOrders).WithSummary("发布企业培训");
+        lessons.MapGet("/{id}/files/{fileId}", Open).Requires(Permission.ReadOrders).WithSummary("下载企业培训的材料");
     }
 
     private static async Task<Results<Ok<Published>, ProblemHttpResult>> Handle(

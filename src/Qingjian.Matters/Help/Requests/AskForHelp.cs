@@ -16,7 +16,7 @@ internal static class AskForHelp
 
     internal sealed record Begun(string Id, DateTimeOffset DueAt);
 
-    public static void Map(RouteGroupBuilder requests) => requests.MapPost("/own", Handle).Requires(Duty.AnswerOrders).WithSummary("企业提出咨询或预约帮扶");
+    public static void Map(RouteGroupBuilder requests) => requests.MapPost("/own", Handle).Requires(Permission.AnswerOrders).WithSummary("企业提出咨询或预约帮扶");
 
     public static void SetDue(HelpRequest help, Rulebook book) => help.DueAt = book.Calendar.DueAfter(help.AskedAt, AnswerDays);
 

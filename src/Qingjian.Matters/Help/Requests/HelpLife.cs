@@ -7,9 +7,9 @@ namespace Qingjian.Matters.Help.Requests;
 internal static class HelpLife
 {
     public static readonly Life<HelpRequest, HelpState> Table = new Life<HelpRequest, HelpState>("help", "咨询帮扶", topic: "help-requests")
-        .Act<AnswerHelp, AnswerHelp.Request>("answer", "答复", Duty.CheckOrders, From(Waiting).To(Answered))
-        .Act<AgreeOnDay, AgreeOnDay.Request>("agree", "约定日期", Duty.CheckOrders, From(Waiting, Agreed).To(Agreed))
-        .Act<HoldHelp, HoldHelp.Request>("hold", "登记帮扶", Duty.CheckOrders, From(Agreed).To(Held))
-        .Act<Reasoned>("decline", "不予受理", Duty.CheckOrders, From(Waiting, Agreed).To(Declined))
-        .Act<Reasoned>("withdraw", "撤回", Duty.AnswerOrders, From(Waiting, Agreed).To(Withdrawn));
+        .Act<AnswerHelp, AnswerHelp.Request>("answer", "答复", Permission.CheckOrders, From(Waiting).To(Answered))
+        .Act<AgreeOnDay, AgreeOnDay.Request>("agree", "约定日期", Permission.CheckOrders, From(Waiting, Agreed).To(Agreed))
+        .Act<HoldHelp, HoldHelp.Request>("hold", "登记帮扶", Permission.CheckOrders, From(Agreed).To(Held))
+        .Act<Reasoned>("decline", "不予受理", Permission.CheckOrders, From(Waiting, Agreed).To(Declined))
+        .Act<Reasoned>("withdraw", "撤回", Permission.AnswerOrders, From(Waiting, Agreed).To(Withdrawn));
 }

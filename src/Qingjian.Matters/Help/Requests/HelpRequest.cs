@@ -66,7 +66,7 @@ internal sealed class HelpRequest : ILiving<HelpState>, IOfEnterprise
                 [
                     new Turn("答复", AskedAt)
                     {
-                        Of = Duty.CheckOrders,
+                        Permission = Permission.CheckOrders,
                         Due = DueAt,
                         Urges = true,
                     },
@@ -75,7 +75,7 @@ internal sealed class HelpRequest : ILiving<HelpState>, IOfEnterprise
                 [
                     new Turn("登记帮扶", AskedAt)
                     {
-                        Of = Duty.CheckOrders,
+                        Permission = Permission.CheckOrders,
                         Due = Day is { } day ? BeijingTime.EndOf(day) : null,
                         Urges = true,
                     },

@@ -19,7 +19,7 @@ internal static class ListHelp
         HelpState State
     );
 
-    public static readonly Register<HelpRequest, Row> Register = new("咨询帮扶", Duty.ReadOrders, h => h.AskedAt)
+    public static readonly Register<HelpRequest, Row> Register = new("咨询帮扶", Permission.ReadOrders, h => h.AskedAt)
     {
         ["topic"] = new("主题", 34),
         ["enterpriseName"] = new("企业", 31),

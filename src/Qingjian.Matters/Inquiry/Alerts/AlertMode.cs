@@ -53,7 +53,7 @@ internal sealed class AlertMode : ILiving<AlertState>
             $"/alert-modes/{Id}",
             // A week on, somebody looks whether it still holds.
             State == AlertState.On
-                ? [new Turn("解除", BegunAt) { Of = Duty.TriageClues, ShowsFrom = BegunAt.AddDays(7) }]
+                ? [new Turn("解除", BegunAt) { Permission = Permission.TriageClues, ShowsFrom = BegunAt.AddDays(7) }]
                 : []
         );
 }

@@ -66,7 +66,7 @@ internal static class AlertedTasks
     /// <param name="Items">Those that are due first.</param>
     internal sealed record Found(int Total, IReadOnlyList<Row> Items);
 
-    public static void Map(RouteGroupBuilder alerts) => alerts.MapGet("/{id}/tasks", Read).Requires(Duty.ReadClues).WithSummary("战时涉及的在办任务");
+    public static void Map(RouteGroupBuilder alerts) => alerts.MapGet("/{id}/tasks", Read).Requires(Permission.ReadClues).WithSummary("战时涉及的在办任务");
 
     public static IQueryable<FieldTask> Among(IQueryable<FieldTask> tasks, MattersDb db, AlertChanged of)
     {

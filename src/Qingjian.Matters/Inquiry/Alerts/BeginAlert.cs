@@ -8,7 +8,7 @@ internal static class AlertLife
     public static readonly Life<AlertMode, AlertState> Table = new Life<AlertMode, AlertState>("alert-mode", "战时").Act<LiftAlert, Reasoned>(
         "lift",
         "解除",
-        Duty.TriageClues,
+        Permission.TriageClues,
         From(AlertState.On).To(AlertState.Lifted)
     );
 }
@@ -25,7 +25,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertM
     /// <param name="Tasks">Open tasks that it shortened.</param>
     internal sealed record Begun(string Id, int Tasks);
 
-    public static void Map(RouteGroupBuilder alerts) => alerts.MapPost("/", Handle).Requires(Duty.TriageClues).WithSummary("进入战时");
+    public static void Map(RouteGroupBuilder alerts) => alerts.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("进入战时");
 
     private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, BeginAlert begin, CancellationToken ct)
     {

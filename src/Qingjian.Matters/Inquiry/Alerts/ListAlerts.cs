@@ -13,7 +13,7 @@ internal static class ListAlerts
         AlertState State
     );
 
-    public static readonly Register<AlertMode, Row> Register = new("战时", Duty.ReadClues, a => a.BegunAt)
+    public static readonly Register<AlertMode, Row> Register = new("战时", Permission.ReadClues, a => a.BegunAt)
     {
         ["title"] = new("原因", 37),
         ["state"] = new("状态"),

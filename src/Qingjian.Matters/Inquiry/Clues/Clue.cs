@@ -246,11 +246,11 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
     private IEnumerable<Turn> Turns()
     {
         if (Dispute is { Outcome: null } dispute && ClueLife.Disputable.Contains(State))
-            yield return new Turn("指定管辖", dispute.At) { Of = Duty.TriageClues, In = dispute.ArbiterDivision };
+            yield return new Turn("指定管辖", dispute.At) { Permission = Permission.TriageClues, In = dispute.ArbiterDivision };
         if (State is ClueState.Transferred && TransferOutcome is null)
             yield return new Turn(TransferReceivedOn is null ? "登记签收" : "登记办理结果", ReviewedAt ?? RegisteredAt)
             {
-                Of = Duty.TriageClues,
+                Permission = Permission.TriageClues,
                 Due = (TransferReceivedOn is null ? TransferReceiptBy : TransferOutcomeBy) is { } day ? BeijingTime.EndOf(day) : null,
                 Urges = true,
             };
@@ -264,7 +264,7 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
         if (AnsweredOn is null && AnswerBy is { } answerBy)
             yield return new Turn(SourceCode == FromAbove ? "答复交办单位" : "函复移送单位", RegisteredAt)
             {
-                Of = Duty.TriageClues,
+                Permission = Permission.TriageClues,
                 Due = BeijingTime.EndOf(answerBy),
                 Urges = true,
             };
@@ -281,13 +281,13 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
             (due, late) = (due < sendBy ? due : sendBy, late < sendBy ? late : sendBy);
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified && OuterDueAt is { } outer)
             (due, late) = (due < outer ? due : outer, late < outer ? late : outer);
-        var triage = new Turn(Awaits.Step, FindingsAt ?? ReviewedAt ?? RegisteredAt, Awaits.Group) { Of = Duty.TriageClues, Due = due };
+        var triage = new Turn(Awaits.Step, FindingsAt ?? ReviewedAt ?? RegisteredAt, Awaits.Group) { Permission = Permission.TriageClues, Due = due };
         if (CaseId is null && State is ClueState.Registered or ClueState.Verified)
             yield return triage;
         if (CaseId is null && State is ClueState.Confirmed)
         {
             // Who found it proposes the case; when time runs short, any officer.
-            var propose = triage with { Of = Duty.InvestigateCases };
+            var propose = triage with { Permission = Permission.InvestigateCases };
             yield return propose with
             {
                 People = FoundBy,
@@ -313,7 +313,7 @@ internal sealed class Clue : ILiving<ClueState>, INumbered, IHoldsFiles, IWithdr
         yield return triage with
         {
             Box = InboxBox.Extended,
-            Of = Duty.ApproveFiling,
+            Permission = Permission.ApproveFiling,
         };
     }
 

@@ -12,7 +12,7 @@ internal static class ClueLedger
 
     private sealed record Counted(string SourceCode, string? SourceSubcode, ClueState State, int Count);
 
-    public static void Map(RouteGroupBuilder clues) => clues.MapGet("/ledger", Handle).Requires(Duty.ReadClues).WithSummary("线索台账");
+    public static void Map(RouteGroupBuilder clues) => clues.MapGet("/ledger", Handle).Requires(Permission.ReadClues).WithSummary("线索台账");
 
     private static async Task<Ok<List<Row>>> Handle([AsParameters] ListQuery query, MattersDb db, InquiryLaw law, CancellationToken ct)
     {

@@ -8,7 +8,7 @@ internal sealed class ClueSet(MattersDb db, InquiryLaw law) : IStoredDataset
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Source, Member Element, ClueState State)
         : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("clues", "线索", "登记日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("clues", "线索", "登记日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Dimensions =

@@ -21,7 +21,7 @@ internal sealed record ClueSources(IReadOnlyList<ClueSource> Sources, IReadOnlyL
 
     /// <summary>Whoever reads only his own reports, as a grid worker does, reports what he saw on a round or what residents told him.</summary>
     public ClueSources OpenTo(Caller caller) =>
-        caller.May(Duty.ReadClues)
+        caller.May(Permission.ReadClues)
             ? this
             : this with
             {

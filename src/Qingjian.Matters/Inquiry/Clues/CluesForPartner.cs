@@ -114,7 +114,7 @@ internal sealed class CluesForPartner(
     {
         (cells[Number], cells[Target]) = (clue.Number, clue.Target);
         return new(
-            new(clue.Id, clue.Division, clue.Number, $"/clues/{clue.Id}", Duty.TriageClues, []) { Files = attached },
+            new(clue.Id, clue.Division, clue.Number, $"/clues/{clue.Id}", Permission.TriageClues, []) { Files = attached },
             clue.Target,
             cells.GetValueOrDefault
         );

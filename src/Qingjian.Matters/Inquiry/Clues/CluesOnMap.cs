@@ -5,7 +5,7 @@ internal sealed class CluesOnMap(MattersDb db, InquiryLaw law) : IMapLayer
 {
     public string Key => "clues";
 
-    public Duty Duty => Duty.ReadOwnReports;
+    public Permission Duty => Permission.ReadOwnReports;
 
     public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {

@@ -12,7 +12,7 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
             ),
             new("extension-late", "立案期限还没有届满", "生态环境行政处罚办法第十八条", it => clock.NoExtension(it.Clue.FilingFrom, it.Work.Today)),
             new("own-approval", "有另一位局领导的，不由经办人自己批准", "", async it =>
-                it.Clue.IsHandledBy(it.Work.Caller) ? await holders.LeaveToAnother(Duty.ApproveFiling, it.Clue.Division, it.Work) : null
+                it.Clue.IsHandledBy(it.Work.Caller) ? await holders.LeaveToAnother(Permission.ApproveFiling, it.Clue.Division, it.Work) : null
             ),
         ];
 

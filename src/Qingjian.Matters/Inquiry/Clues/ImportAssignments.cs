@@ -32,7 +32,7 @@ internal sealed partial class ImportAssignments(
 
     public string Key => "assignments";
     public string Name => "上级交办";
-    public Duty Duty => Duty.TriageClues;
+    public Permission Duty => Permission.TriageClues;
     public int Order => 80;
     public ModuleDb Db => db;
 

@@ -57,7 +57,7 @@ internal static class ListClues
         public string? County { get; init; }
     }
 
-    private static readonly Register<Clue, Row> Register = new("线索", Duty.ReadOwnReports, ("clue.export", "clue", "list"), Rows)
+    private static readonly Register<Clue, Row> Register = new("线索", Permission.ReadOwnReports, ("clue.export", "clue", "list"), Rows)
     {
         Show = Views,
         Topic = "clues",
@@ -99,7 +99,7 @@ internal static class ListClues
     public static void Map(RouteGroupBuilder clues)
     {
         Register.Map<Filter>(clues);
-        clues.MapGet("/sources", Sources).Requires(Duty.ReadOwnReports).WithSummary("线索的来源和类别");
+        clues.MapGet("/sources", Sources).Requires(Permission.ReadOwnReports).WithSummary("线索的来源和类别");
     }
 
     private static Ok<ClueSources> Sources(InquiryLaw law, MattersDb db) => TypedResults.Ok(law.Sources(db.Today).OpenTo(db.Caller));

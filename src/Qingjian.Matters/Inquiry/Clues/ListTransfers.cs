@@ -58,7 +58,7 @@ internal static class ListTransfers
         DateTimeOffset RegisteredAt
     );
 
-    private static readonly Register<Clue, Row> Register = new("部门移送台账", Duty.ReadClues, ("clue-transfer.export", "clue", "list"), Rows)
+    private static readonly Register<Clue, Row> Register = new("部门移送台账", Permission.ReadClues, ("clue-transfer.export", "clue", "list"), Rows)
     {
         Show = View,
         Topic = "clues",

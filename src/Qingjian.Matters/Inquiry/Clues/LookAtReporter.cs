@@ -14,8 +14,8 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
 
     public static void Map(RouteGroupBuilder clues)
     {
-        clues.MapPost("/{id}/informant", Handle).Requires(Duty.TriageClues).WithSummary("写明理由，查看线索的举报人和原文");
-        clues.MapGet("/{id}/originals/{fileId}", Original).Requires(Duty.TriageClues).WithSummary("下载线索附件的原件，留下记录");
+        clues.MapPost("/{id}/informant", Handle).Requires(Permission.TriageClues).WithSummary("写明理由，查看线索的举报人和原文");
+        clues.MapGet("/{id}/originals/{fileId}", Original).Requires(Permission.TriageClues).WithSummary("下载线索附件的原件，留下记录");
     }
 
     private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Original(

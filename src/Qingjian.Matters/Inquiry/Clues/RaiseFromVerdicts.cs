@@ -13,7 +13,7 @@ internal static class RaiseFromVerdicts
     internal sealed record RaisedClue(string Id, string Number, string Target);
 
     public static void Map(RouteGroupBuilder clues) =>
-        clues.MapPost("/from-verdicts", Handle).Requires(Duty.CheckOrders).WithSummary("把没有督办单的超标判定转为线索");
+        clues.MapPost("/from-verdicts", Handle).Requires(Permission.CheckOrders).WithSummary("把没有督办单的超标判定转为线索");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         Request request,

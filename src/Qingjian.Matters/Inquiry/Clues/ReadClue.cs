@@ -99,8 +99,8 @@ internal static class ReadClue
 
     public static void Map(RouteGroupBuilder clues)
     {
-        clues.MapGet("/{id}", Handle).Requires(Duty.ReadOwnReports).WithSummary("线索详情");
-        clues.MapGet("/{id}/filing-clock", WhyDue).Requires(Duty.ReadOwnReports).WithSummary("线索的立案期限是怎样算出的");
+        clues.MapGet("/{id}", Handle).Requires(Permission.ReadOwnReports).WithSummary("线索详情");
+        clues.MapGet("/{id}/filing-clock", WhyDue).Requires(Permission.ReadOwnReports).WithSummary("线索的立案期限是怎样算出的");
     }
 
     private static async Task<Results<Ok<ClueFile>, ProblemHttpResult>> Handle(

@@ -25,7 +25,7 @@ internal static class RegisterClue
     [StableSchema("CreatedClue")]
     internal sealed record Answer(string Id, string Number);
 
-    public static void Map(RouteGroupBuilder clues) => clues.MapPost("/", Handle).Requires(Duty.RegisterClues).WithSummary("登记线索");
+    public static void Map(RouteGroupBuilder clues) => clues.MapPost("/", Handle).Requires(Permission.RegisterClues).WithSummary("登记线索");
 
     private static async Task<Results<Created<Answer>, ProblemHttpResult>> Handle(
         Request request,

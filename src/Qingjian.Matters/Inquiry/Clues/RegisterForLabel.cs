@@ -17,7 +17,7 @@ internal static class RegisterForLabel
     /// <param name="Made">How many clues.</param>
     internal sealed record Answer(int Made);
 
-    public static void Map(RouteGroupBuilder clues) => clues.MapPost("/for-label", Handle).Requires(Duty.RegisterClues).WithSummary("按标签批量登记线索");
+    public static void Map(RouteGroupBuilder clues) => clues.MapPost("/for-label", Handle).Requires(Permission.RegisterClues).WithSummary("按标签批量登记线索");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         Request request,

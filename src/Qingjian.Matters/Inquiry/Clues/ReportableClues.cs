@@ -47,7 +47,7 @@ internal sealed class ReportableClues(MattersDb db, ISources sources) : IReporta
             ct
         );
         await foreach (var clue in answered.AsAsyncEnumerable().WithCancellation(ct))
-            yield return new(new(clue.Id, clue.Division, clue.Number, $"/clues/{clue.Id}", Duty.TriageClues, []), clue.Target, name =>
+            yield return new(new(clue.Id, clue.Division, clue.Number, $"/clues/{clue.Id}", Permission.TriageClues, []), clue.Target, name =>
                 Table[name](clue, known.GetValueOrDefault(clue.EnterpriseId ?? ""))
             )
             {

@@ -13,7 +13,7 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
 
     internal sealed record Answer(string TaskId, string TaskNumber);
 
-    public static void Map(RouteGroupBuilder clues) => clues.MapPost("/{id}/verify", Handle).Requires(Duty.TriageClues).WithSummary("核实线索，生成或并入任务");
+    public static void Map(RouteGroupBuilder clues) => clues.MapPost("/{id}/verify", Handle).Requires(Permission.TriageClues).WithSummary("核实线索，生成或并入任务");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, Desk<Clue> desk, CancellationToken ct)
     {

@@ -30,8 +30,8 @@ internal static class AddPhoto
 
     public static void Map(RouteGroupBuilder records)
     {
-        records.MapPost("/{id}/photos", Add).Requires(Duty.Inspect).WithSummary("给笔录添加照片");
-        records.MapDelete("/{id}/photos/{photo}", Remove).Requires(Duty.Inspect).WithSummary("从笔录中移除照片");
+        records.MapPost("/{id}/photos", Add).Requires(Permission.Inspect).WithSummary("给笔录添加照片");
+        records.MapDelete("/{id}/photos/{photo}", Remove).Requires(Permission.Inspect).WithSummary("从笔录中移除照片");
     }
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Add(

@@ -10,7 +10,7 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
 
     internal sealed record Answer(string Id, int Ordinal, string Sha256);
 
-    public static void Map(RouteGroupBuilder records) => records.MapPost("/{id}/amendments", Handle).Requires(Duty.Inspect).WithSummary("补正已封存的笔录");
+    public static void Map(RouteGroupBuilder records) => records.MapPost("/{id}/amendments", Handle).Requires(Permission.Inspect).WithSummary("补正已封存的笔录");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string id,

@@ -21,7 +21,7 @@ internal sealed class BeginInspection(
 
     internal sealed record Answer(string Id, string Number);
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/arrive", Handle).Requires(Duty.Inspect).WithSummary("到达现场，开始检查");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/arrive", Handle).Requires(Permission.Inspect).WithSummary("到达现场，开始检查");
 
     private static async Task<Results<Created<Answer>, ProblemHttpResult>> Handle(string id, Request request, Desk<FieldTask> desk, CancellationToken ct)
     {

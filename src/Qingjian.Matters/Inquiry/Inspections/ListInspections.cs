@@ -29,7 +29,7 @@ internal static class ListInspections
         public bool Unreadable { get; init; }
     }
 
-    private static readonly Register<Inspection, Row> Register = new("检查笔录", Duty.ReadClues, ("inspection.export", "inspection", "list"), Rows)
+    private static readonly Register<Inspection, Row> Register = new("检查笔录", Permission.ReadClues, ("inspection.export", "inspection", "list"), Rows)
     {
         Show = Views,
         ExportReads = r => new

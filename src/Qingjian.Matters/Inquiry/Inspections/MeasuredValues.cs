@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 internal sealed class MeasuredValues(MattersDb db) : IMeasuredValues
 {
     public static void Map(RouteGroupBuilder records) =>
-        records.MapGet("/unfit-values", Unfit).Requires(Duty.ReadClues).WithSummary("笔录中不能作为依据的测量值");
+        records.MapGet("/unfit-values", Unfit).Requires(Permission.ReadClues).WithSummary("笔录中不能作为依据的测量值");
 
     public Task<IReadOnlyList<MeasuredValue>> Between(DateOnly from, DateOnly to, CancellationToken ct)
     {

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>Identity and telephone numbers of people in a record: whole for those who carry the matter on, masked for other readers.</summary>
 internal static class PersonsInRecord
 {
-    private static readonly Duty[] Needing = [Duty.HandleTasks, Duty.ReviewCases, Duty.LegalReview, Duty.DecideCases];
+    private static readonly Permission[] Needing = [Permission.HandleTasks, Permission.ReviewCases, Permission.LegalReview, Permission.DecideCases];
 
     public static RecordContent For(this RecordContent content, Caller caller) =>
         Needing.Any(caller.May)

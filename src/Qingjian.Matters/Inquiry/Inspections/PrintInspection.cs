@@ -9,13 +9,13 @@ internal static class PrintInspection
 
     public static void Map(RouteGroupBuilder records)
     {
-        records.MapGet("/{id}/docx", Handle).Requires(Duty.ReadClues).WithSummary("下载检查笔录（Word）");
+        records.MapGet("/{id}/docx", Handle).Requires(Permission.ReadClues).WithSummary("下载检查笔录（Word）");
         records
             .MapGet("/{id}/pdf", Pdf)
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .Produces<string>(StatusCodes.Status200OK, "application/pdf")
             .WithSummary("下载检查笔录（PDF）");
-        records.MapGet("/{id}/text", Text).Requires(Duty.ReadClues).WithSummary("检查笔录的正文");
+        records.MapGet("/{id}/text", Text).Requires(Permission.ReadClues).WithSummary("检查笔录的正文");
     }
 
     private static async Task<Results<Ok<ReadPaper.PaperSheet>, ProblemHttpResult>> Text(

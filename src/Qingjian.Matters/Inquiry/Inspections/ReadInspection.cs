@@ -74,7 +74,7 @@ internal static class ReadInspection
         bool OnPhone
     );
 
-    public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}", Handle).Requires(Duty.ReadClues).WithSummary("检查笔录详情");
+    public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}", Handle).Requires(Permission.ReadClues).WithSummary("检查笔录详情");
 
     private static async Task<Results<Ok<RecordFile>, ProblemHttpResult>> Handle(
         string id,

@@ -127,7 +127,7 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
             var visit = read with { Source = known.GetValueOrDefault(read.EnterpriseId ?? ""), Amendments = amendments[read.Id] };
             var crew = visit.Crew.ConvertAll(member => member.PersonId);
             yield return new(
-                new(visit.Id, visit.Division, visit.Number, $"/inspections/{visit.Id}", Duty.Inspect, crew),
+                new(visit.Id, visit.Division, visit.Number, $"/inspections/{visit.Id}", Permission.Inspect, crew),
                 Typed.Optional(visit.Content.PartyName) ?? visit.Target,
                 name => Table[name](visit)
             );

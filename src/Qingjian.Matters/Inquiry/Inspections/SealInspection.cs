@@ -16,7 +16,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
         SealCheck.AsRefusal([.. SealCheck.LateInterviews(record)])
     );
 
-    public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Duty.ReadClues).WithSummary("检查笔录是否具备封存条件");
+    public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Permission.ReadClues).WithSummary("检查笔录是否具备封存条件");
 
     private static async Task<Results<Ok<Readiness>, ProblemHttpResult>> Check(string id, MattersDb db, CancellationToken ct) =>
         await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record

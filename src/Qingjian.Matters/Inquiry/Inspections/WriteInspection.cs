@@ -7,7 +7,7 @@ internal static class WriteInspection
 
     internal sealed record Answer(long Version, int SignaturesDropped);
 
-    public static void Map(RouteGroupBuilder records) => records.MapPut("/{id}", Handle).Requires(Duty.Inspect).WithSummary("填写检查笔录");
+    public static void Map(RouteGroupBuilder records) => records.MapPut("/{id}", Handle).Requires(Permission.Inspect).WithSummary("填写检查笔录");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, InquiryLaw law, CancellationToken ct)
     {

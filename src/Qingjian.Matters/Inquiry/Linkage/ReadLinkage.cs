@@ -37,9 +37,9 @@ internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divis
     {
         linkage
             .MapGet("/", async ([AsParameters] ListQuery query, ReadLinkage read, CancellationToken ct) => TypedResults.Ok(await read.Of(query, ct)))
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .WithSummary("三监联动的统计");
-        linkage.MapGet("/summary", Paper).Requires(Duty.ReadClues).WithSummary("下载三监联动的定期总结");
+        linkage.MapGet("/summary", Paper).Requires(Permission.ReadClues).WithSummary("下载三监联动的定期总结");
     }
 
     private async Task<Summary> Of(ListQuery query, CancellationToken ct)

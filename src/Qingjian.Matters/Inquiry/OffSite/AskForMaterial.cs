@@ -11,7 +11,7 @@ internal static class AskForMaterial
 
     internal sealed record Asked(string Id);
 
-    public static void Map(RouteGroupBuilder requests) => requests.MapPost("/", Handle).Requires(Duty.CheckOrders).WithSummary("向企业调取材料");
+    public static void Map(RouteGroupBuilder requests) => requests.MapPost("/", Handle).Requires(Permission.CheckOrders).WithSummary("向企业调取材料");
 
     public static MaterialRequest Make(SourceEnterprise firm, string what, DateOnly dueOn, MattersDb db) =>
         new()

@@ -18,7 +18,7 @@ internal static class ListRemote
         RemoteState State
     );
 
-    public static readonly Register<RemoteCheck, Row> Register = new("非现场检查", Duty.ReadCases, r => r.BegunAt)
+    public static readonly Register<RemoteCheck, Row> Register = new("非现场检查", Permission.ReadCases, r => r.BegunAt)
     {
         ["enterpriseName"] = new("企业", 34),
         ["state"] = new("状态"),
@@ -44,7 +44,7 @@ internal static class ListRemote
         MaterialState State
     );
 
-    public static readonly Register<MaterialRequest, Material> Materials = new("调取材料", Duty.ReadOrders, r => r.AskedAt)
+    public static readonly Register<MaterialRequest, Material> Materials = new("调取材料", Permission.ReadOrders, r => r.AskedAt)
     {
         ["enterpriseName"] = new("企业", 31),
         ["what"] = new("材料", 40),

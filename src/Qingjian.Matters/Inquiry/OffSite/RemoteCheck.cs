@@ -46,7 +46,7 @@ internal sealed class RemoteCheck : ILiving<RemoteState>, IWithdrawable
             BegunBy,
             State.InChinese(),
             $"/remote-checks/{Id}",
-            State == RemoteState.Looking ? [new Turn("作出结论", BegunAt) { Of = Duty.Inspect }] : []
+            State == RemoteState.Looking ? [new Turn("作出结论", BegunAt) { Permission = Permission.Inspect }] : []
         );
 }
 
@@ -96,7 +96,7 @@ internal sealed class MaterialRequest : ILiving<MaterialState>, IOfEnterprise
                 [
                     new Turn("提交材料", AskedAt)
                     {
-                        Of = Duty.AnswerOrders,
+                        Permission = Permission.AnswerOrders,
                         Due = BeijingTime.EndOf(DueOn),
                         Urges = true,
                     },

@@ -7,9 +7,9 @@ internal static class RemoteLife
     public static readonly Life<RemoteCheck, RemoteState> Table = new Life<RemoteCheck, RemoteState>("remote-check", "非现场检查").Act<
         ConcludeRemote,
         ConcludeRemote.Request
-    >("conclude", "作出结论", Duty.Inspect, From(RemoteState.Looking).To(RemoteState.Clean).Or(RemoteState.Suspect));
+    >("conclude", "作出结论", Permission.Inspect, From(RemoteState.Looking).To(RemoteState.Clean).Or(RemoteState.Suspect));
 
     public static readonly Life<MaterialRequest, MaterialState> Materials = new Life<MaterialRequest, MaterialState>("material-request", "调取材料")
-        .Act<GiveMaterial, GiveMaterial.Request>("give", "提交材料", Duty.AnswerOrders, From(MaterialState.Asked).To(MaterialState.Given))
-        .Act<Reasoned>("withdraw", "撤回", Duty.CheckOrders, From(MaterialState.Asked).To(MaterialState.Withdrawn));
+        .Act<GiveMaterial, GiveMaterial.Request>("give", "提交材料", Permission.AnswerOrders, From(MaterialState.Asked).To(MaterialState.Given))
+        .Act<Reasoned>("withdraw", "撤回", Permission.CheckOrders, From(MaterialState.Asked).To(MaterialState.Withdrawn));
 }

@@ -35,7 +35,7 @@ internal static class ListOutreach
         IReadOnlyList<HandedMaterial>? Materials = null
     );
 
-    private static readonly Register<FieldTask, Row> Register = new("普法记录", Duty.ReadClues, ("outreach.export", "list", "outreach"), Visits)
+    private static readonly Register<FieldTask, Row> Register = new("普法记录", Permission.ReadClues, ("outreach.export", "list", "outreach"), Visits)
     {
         Show = Rows,
         Topic = "tasks",
@@ -55,8 +55,8 @@ internal static class ListOutreach
     public static void Map(RouteGroupBuilder outreach)
     {
         Register.Map<Filter>(outreach).WithSummary("列出普法记录");
-        outreach.MapGet("/totals", Sum).Requires(Duty.ReadClues).WithSummary("普法的次数、对象、人次和材料份数");
-        outreach.MapPost("/{id}/correct", Correct).Requires(Duty.HandleTasks).WithSummary("更正或者撤回一次检查的普法记录");
+        outreach.MapGet("/totals", Sum).Requires(Permission.ReadClues).WithSummary("普法的次数、对象、人次和材料份数");
+        outreach.MapPost("/{id}/correct", Correct).Requires(Permission.HandleTasks).WithSummary("更正或者撤回一次检查的普法记录");
     }
 
     private static IQueryable<FieldTask> Visits(MattersDb db, Filter filter)
@@ -116,7 +116,7 @@ internal static class ListOutreach
     {
         if (await db.Tasks.SingleOrDefaultAsync(each => each.Id == id && each.Outreach != null, ct) is not { } task)
             return Problems.NotFound();
-        var heads = db.Caller.May(Duty.DispatchTasks) && task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
+        var heads = db.Caller.May(Permission.DispatchTasks) && task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
         if ((AskedFields.Fault(request) ?? (heads ? null : task.NotOfCrew(db.Caller))) is { } fault)
             return fault.ToProblem();
         var (stays, was) = (request.People > 0, $"{task.OutreachPeople}人次，{task.Outreach}");

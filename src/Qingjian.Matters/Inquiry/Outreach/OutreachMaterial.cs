@@ -73,10 +73,10 @@ internal static class OutreachMaterialLife
         "outreach-material",
         "普法材料"
     )
-        .Act<RestockMaterial, RestockMaterial.Request>("restock", "入库", Duty.HandleTasks, InUse)
-        .Act<EditMaterial, EditMaterial.Request>("edit", "修改", Duty.HandleTasks, InUse)
-        .Act<Reasoned>("retire", "停用", Duty.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.NotKeptBy(caller))
-        .Act<Reasoned>("restore", "恢复使用", Duty.HandleTasks, Way.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
+        .Act<RestockMaterial, RestockMaterial.Request>("restock", "入库", Permission.HandleTasks, InUse)
+        .Act<EditMaterial, EditMaterial.Request>("edit", "修改", Permission.HandleTasks, InUse)
+        .Act<Reasoned>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.NotKeptBy(caller))
+        .Act<Reasoned>("restore", "恢复使用", Permission.HandleTasks, Way.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
             material.NotKeptBy(caller)
         );
 }

@@ -31,7 +31,7 @@ internal static class OutreachModule
         OutreachMaterialState State
     );
 
-    private static readonly Register<OutreachMaterial, Row> Register = new("普法材料", Duty.ReadClues, material => material.MadeAt)
+    private static readonly Register<OutreachMaterial, Row> Register = new("普法材料", Permission.ReadClues, material => material.MadeAt)
     {
         Show = Counted,
         ["title"] = new("名称", 36),
@@ -55,16 +55,16 @@ internal static class OutreachModule
         services.Corrects<OutreachMaterial>(it => it.CorrectedBy("edit").WithdrawnBy("retire"));
         return services
             .AddLife<MattersDb, OutreachMaterial>(OutreachMaterialLife.Table)
-            .AddAttachments<MattersDb, OutreachMaterial>(nameof(OutreachMaterial.FileIds), Duty.ReadClues);
+            .AddAttachments<MattersDb, OutreachMaterial>(nameof(OutreachMaterial.FileIds), Permission.ReadClues);
     }
 
     public static void MapOutreach(this IEndpointRouteBuilder app)
     {
         ListOutreach.Map(app.MapGroup("/api/outreach").WithTags("tasks"));
         var materials = app.MapGroup("/api/outreach-materials").WithTags("tasks");
-        materials.MapPost("/", AddMaterial.Handle).Requires(Duty.HandleTasks).WithSummary("登记普法材料");
+        materials.MapPost("/", AddMaterial.Handle).Requires(Permission.HandleTasks).WithSummary("登记普法材料");
         materials.MapRegister(OutreachMaterialLife.Table, Register);
-        materials.MapFile(Duty.ReadClues, (OutreachMaterial m) => new Material(m.Id, m.Title, m.Kind, m.Summary, m.FileIds, m.Copies, m.MadeBy, m.State));
+        materials.MapFile(Permission.ReadClues, (OutreachMaterial m) => new Material(m.Id, m.Title, m.Kind, m.Summary, m.FileIds, m.Copies, m.MadeBy, m.State));
         materials.MapLife(OutreachMaterialLife.Table);
     }
 

@@ -11,7 +11,7 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
 {
     private const string Own = "；本系统的算法，没有找到官方公式";
 
-    private static readonly DatasetModel Described = new("checks", "行政检查", "反馈日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("checks", "行政检查", "反馈日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Imported = "Inspection",

@@ -36,7 +36,7 @@ internal sealed record Companion(string PersonId, string Name, string Unit, stri
         if (OwesNote() && task.ArrivedAt is { } since)
             yield return new Turn("登记协同情况", since, WorkGroup.Other)
             {
-                Of = Duty.RegisterClues,
+                Permission = Permission.RegisterClues,
                 People = [PersonId],
                 In = Division,
             };

@@ -9,8 +9,8 @@ internal static class DeclareInterest
 
     public static void Map(RouteGroupBuilder recusals)
     {
-        recusals.MapPost("/", Declare).Requires(Duty.HandleTasks).WithSummary("申报回避");
-        recusals.MapPost("/{id}/end", End).Requires(Duty.HandleTasks).WithSummary("结束回避");
+        recusals.MapPost("/", Declare).Requires(Permission.HandleTasks).WithSummary("申报回避");
+        recusals.MapPost("/{id}/end", End).Requires(Permission.HandleTasks).WithSummary("结束回避");
     }
 
     private static async Task<Results<Created<ListRecusals.Row>, ProblemHttpResult>> Declare(

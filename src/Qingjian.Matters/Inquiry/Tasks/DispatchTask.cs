@@ -170,7 +170,7 @@ internal sealed class DispatchTask(
                 new("资格核对", "两名检查人员的执法证件在检查当日有效，均未申报与检查对象有利害关系。"),
                 new("审批意见", "同意实施检查。", $"审批人：{work.Caller.Name}\n{PaperWords.Of(work.Today)}") { SignerId = Field.Actor },
                 // 国办发〔2024〕54号 asks for the head of the agency. When somebody else dispatches, the head signs the form afterwards.
-                .. work.Caller.May(Duty.ApproveFiling)
+                .. work.Caller.May(Permission.ApproveFiling)
                     ? Array.Empty<Field>()
                     : [new Field("机关负责人意见", "（检查前由机关负责人签批；在系统内签批的，见签名页）", "签名：　　　　　　\n年　　月　　日")],
             ]
@@ -179,7 +179,7 @@ internal sealed class DispatchTask(
             return refused;
         // The step goes on naming the approval. On days when the notice has no series of its own, it bears the number of its approval.
         var approval = work.Born.OfType<Paper>().Last();
-        if (!work.Caller.May(Duty.ApproveFiling))
+        if (!work.Caller.May(Permission.ApproveFiling))
             work.AskHeadToApprove(approval, BeijingTime.EndOf(task.VisitOn!.Value));
         await work.Issue(
             "DOC03",

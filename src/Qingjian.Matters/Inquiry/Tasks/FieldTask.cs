@@ -240,16 +240,16 @@ internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITells
         var step = new Turn(WaitsFor, StepSince) { Due = StepDue };
         var mine = State switch
         {
-            TaskState.Initiated => step with { Of = Duty.TriageClues },
-            TaskState.Triaged or TaskState.Returned => step with { Of = Duty.DispatchTasks },
-            TaskState.Remote => step with { Of = Duty.Inspect },
+            TaskState.Initiated => step with { Permission = Permission.TriageClues },
+            TaskState.Triaged or TaskState.Returned => step with { Permission = Permission.DispatchTasks },
+            TaskState.Remote => step with { Permission = Permission.Inspect },
             // A head who came along is first asked for his own part.
             TaskState.Feedback or TaskState.Verified => step with
             {
-                Of = Duty.TriageClues,
+                Permission = Permission.TriageClues,
                 Except = [.. crew, .. Companions.Where(each => each.OwesNote()).Select(each => each.PersonId)],
             },
-            _ => step with { Of = Duty.HandleTasks, People = crew },
+            _ => step with { Permission = Permission.HandleTasks, People = crew },
         } with
         {
             Roles = StepRoles,
@@ -265,20 +265,20 @@ internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITells
             yield return step with
             {
                 Box = InboxBox.Urged,
-                Of = Duty.DispatchTasks,
+                Permission = Permission.DispatchTasks,
             };
         if (Escalated > 100)
             yield return step with
             {
                 Box = InboxBox.Urged,
-                Of = Duty.ApproveFiling,
+                Permission = Permission.ApproveFiling,
             };
         if (WaitsForExtra && State is TaskState.Triaged or TaskState.Returned)
             yield return step with
             {
                 Step = "批准超频次检查",
                 Group = WorkGroup.Depart,
-                Of = Duty.ApproveFiling,
+                Permission = Permission.ApproveFiling,
                 Except = [ExtraAskedBy!],
             };
         if (Urged > 0)
@@ -308,7 +308,7 @@ internal sealed class FieldTask : ILiving<TaskState>, INumbered, IShared, ITells
         yield return step with
         {
             Box = InboxBox.Extended,
-            Of = Duty.DispatchTasks,
+            Permission = Permission.DispatchTasks,
         };
         if (crew.Count > 0)
             yield return step with

@@ -19,8 +19,8 @@ internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
     ];
 
     private static bool LiesBefore(FieldTask task, Caller caller) =>
-        ((ILiving)task).Standing().Turns is [{ Of: { } duty } turn, ..]
-        && caller.May(duty)
+        ((ILiving)task).Standing().Turns is [{ Permission: { } permission } turn, ..]
+        && caller.May(permission)
         && !caller.IsAmong(turn.Except)
         && (turn.People.Count == 0 || caller.IsAmong(turn.People));
 

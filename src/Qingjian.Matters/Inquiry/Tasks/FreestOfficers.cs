@@ -7,7 +7,7 @@ internal sealed class FreestOfficers(MattersDb db, IOfficers officers, IPostHold
     /// <returns>Each with the number of visits that he still has to make on the day.</returns>
     public async Task<List<(Officer Officer, int Busy)>> Rank(IReadOnlyList<Officer> free, string division, DateOnly day, CancellationToken ct)
     {
-        var inspecting = await holders.HoldingIn(Duty.Inspect, division, ct);
+        var inspecting = await holders.HoldingIn(Permission.Inspect, division, ct);
         var county = division.Length > 6 ? division[..6] : division;
         var near = new Dictionary<string, bool>();
         foreach (var unit in free.Select(each => each.OrganisationId).Distinct())

@@ -42,7 +42,7 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
         public bool Penalised { get; init; }
     }
 
-    private static readonly DatasetModel Described = new("inspections", "现场检查", "反馈日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("inspections", "现场检查", "反馈日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Imported = "Inspection",

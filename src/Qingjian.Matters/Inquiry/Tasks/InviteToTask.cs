@@ -8,7 +8,7 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : ActOn<Fie
     internal sealed record Colleague(string PersonId, string Name, string Unit, string JobTitle);
 
     public static void Map(RouteGroupBuilder tasks) =>
-        tasks.MapGet("/{id}/colleagues", Offer).Requires(Duty.DispatchTasks).WithSummary("可以邀请参加任务的人员");
+        tasks.MapGet("/{id}/colleagues", Offer).Requires(Permission.DispatchTasks).WithSummary("可以邀请参加任务的人员");
 
     private static async Task<Results<Ok<List<Colleague>>, ProblemHttpResult>> Offer(string id, MattersDb db, InviteToTask invite, CancellationToken ct) =>
         await db.Tasks.AsNoTracking().In(db.Caller.DivisionCode).SingleOrDefaultAsync(each => each.Id == id, ct) is { } task

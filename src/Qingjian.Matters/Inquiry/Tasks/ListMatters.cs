@@ -17,7 +17,7 @@ internal static class ListMatters
         string? Basis
     );
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/matters", Handle).Requires(Duty.ReadClues).WithSummary("检查事项目录");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/matters", Handle).Requires(Permission.ReadClues).WithSummary("检查事项目录");
 
     private static async Task<Ok<List<Row>>> Handle(
         string? enterpriseId,

@@ -17,7 +17,7 @@ internal static class ListRecusals
         bool Mine
     );
 
-    private static readonly Register<Recusal, Row> Register = new("回避申报", Duty.HandleTasks, ("recusal.export", "recusal", "list"), Rows)
+    private static readonly Register<Recusal, Row> Register = new("回避申报", Permission.HandleTasks, ("recusal.export", "recusal", "list"), Rows)
     {
         Show = View,
         Texts = [r => r.Target, r => r.PersonName, r => r.Reason],
@@ -36,7 +36,7 @@ internal static class ListRecusals
 
     private static IQueryable<Recusal> Rows(MattersDb db)
     {
-        var (me, former, all) = (db.Caller.PersonId, db.Caller.FirstPersonId, db.Caller.May(Duty.DispatchTasks));
+        var (me, former, all) = (db.Caller.PersonId, db.Caller.FirstPersonId, db.Caller.May(Permission.DispatchTasks));
         return db.Recusals.AsNoTracking().Where(r => all || r.PersonId == me || r.PersonId == former);
     }
 

@@ -67,7 +67,7 @@ internal static class ListTasks
         public string? Materials { get; init; }
     }
 
-    private static readonly Register<FieldTask, Row> Register = new("任务", Duty.ReadOwnReports, ("task.export", "task", "list"), Rows)
+    private static readonly Register<FieldTask, Row> Register = new("任务", Permission.ReadOwnReports, ("task.export", "task", "list"), Rows)
     {
         Show = Views,
         Topic = "tasks",
@@ -113,7 +113,7 @@ internal static class ListTasks
     public static void Map(RouteGroupBuilder tasks)
     {
         Register.Map<Filter>(tasks);
-        tasks.MapGet("/stages", Stages).Requires(Duty.ReadOwnReports).WithSummary("按阶段统计任务，条件与任务列表相同");
+        tasks.MapGet("/stages", Stages).Requires(Permission.ReadOwnReports).WithSummary("按阶段统计任务，条件与任务列表相同");
     }
 
     // Whatever stage and result the list is showing.

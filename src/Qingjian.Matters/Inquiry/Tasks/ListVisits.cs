@@ -23,7 +23,7 @@ internal static class ListVisits
 
     internal sealed record Filter(int? Year = null);
 
-    private static readonly Register<Row, Row> Register = new("涉企检查频次", Duty.ReadClues, ("visit.export", "visit", "list"), Rows)
+    private static readonly Register<Row, Row> Register = new("涉企检查频次", Permission.ReadClues, ("visit.export", "visit", "list"), Rows)
     {
         County = row => row.Division,
         FiltersItself = true,

@@ -10,7 +10,7 @@ internal sealed class NoteVisit(MattersDb db) : ActOn<FieldTask, NoteVisit.Reque
     ) : IAsk;
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) =>
-        Task.FromResult(work.Caller.May(Duty.DispatchTasks) ? null : entity.NotOfCrew(work.Caller));
+        Task.FromResult(work.Caller.May(Permission.DispatchTasks) ? null : entity.NotOfCrew(work.Caller));
 
     public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
     {

@@ -39,7 +39,7 @@ internal static class OfferOfficers
     );
 
     public static void Map(RouteGroupBuilder tasks) =>
-        tasks.MapGet("/{id}/officers", Handle).Requires(Duty.DispatchTasks).WithSummary("可以派给任务的执法人员");
+        tasks.MapGet("/{id}/officers", Handle).Requires(Permission.DispatchTasks).WithSummary("可以派给任务的执法人员");
 
     // Devices are codes between commas, "none" for no device; unasked, those of the task.
     private static async Task<Results<Ok<Offers>, ProblemHttpResult>> Handle(

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal sealed class OfficersOnMap(MattersDb db) : IMapLayer
 {
     public string Key => "officers";
-    public Duty Duty => Duty.ReadCases;
+    public Permission Duty => Permission.ReadCases;
 
     public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {

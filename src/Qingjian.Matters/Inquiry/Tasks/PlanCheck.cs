@@ -34,7 +34,7 @@ internal static class PlanCheck
             rules.NotExempt.For<Plan>(it => (it.Ask.OffSite ? null : it.Source.Id, it.Source.Name, ct)),
         ];
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/", Handle).Requires(Duty.DispatchTasks).WithSummary("安排检查任务");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/", Handle).Requires(Permission.DispatchTasks).WithSummary("安排检查任务");
 
     private static async Task<Results<Ok<Planned>, ProblemHttpResult>> Handle(
         Request request,

@@ -112,8 +112,8 @@ internal static class ReadTask
 
     public static void Map(RouteGroupBuilder tasks)
     {
-        tasks.MapGet("/{id}", Handle).Requires(Duty.ReadOwnReports).WithSummary("任务详情");
-        tasks.MapGet("/{id}/step-clock", WhyDue).Requires(Duty.ReadOwnReports).WithSummary("任务当前环节的期限是怎样算出的");
+        tasks.MapGet("/{id}", Handle).Requires(Permission.ReadOwnReports).WithSummary("任务详情");
+        tasks.MapGet("/{id}/step-clock", WhyDue).Requires(Permission.ReadOwnReports).WithSummary("任务当前环节的期限是怎样算出的");
     }
 
     private static async Task<Results<Ok<TaskFile>, ProblemHttpResult>> Handle(
@@ -211,7 +211,7 @@ internal static class ReadTask
                 t.OutreachPeople,
                 t.Rating,
                 t.RatingRemark,
-                t.VisitCode is not null && db.Caller.May(Duty.HandleTasks) && t.NotOfCrew(db.Caller) is null,
+                t.VisitCode is not null && db.Caller.May(Permission.HandleTasks) && t.NotOfCrew(db.Caller) is null,
                 t.State is TaskState.Triaged or TaskState.Returned
                     ? await merge.Others(t).OrderBy(each => each.InitiatedAt).Select(each => new OtherTask(each.Id, each.Number, each.Title)).ToListAsync(ct)
                     : [],

@@ -48,7 +48,7 @@ internal static class ReadWeek
         List<CrewMember> Crew
     );
 
-    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/week", Handle).Requires(Duty.ReadCases).WithSummary("一周的排班日历");
+    public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/week", Handle).Requires(Permission.ReadCases).WithSummary("一周的排班日历");
 
     private static async Task<Ok<Week>> Handle(DateOnly? on, string? division, MattersDb db, IOfficers officers, IPostHolders holders, CancellationToken ct)
     {
@@ -84,7 +84,7 @@ internal static class ReadWeek
             .ToListAsync(ct);
         var load = running.SelectMany(task => new[] { task.LeadPersonId!, task.SecondPersonId! }).CountBy(person => person).ToDictionary();
 
-        var inspecting = await holders.Holding(Duty.Inspect, ct);
+        var inspecting = await holders.Holding(Permission.Inspect, ct);
         var fit = new Dictionary<DateOnly, IReadOnlyList<Officer>>();
         foreach (var each in days)
             fit[each] = await db.Shared($"officers of {area} on {each:O}", () => officers.Qualified(area, BeijingTime.StartOf(each), ct), ct);

@@ -7,5 +7,5 @@ internal static class RecordWriters
 
     /// <summary>Ids of those who have posts, and none that may inspect. Whoever has no account yet is not among them.</summary>
     public static async Task<HashSet<string>> UnableToWriteRecords(this IPostHolders holders, CancellationToken ct) =>
-        [.. (await holders.Holding(Duty.ReadPeople, ct)).Keys.Except((await holders.Holding(Duty.Inspect, ct)).Keys)];
+        [.. (await holders.Holding(Permission.ReadPeople, ct)).Keys.Except((await holders.Holding(Permission.Inspect, ct)).Keys)];
 }

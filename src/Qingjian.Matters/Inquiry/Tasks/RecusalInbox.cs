@@ -12,7 +12,7 @@ internal sealed class RecusalInbox(MattersDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks) || await db.StandingRecusals(enterpriseId: null, ct) is not { Count: > 0 } standing)
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks) || await db.StandingRecusals(enterpriseId: null, ct) is not { Count: > 0 } standing)
             return InboxSlice.Empty;
         var (firms, people) = (standing.ConvertAll(each => each.Row.EnterpriseId), standing.ConvertAll(each => each.PersonId));
         var tasks = await db

@@ -15,7 +15,7 @@ internal interface ISourceDoubts
 internal sealed class SourceDoubts(IEnumerable<ISourceDoubts> kinds)
 {
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/source-doubts/{id}", Read).Requires(Duty.ReadClues).WithTags("tasks").WithSummary("一家企业还没有查清的数据疑点");
+        app.MapGet("/api/source-doubts/{id}", Read).Requires(Permission.ReadClues).WithTags("tasks").WithSummary("一家企业还没有查清的数据疑点");
 
     public async Task<List<SourceDoubt>> Of(string enterpriseId, CancellationToken ct)
     {

@@ -5,7 +5,7 @@ internal sealed class TasksOnMap(MattersDb db) : IMapLayer
 {
     public string Key => "tasks";
 
-    public Duty Duty => Duty.ReadOwnReports;
+    public Permission Duty => Permission.ReadOwnReports;
 
     public async Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {

@@ -39,7 +39,7 @@ internal sealed class VisitApproval(MattersDb db, IPostHolders holders, IOfficer
         if (!missing.Contains(anyHead, StringComparison.Ordinal))
             return missing;
         List<string> names = [];
-        foreach (var id in await holders.HoldingIn(Duty.ApproveFiling, task.Division, ct))
+        foreach (var id in await holders.HoldingIn(Permission.ApproveFiling, task.Division, ct))
             if (await officers.Person(id, ct) is { } head)
                 names.Add(head.Name);
         names.Sort(StringComparer.Ordinal);

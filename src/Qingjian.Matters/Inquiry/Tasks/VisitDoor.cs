@@ -33,7 +33,7 @@ internal static class VisitDoor
 
     public static void Map(RouteGroupBuilder tasks, RouteGroupBuilder open)
     {
-        tasks.MapGet("/{id}/door-code", Code).Requires(Duty.HandleTasks).WithSummary("任务的入企二维码");
+        tasks.MapGet("/{id}/door-code", Code).Requires(Permission.HandleTasks).WithSummary("任务的入企二维码");
         open.MapGet("/{code}", Look).Open().AtMost(300, "查询得太频繁，请过一会儿再扫。").WithSummary("扫码入企：核对执法人员和检查事由");
         open.MapPost("/{code}/rate", Rate).Open().AtMost(60, "操作得太频繁，请过一会儿再试。").WithSummary("企业评价一次入企检查");
     }

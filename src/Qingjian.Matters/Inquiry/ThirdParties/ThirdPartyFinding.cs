@@ -61,6 +61,6 @@ internal static class ThirdPartyFindingLife
         "third-party-finding",
         "第三方上报"
     )
-        .Act<AmendThirdPartyFinding, AmendThirdPartyFinding.Request>("amend", "更正", Duty.ReportFindings, Reported)
-        .Act<WithdrawThirdPartyFinding, Reasoned>("withdraw", "撤回", Duty.ReportFindings, Reported.To(ThirdPartyFindingState.Withdrawn));
+        .Act<AmendThirdPartyFinding, AmendThirdPartyFinding.Request>("amend", "更正", Permission.ReportFindings, Reported)
+        .Act<WithdrawThirdPartyFinding, Reasoned>("withdraw", "撤回", Permission.ReportFindings, Reported.To(ThirdPartyFindingState.Withdrawn));
 }

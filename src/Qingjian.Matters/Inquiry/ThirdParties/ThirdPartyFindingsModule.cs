@@ -62,7 +62,7 @@ internal static class ThirdPartyFindingsModule
 
     private static readonly Register<ThirdPartyFinding, Row> Register = new(
         "第三方上报",
-        Duty.ReadFindings,
+        Permission.ReadFindings,
         ("third-party-finding.export", "third-party-finding", "list"),
         (MattersDb db, Filter filter) =>
             db.Set<ThirdPartyFinding>().AsNoTracking().Being(each => each.BodyId, filter.BodyId).Being(each => each.Id, filter.FindingId)
@@ -87,16 +87,16 @@ internal static class ThirdPartyFindingsModule
         services.Corrects<ThirdPartyFinding>(it => it.CorrectedBy("amend").WithdrawnBy("withdraw"));
         return services
             .AddLife<MattersDb, ThirdPartyFinding>(ThirdPartyFindingLife.Table)
-            .AddAttachments<MattersDb, ThirdPartyFinding>(nameof(ThirdPartyFinding.FileIds), Duty.ReadClues)
+            .AddAttachments<MattersDb, ThirdPartyFinding>(nameof(ThirdPartyFinding.FileIds), Permission.ReadClues)
             .Hears<ThirdPartyReported, RaiseClueFromThirdParty>();
     }
 
     public static void MapThirdPartyFindings(this IEndpointRouteBuilder app)
     {
         var findings = app.MapGroup("/api/third-party-findings").WithTags("clues");
-        findings.MapPost("/", ReportThirdPartyFinding.Handle).Requires(Duty.ReportFindings).WithSummary("第三方机构上报发现的问题");
+        findings.MapPost("/", ReportThirdPartyFinding.Handle).Requires(Permission.ReportFindings).WithSummary("第三方机构上报发现的问题");
         Register.Map<Filter>(findings).WithSummary("列出第三方机构上报的问题");
-        findings.MapFile(Duty.ReadFindings, (ThirdPartyFinding f) =>
+        findings.MapFile(Permission.ReadFindings, (ThirdPartyFinding f) =>
             new Finding(f.BodyName, f.Target, f.Place, f.Element, f.Content, f.FileIds, f.FoundAt, f.ReportedBy, f.State)
         );
         findings.MapLife(ThirdPartyFindingLife.Table);
@@ -112,7 +112,7 @@ internal static class ThirdPartyFindingsModule
             var clue = clues.GetValueOrDefault(f.ClueId ?? "");
             var state = gone.Contains(f.ClueId ?? "") ? ClueState.Dismissed : clue?.State;
             var fate = f.State == ThirdPartyFindingState.Withdrawn ? FindingFate.Withdrawn : FateOf(state);
-            var link = db.Caller.May(Duty.ReadClues) ? clue?.Id : null;
+            var link = db.Caller.May(Permission.ReadClues) ? clue?.Id : null;
             return new Row(f.Id, f.Division, f.BodyName, f.Target, f.Content, f.FoundAt, f.ReportedBy, f.ReportedAt, fate, clue?.Reply, link);
         });
     }

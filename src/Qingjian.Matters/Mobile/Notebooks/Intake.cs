@@ -26,12 +26,12 @@ internal sealed class Intake(MattersDb db, HouseKeys keys, ArriveByPhone arrivin
     internal sealed record Reported(string Id, SightingState State, bool Withdrawn, string? RefusedFor, string? ClueId, string? Clue);
 
     /// <summary>Its own officer sends it; whoever dispatches may bring it in from an export.</summary>
-    public static bool MayCarry(Caller caller, string personId) => caller.Is(personId) || caller.May(Duty.DispatchTasks);
+    public static bool MayCarry(Caller caller, string personId) => caller.Is(personId) || caller.May(Permission.DispatchTasks);
 
     public async Task<Notebook?> Find(string id, CancellationToken ct) =>
         await db.Set<Notebook>().FirstOrDefaultAsync(book => book.Id == id, ct) is { } found
         && (MayCarry(db.Caller, found.PersonId) || await IsOwnPhone(found.PhoneId, ct))
-        && (found.IsSighting() || db.Caller.May(Duty.HandleTasks))
+        && (found.IsSighting() || db.Caller.May(Permission.HandleTasks))
             ? found
             : null;
 

@@ -26,7 +26,7 @@ internal static class ListNotebooks
     /// <param name="Notes">Without the long texts of checklist and sheet.</param>
     internal sealed record Contents(string? RecordId, string? RecordNumber, SignedSheet? Sheet, IReadOnlyList<FieldNote> Notes, string? SightingId);
 
-    public static readonly Register<Notebook, Row> Register = new("现场记录", Duty.ReadClues, b => b.HeardAt)
+    public static readonly Register<Notebook, Row> Register = new("现场记录", Permission.ReadClues, b => b.HeardAt)
     {
         ["target"] = new("检查对象", 34),
         ["personName"] = new("记录人", 21),
@@ -38,7 +38,7 @@ internal static class ListNotebooks
     };
 
     // Numbers of people stand in it unmasked: for those who carry the matter on.
-    public static void Map(RouteGroupBuilder books) => books.MapGet("/{id}/notes", Read).Requires(Duty.HandleTasks).WithSummary("现场记录的全部内容");
+    public static void Map(RouteGroupBuilder books) => books.MapGet("/{id}/notes", Read).Requires(Permission.HandleTasks).WithSummary("现场记录的全部内容");
 
     private static async Task<Results<Ok<Contents>, ProblemHttpResult>> Read(string id, MattersDb db, Intake intake, CancellationToken ct)
     {

@@ -91,7 +91,7 @@ internal sealed class Notebook : ILiving<NotebookState>
             PersonName,
             State.InChinese(),
             $"/notebooks/{Id}",
-            State == NotebookState.Parked ? [new Turn("采用入卷", CompleteAt ?? HeardAt) { Of = Duty.DispatchTasks }] : []
+            State == NotebookState.Parked ? [new Turn("采用入卷", CompleteAt ?? HeardAt) { Permission = Permission.DispatchTasks }] : []
         )
         {
             Group = WorkGroup.Materials,

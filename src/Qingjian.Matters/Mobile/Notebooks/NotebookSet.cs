@@ -7,7 +7,7 @@ internal sealed class NotebookSet(MattersDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, bool Writes) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("mobile-records", "移动执法记录", "传完日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("mobile-records", "移动执法记录", "传完日期", Permission.ReadClues)
     {
         OfOfficers = true,
         Dimensions = [Dimension.One<Row>("kind", "记录种类", row => row.Writes ? new("record", "检查笔录") : new("evidence", "协同取证"))],

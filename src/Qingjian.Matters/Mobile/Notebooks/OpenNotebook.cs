@@ -18,7 +18,7 @@ internal static class OpenNotebook
     /// <param name="Signature">The phone's, on id, writes, the order's seal and key, joined by line feeds.</param>
     internal sealed record Cover(string PhoneId, bool Writes, string Order, string OrderSeal, string Key, string Signature);
 
-    public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}", Handle).Requires(Duty.RegisterClues).WithSummary("手机建立现场记录");
+    public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}", Handle).Requires(Permission.RegisterClues).WithSummary("手机建立现场记录");
 
     /// <summary>Whether a text is an id as phones make them.</summary>
     public static bool IsId(string text) => text.Length == 32 && text.All(char.IsAsciiHexDigitLower);
@@ -77,7 +77,7 @@ internal static class OpenNotebook
 
     // The house signed that he was sent there, wherever the task has gone since.
     private static async Task<Purpose?> Sent(Cover cover, string owner, HouseKeys.Pair house, MattersDb db, CancellationToken ct) =>
-        db.Caller.May(Duty.HandleTasks)
+        db.Caller.May(Permission.HandleTasks)
         && house.Signed(cover.Order, cover.OrderSeal)
         && cover.Order.StartsWith('{')
         && JsonSerializer.Deserialize<FieldOrder>(cover.Order, SignedSheet.Reading) is { } order
@@ -92,7 +92,7 @@ internal static class OpenNotebook
         if (!IsId(cover.Order) || cover.Writes != (cover.Order == id))
             return null;
         var known = await db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == cover.Order, ct);
-        return cover.Writes || (db.Caller.May(Duty.HandleTasks) && (known is null || known.SecondId == owner))
+        return cover.Writes || (db.Caller.May(Permission.HandleTasks) && (known is null || known.SecondId == owner))
             ? new(new(Notebook.TaskIdAfter(cover.Order), [], db.Today, null, null), known?.Division ?? phone.Division, known?.Target ?? "现场发现")
             : null;
     }

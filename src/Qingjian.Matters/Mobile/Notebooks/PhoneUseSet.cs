@@ -7,7 +7,7 @@ internal sealed class PhoneUseSet(MattersDb db, IPersonnel personnel, IOfficerRo
 {
     private sealed record Row(string Title, string Path, string Division, bool Used) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("mobile-use", "机构使用移动执法", "传完日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("mobile-use", "机构使用移动执法", "传完日期", Permission.ReadClues)
     {
         Grain = Grain.Whole,
         Measures = [Measure.Rate<Row>("used-rate", "移动执法应用覆盖率", "这段时间有移动执法记录入卷的机构 ÷ 现有持证人员的机构", row => row.Used)],

@@ -68,7 +68,7 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
     public static void Map(RouteGroupBuilder field) =>
         field
             .MapGet("/tasks/{taskId}/progress", (string taskId, ReadProgress progress, CancellationToken ct) => progress.Handle(taskId, ct))
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .WithSummary("任务的现场进展");
 
     private async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string taskId, CancellationToken ct) =>

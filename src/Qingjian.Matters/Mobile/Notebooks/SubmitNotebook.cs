@@ -18,7 +18,7 @@ internal static class SubmitNotebook
     /// <param name="Signature">The house's, on <c>qingjian-receipt</c>, notebook, last, index and the time in Unix milliseconds, joined by line feeds.</param>
     internal sealed record Receipt(string NotebookId, string Last, long LogIndex, DateTimeOffset At, string Signature);
 
-    public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}/submission", Handle).Requires(Duty.RegisterClues).WithSummary("手机提交现场记录");
+    public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}/submission", Handle).Requires(Permission.RegisterClues).WithSummary("手机提交现场记录");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string id,

@@ -14,8 +14,8 @@ internal static class TakeFile
 
     public static void Map(RouteGroupBuilder books)
     {
-        books.MapPut("/{id}/files/{file}/parts/{index}", Part).Requires(Duty.RegisterClues).WithSummary("上传现场记录文件的一个分片");
-        books.MapPut("/{id}/files/{file}", Join).Requires(Duty.RegisterClues).WithSummary("手机登记现场记录的文件并查询上传进度");
+        books.MapPut("/{id}/files/{file}/parts/{index}", Part).Requires(Permission.RegisterClues).WithSummary("上传现场记录文件的一个分片");
+        books.MapPut("/{id}/files/{file}", Join).Requires(Permission.RegisterClues).WithSummary("手机登记现场记录的文件并查询上传进度");
     }
 
     private static async Task<(Notebook Book, NotebookFile File)?> Find(string id, string file, MattersDb db, Intake intake, CancellationToken ct) =>

@@ -33,7 +33,7 @@ internal static class TakeNotes
 
     internal sealed record Answer(IReadOnlyList<Reply> Replies, Intake.Standing Standing);
 
-    public static void Map(RouteGroupBuilder books) => books.MapPost("/{id}/notes", Handle).Requires(Duty.RegisterClues).WithSummary("手机上传现场记录的条目");
+    public static void Map(RouteGroupBuilder books) => books.MapPost("/{id}/notes", Handle).Requires(Permission.RegisterClues).WithSummary("手机上传现场记录的条目");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string id,

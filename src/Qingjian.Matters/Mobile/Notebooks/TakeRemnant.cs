@@ -14,7 +14,7 @@ internal static class TakeRemnant
     internal sealed record Request(byte[] About, int Parts);
 
     public static void Map(RouteGroupBuilder books) =>
-        books.MapPut("/{id}/files/{file}/remnant", Handle).Requires(Duty.RegisterClues).WithSummary("登记手机密钥丢失时残留的文件");
+        books.MapPut("/{id}/files/{file}/remnant", Handle).Requires(Permission.RegisterClues).WithSummary("登记手机密钥丢失时残留的文件");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,

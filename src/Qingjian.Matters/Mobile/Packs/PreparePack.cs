@@ -101,7 +101,7 @@ internal sealed class PreparePack(
     {
         field
             .MapGet("/pack", async (PreparePack pack, CancellationToken ct) => TypedResults.Ok(await pack.Make(ct)))
-            .Requires(Duty.Inspect)
+            .Requires(Permission.Inspect)
             .WithSummary("手机离线办理任务所需的全部资料");
         // Open: a phone whose sign-in has expired still has to know whether it is online, and how wrong its clock is.
         field.MapGet("/now", Now).Open().WithSummary("服务器时间，供手机对时");

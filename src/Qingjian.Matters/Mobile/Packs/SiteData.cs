@@ -29,7 +29,7 @@ internal sealed class SiteData(ISources sources, ISourceRules rules, IStations s
     internal sealed record Beside(Moment? Monitor);
 
     public static void Map(RouteGroupBuilder field) =>
-        field.MapGet("/outlets/{id}/minute", Minute).Requires(Duty.ReadClues).WithSummary("排放口某一分钟的在线数据，供现场比对");
+        field.MapGet("/outlets/{id}/minute", Minute).Requires(Permission.ReadClues).WithSummary("排放口某一分钟的在线数据，供现场比对");
 
     private static async Task<Results<Ok<Beside>, ProblemHttpResult>> Minute(
         string id,

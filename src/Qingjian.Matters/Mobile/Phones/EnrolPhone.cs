@@ -10,7 +10,7 @@ internal static class EnrolPhone
     /// <param name="ReceiptKey">With it the phone checks receipts.</param>
     internal sealed record Enrolled(string Id, string PersonId, string PersonName, string SealingKey, string ReceiptKey);
 
-    public static void Map(RouteGroupBuilder phones) => phones.MapPost("/", Handle).Requires(Duty.RegisterClues).WithSummary("登记执法手机");
+    public static void Map(RouteGroupBuilder phones) => phones.MapPost("/", Handle).Requires(Permission.RegisterClues).WithSummary("登记执法手机");
 
     private static async Task<Results<Ok<Enrolled>, ProblemHttpResult>> Handle(
         Request request,
@@ -20,7 +20,7 @@ internal static class EnrolPhone
         CancellationToken ct
     )
     {
-        if (!db.Caller.May(Duty.Inspect) && !db.Caller.OnlyReports)
+        if (!db.Caller.May(Permission.Inspect) && !db.Caller.OnlyReports)
             return Refusal.Of("phone-not-needed", "只有执法人员和网格员登记手机。您的岗位联网使用即可。").ToProblem();
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();

@@ -15,7 +15,7 @@ internal static class OpenStranded
     internal sealed record Opened(string Text);
 
     public static void Map(RouteGroupBuilder phones) =>
-        phones.MapPost("/{id}/stranded", Handle).Requires(Duty.HandleTasks).WithSummary("取回手机密钥丢失时未发出的内容");
+        phones.MapPost("/{id}/stranded", Handle).Requires(Permission.HandleTasks).WithSummary("取回手机密钥丢失时未发出的内容");
 
     private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, HouseKeys keys, CancellationToken ct)
     {

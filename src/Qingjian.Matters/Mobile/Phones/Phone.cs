@@ -14,8 +14,8 @@ internal enum PhoneState
 internal sealed class Phone : ILiving<PhoneState>
 {
     public static readonly Life<Phone, PhoneState> Table = new Life<Phone, PhoneState>("phone", "执法手机")
-        .Act<Reasoned>("lose", "报失", Duty.HandleTasks, Way.From(PhoneState.InUse).To(PhoneState.Lost), NotHis)
-        .Act<Reasoned>("find", "已找回", Duty.DispatchTasks, Way.From(PhoneState.Lost).To(PhoneState.InUse));
+        .Act<Reasoned>("lose", "报失", Permission.HandleTasks, Way.From(PhoneState.InUse).To(PhoneState.Lost), NotHis)
+        .Act<Reasoned>("find", "已找回", Permission.DispatchTasks, Way.From(PhoneState.Lost).To(PhoneState.InUse));
 
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -61,5 +61,5 @@ internal sealed class Phone : ILiving<PhoneState>
     }
 
     private static Refusal? NotHis(Phone phone, Caller caller) =>
-        caller.Is(phone.PersonId) || caller.May(Duty.DispatchTasks) ? null : Refusal.OfCaller("phone-of-other", "手机由本人或者派发任务的负责人报失。");
+        caller.Is(phone.PersonId) || caller.May(Permission.DispatchTasks) ? null : Refusal.OfCaller("phone-of-other", "手机由本人或者派发任务的负责人报失。");
 }

@@ -69,7 +69,7 @@ internal static class ListSightings
 
     private static readonly Register<Sighting, Row> Register = new(
         "现场发现",
-        Duty.ReadClues,
+        Permission.ReadClues,
         ("sighting.export", "sighting", "list"),
         (MattersDb db, Filter filter) =>
             db.Set<Sighting>()
@@ -93,7 +93,7 @@ internal static class ListSightings
     public static void Map(RouteGroupBuilder sightings)
     {
         Register.Map<Filter>(sightings).WithSummary("列出现场发现");
-        sightings.MapFile(Duty.ReadClues, (Sighting s) =>
+        sightings.MapFile(Permission.ReadClues, (Sighting s) =>
             new Details(
                 s.Target,
                 s.Place,
@@ -120,7 +120,7 @@ internal static class ListSightings
                 s.State
             )
         );
-        sightings.MapGet("/{id}/material", Read).Requires(Duty.ReadClues).WithSummary("现场发现的照片、笔录和可能是同一处的污染源");
+        sightings.MapGet("/{id}/material", Read).Requires(Permission.ReadClues).WithSummary("现场发现的照片、笔录和可能是同一处的污染源");
     }
 
     private static async Task<Results<Ok<Material>, ProblemHttpResult>> Read(string id, MattersDb db, Intake intake, ISources sources, CancellationToken ct)

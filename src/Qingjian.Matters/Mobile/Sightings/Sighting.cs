@@ -109,22 +109,22 @@ internal sealed class Sighting : ILiving<SightingState>, IWithdrawable
         {
             yield return new Turn("补办审批", ReportedAt, WorkGroup.Approve)
             {
-                Of = Duty.ApproveFiling,
+                Permission = Permission.ApproveFiling,
                 Except = crew,
                 Due = DueAt,
                 Urges = true,
             };
             yield return new Turn("提醒局领导审批", ReportedAt)
             {
-                Of = Duty.DispatchTasks,
+                Permission = Permission.DispatchTasks,
                 Due = DueAt,
                 Urges = true,
                 ShowsFrom = DueAt,
             };
         }
         if (State == SightingState.Approved && SecondChanged)
-            yield return new Turn("批准更正检查人员", DecidedAt ?? ReportedAt) { Of = Duty.ApproveFiling, Except = crew };
+            yield return new Turn("批准更正检查人员", DecidedAt ?? ReportedAt) { Permission = Permission.ApproveFiling, Except = crew };
         if (State == SightingState.Approved && EnterpriseId is null && !NeedsNoFile)
-            yield return new Turn("建立污染源档案", DecidedAt ?? ReportedAt) { Of = Duty.Inspect, People = crew };
+            yield return new Turn("建立污染源档案", DecidedAt ?? ReportedAt) { Permission = Permission.Inspect, People = crew };
     }
 }

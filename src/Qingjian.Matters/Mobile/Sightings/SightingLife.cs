@@ -9,14 +9,14 @@ internal static class SightingLife
     private static readonly SightingState[] Any = Enum.GetValues<SightingState>();
 
     public static readonly Life<Sighting, SightingState> Table = new Life<Sighting, SightingState>("sighting", "现场发现")
-        .Act<ApproveSighting, Plain>("approve", "补办审批", Duty.ApproveFiling, From(Unapproved, Refused).To(Approved))
+        .Act<ApproveSighting, Plain>("approve", "补办审批", Permission.ApproveFiling, From(Unapproved, Refused).To(Approved))
         .Singly("审批前要看每次检查的照片和笔录，请逐件办理。")
-        .Act<RefuseSighting, Reasoned>("refuse", "不予批准", Duty.ApproveFiling, From(Unapproved).To(Refused))
-        .Act<ApproveOtherOfficer, Plain>("approve-officer", "批准更正检查人员", Duty.ApproveFiling, From(Approved))
-        .Act<RegisterSighted, RegisterSighted.Request>("register", "建立污染源档案", Duty.ReadClues, From(Any))
+        .Act<RefuseSighting, Reasoned>("refuse", "不予批准", Permission.ApproveFiling, From(Unapproved).To(Refused))
+        .Act<ApproveOtherOfficer, Plain>("approve-officer", "批准更正检查人员", Permission.ApproveFiling, From(Approved))
+        .Act<RegisterSighted, RegisterSighted.Request>("register", "建立污染源档案", Permission.ReadClues, From(Any))
         .Singly("每一处的名称不同，请逐件建档。")
-        .Act<LinkSighted, LinkSighted.Request>("link", "关联已有档案", Duty.ReadClues, From(Any))
-        .Act<LeaveUnregistered, Reasoned>("no-file", "不需建档", Duty.ReadClues, From(Approved))
+        .Act<LinkSighted, LinkSighted.Request>("link", "关联已有档案", Permission.ReadClues, From(Any))
+        .Act<LeaveUnregistered, Reasoned>("no-file", "不需建档", Permission.ReadClues, From(Approved))
         .House<KeepAsClue, Reasoned>("keep-as-clue", "笔录作废，转为线索", From(Unapproved).To(Reported));
 
     /// <summary>A refusal for a leader who made this visit himself.</summary>
@@ -25,7 +25,7 @@ internal static class SightingLife
 
     /// <summary>A refusal for whoever may not say which source it is.</summary>
     public static Refusal? NotToRegister(this Sighting sighting, Caller caller) =>
-        caller.May(Duty.TriageClues) || caller.May(Duty.EditSources) || (caller.May(Duty.Inspect) && sighting.WasThere(caller))
+        caller.May(Permission.TriageClues) || caller.May(Permission.EditSources) || (caller.May(Permission.Inspect) && sighting.WasThere(caller))
             ? null
             : Refusal.OfCaller("sighting-register", "档案由到场的执法人员、负责人或者管理污染源档案的人员建立。");
 

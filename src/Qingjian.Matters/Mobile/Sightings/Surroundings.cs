@@ -28,11 +28,11 @@ internal static class Surroundings
     internal sealed record Owner(string PartyName, string CreditCode, string LegalRepresentative, string PartyAddress);
 
     public static void Map(RouteGroupBuilder field) =>
-        field.MapGet("/surroundings", Handle).Requires(Duty.RegisterClues).WithSummary("手机离线使用的区县边界和污染源位置");
+        field.MapGet("/surroundings", Handle).Requires(Permission.RegisterClues).WithSummary("手机离线使用的区县边界和污染源位置");
 
     private static async Task<Ok<Area>> Handle(MattersDb db, ISources sources, IDivisions divisions, IOfficers officers, InquiryLaw law, CancellationToken ct)
     {
-        var (inspects, counties) = (db.Caller.May(Duty.Inspect), new List<County>());
+        var (inspects, counties) = (db.Caller.May(Permission.Inspect), new List<County>());
         foreach (var county in divisions.Counties(db.Caller.DivisionCode))
         {
             var agency = (await officers.OrganisationFor(county.Code, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";

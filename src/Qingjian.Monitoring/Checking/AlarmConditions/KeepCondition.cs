@@ -19,13 +19,13 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn
             .MapPost("/", async Task<Results<Ok<Kept>, ProblemHttpResult>> (ConditionForm form, KeepCondition act, CancellationToken ct) =>
                 (await act.Enter(form, ct)).ToAnswer()
             )
-            .Requires(Duty.ManageMonitors)
+            .Requires(Permission.ManageMonitors)
             .WithSummary("设置报警条件");
         conditions
             .MapPut("/{id}", async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, ConditionForm form, KeepCondition act, CancellationToken ct) =>
                 await act.Change(id, form, ct)
             )
-            .Requires(Duty.ManageMonitors)
+            .Requires(Permission.ManageMonitors)
             .WithSummary("修改报警条件");
         conditions
             .MapPost(
@@ -33,7 +33,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn
                 async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
                     await act.Switch(id, request, true, ct)
             )
-            .Requires(Duty.ManageMonitors)
+            .Requires(Permission.ManageMonitors)
             .WithSummary("启用报警条件");
         conditions
             .MapPost(
@@ -41,7 +41,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmTurn
                 async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
                     await act.Switch(id, request, false, ct)
             )
-            .Requires(Duty.ManageMonitors)
+            .Requires(Permission.ManageMonitors)
             .WithSummary("停用报警条件");
     }
 

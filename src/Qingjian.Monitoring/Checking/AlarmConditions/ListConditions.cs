@@ -20,7 +20,7 @@ internal static class ListConditions
         long Version
     );
 
-    private static readonly Register<AlarmCondition, Row> Register = new("报警条件", Duty.ReadDuty, ("alarm.export", "list", "alarm-conditions"), Rows)
+    private static readonly Register<AlarmCondition, Row> Register = new("报警条件", Permission.ReadDuty, ("alarm.export", "list", "alarm-conditions"), Rows)
     {
         Topic = "alarm-conditions",
         Show = Views,

@@ -43,7 +43,7 @@ internal static class ListStandings
 
     private static readonly Register<AlarmStanding, Row> Register = new(
         "报警条件现在的状态",
-        Duty.ReadDuty,
+        Permission.ReadDuty,
         ("alarm.export", "list", "alarm-standings"),
         Standings
     )
@@ -79,7 +79,7 @@ internal static class ListStandings
 
     private static readonly Register<AlarmStep, StepRow> StepRegister = new(
         "报警条件的触发和解除",
-        Duty.ReadDuty,
+        Permission.ReadDuty,
         ("alarm.export", "list", "alarm-steps"),
         StepsOf
     )

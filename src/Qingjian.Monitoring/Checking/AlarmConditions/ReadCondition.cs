@@ -33,8 +33,8 @@ internal static class ReadCondition
 
     public static void Map(RouteGroupBuilder conditions)
     {
-        conditions.MapGet("/choices", ChoicesOf).Requires(Duty.ManageMonitors).WithSummary("设置报警条件时的可选项");
-        conditions.MapGet("/{id}", Read).Requires(Duty.ReadDuty).WithSummary("报警条件详情");
+        conditions.MapGet("/choices", ChoicesOf).Requires(Permission.ManageMonitors).WithSummary("设置报警条件时的可选项");
+        conditions.MapGet("/{id}", Read).Requires(Permission.ReadDuty).WithSummary("报警条件详情");
     }
 
     private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, ISources sources, CancellationToken ct)

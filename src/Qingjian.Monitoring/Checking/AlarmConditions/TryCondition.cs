@@ -26,8 +26,8 @@ internal static class TryCondition
 
     public static void Map(RouteGroupBuilder conditions)
     {
-        conditions.MapPost("/try", Ask).Requires(Duty.ManageMonitors).WithSummary("在历史数据上试算报警条件");
-        conditions.MapGet("/try/{id}", Look).Requires(Duty.ManageMonitors).WithSummary("报警条件试算的进度和结果");
+        conditions.MapPost("/try", Ask).Requires(Permission.ManageMonitors).WithSummary("在历史数据上试算报警条件");
+        conditions.MapGet("/try/{id}", Look).Requires(Permission.ManageMonitors).WithSummary("报警条件试算的进度和结果");
     }
 
     /// <summary>Days that values of a period are stored; hours are kept without end, and looked at for ten years at most.</summary>

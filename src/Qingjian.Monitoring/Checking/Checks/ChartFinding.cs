@@ -53,7 +53,7 @@ internal sealed class ChartFinding(
                         ? TypedResults.Ok<IReadOnlyList<Chart>>(await draw.Of(finding, ct))
                         : Problems.NotFound()
             )
-            .Requires(Duty.ReadClues)
+            .Requires(Permission.ReadClues)
             .WithSummary("异常发现的图表");
 
     /// <summary>Charts with data; none where the check is about the hours alone.</summary>

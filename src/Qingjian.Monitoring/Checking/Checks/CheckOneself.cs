@@ -40,7 +40,7 @@ internal static class CheckOneself
         IReadOnlyList<Line> Lines
     );
 
-    public static void Map(RouteGroupBuilder checks) => checks.MapGet("/self", Handle).Requires(Duty.ReadVerdicts).WithSummary("企业数据自查，不留记录");
+    public static void Map(RouteGroupBuilder checks) => checks.MapGet("/self", Handle).Requires(Permission.ReadVerdicts).WithSummary("企业数据自查，不留记录");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         string outletId,

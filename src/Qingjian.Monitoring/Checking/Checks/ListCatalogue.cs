@@ -27,7 +27,7 @@ internal static class ListCatalogue
         IReadOnlyList<CheckVersion> Versions
     );
 
-    private static readonly Register<Row, Row> Register = new("核查目录", Duty.ReadVerdicts, ("check.export", "list", "checks"), Rows)
+    private static readonly Register<Row, Row> Register = new("核查目录", Permission.ReadVerdicts, ("check.export", "list", "checks"), Rows)
     {
         Numbers = [r => r.Code],
         Texts = [r => r.Name, r => r.Means, r => r.Cure],

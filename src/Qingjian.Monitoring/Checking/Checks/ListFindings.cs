@@ -42,7 +42,7 @@ internal static class ListFindings
         string? SetAsideReason
     );
 
-    private static readonly Register<CheckFinding, Row> Register = new("异常发现", Duty.ReadClues, ("finding.export", "list", "findings"), Rows)
+    private static readonly Register<CheckFinding, Row> Register = new("异常发现", Permission.ReadClues, ("finding.export", "list", "findings"), Rows)
     {
         Topic = "findings",
         County = f => f.Division,

@@ -35,7 +35,7 @@ internal static class ListModels
         ("数据之间和设备的记录", ["P06", "P10", "P11", "P12", "P15", "P16", "P17", "P22", "P24"]),
     ];
 
-    public static void Map(RouteGroupBuilder checks) => checks.MapGet("/models", Handle).Requires(Duty.ReadClues).WithSummary("列出异常识别模型");
+    public static void Map(RouteGroupBuilder checks) => checks.MapGet("/models", Handle).Requires(Permission.ReadClues).WithSummary("列出异常识别模型");
 
     private static Ok<List<Model>> Handle(Rulebook book) =>
         TypedResults.Ok(

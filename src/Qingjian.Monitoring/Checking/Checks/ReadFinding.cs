@@ -76,7 +76,7 @@ internal static class ReadFinding
         public required bool MayReplay { get; init; }
     }
 
-    public static void Map(RouteGroupBuilder findings) => findings.MapGet("/{id}", Handle).Requires(Duty.ReadClues).WithSummary("异常发现详情");
+    public static void Map(RouteGroupBuilder findings) => findings.MapGet("/{id}", Handle).Requires(Permission.ReadClues).WithSummary("异常发现详情");
 
     private static async Task<Results<Ok<FindingFile>, ProblemHttpResult>> Handle(string id, MonitoringDb db, Rulebook book, CancellationToken ct)
     {
@@ -154,7 +154,7 @@ internal static class ReadFinding
                         )),
                 ],
                 told is null ? null : new Told(told.ToldAt, told.Score, told.FileId),
-                db.Caller.May(Duty.ReviewData)
+                db.Caller.May(Permission.ReviewData)
             )
             {
                 Reasons = matter?.Reasons ?? [],

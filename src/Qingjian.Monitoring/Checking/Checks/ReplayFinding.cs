@@ -11,7 +11,7 @@ internal static class ReplayFinding
     internal sealed record Replayed(bool Found, bool Same, string Sentence);
 
     public static void Map(RouteGroupBuilder findings) =>
-        findings.MapGet("/{id}/replay", Handle).Requires(Duty.ReadClues).WithSummary("按原始数据复算异常发现");
+        findings.MapGet("/{id}/replay", Handle).Requires(Permission.ReadClues).WithSummary("按原始数据复算异常发现");
 
     private static async Task<Results<Ok<Replayed>, ProblemHttpResult>> Handle(
         string id,

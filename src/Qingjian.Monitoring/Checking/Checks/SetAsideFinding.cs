@@ -21,21 +21,21 @@ internal static class SetAsideFinding
             .MapPost("/{id}/set-aside", (string id, Request request, MonitoringDb db, LiveSignals live, CancellationToken ct) =>
                 Handle(id, request, true, db, live, ct)
             )
-            .Requires(Duty.ReviewData)
+            .Requires(Permission.ReviewData)
             .WithSummary("搁置异常发现");
         findings
             .MapPost("/{id}/take-up", (string id, Request request, MonitoringDb db, LiveSignals live, CancellationToken ct) =>
                 Handle(id, request, false, db, live, ct)
             )
-            .Requires(Duty.ReviewData)
+            .Requires(Permission.ReviewData)
             .WithSummary("恢复已搁置的异常发现");
         findings
             .MapPost("/set-aside", (Many request, MonitoringDb db, LiveSignals live, CancellationToken ct) => Each(request, true, db, live, ct))
-            .Requires(Duty.ReviewData)
+            .Requires(Permission.ReviewData)
             .WithSummary("搁置多项异常发现");
         findings
             .MapPost("/take-up", (Many request, MonitoringDb db, LiveSignals live, CancellationToken ct) => Each(request, false, db, live, ct))
-            .Requires(Duty.ReviewData)
+            .Requires(Permission.ReviewData)
             .WithSummary("恢复多项已搁置的异常发现");
     }
 

@@ -7,7 +7,7 @@ internal sealed class HitConduct(MonitoringDb db) : IConduct
 {
     public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
     {
-        if (kind != "model-hit" || !db.Caller.May(Duty.ReadClues))
+        if (kind != "model-hit" || !db.Caller.May(Permission.ReadClues))
             return [];
         var (begin, end) = (BeijingTime.StartOf(from), BeijingTime.EndOf(to));
         // Also those that another area recorded before the enterprise came here. A finding is never sealed.

@@ -7,7 +7,7 @@ internal sealed class HitSet(MonitoringDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Check, bool Aside) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("model-hits", "模型命中", "发现日期", Duty.ReadClues)
+    private static readonly DatasetModel Described = new("model-hits", "模型命中", "发现日期", Permission.ReadClues)
     {
         OfEnterprises = true,
         Dimensions = [Dimension.One<Row>("model", "模型", row => row.Check)],

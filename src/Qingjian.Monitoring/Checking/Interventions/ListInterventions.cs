@@ -34,7 +34,7 @@ internal static class ListInterventions
         string? Path
     );
 
-    private static readonly Register<Intervention, Row> Register = new("干预留痕", Duty.ReadEvidence, ("intervention.export", "list", "interventions"), Found)
+    private static readonly Register<Intervention, Row> Register = new("干预留痕", Permission.ReadEvidence, ("intervention.export", "list", "interventions"), Found)
     {
         Show = View,
         Texts = [i => i.What, i => i.Person, i => i.EnterpriseName, i => i.OutletName, i => i.Reason],

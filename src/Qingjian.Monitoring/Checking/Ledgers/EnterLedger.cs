@@ -54,8 +54,8 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
             await act.Correct(id, request, ct) is not { } outcome ? Problems.NotFound()
             : outcome.Try(out var entered, out var why) ? TypedResults.Ok(entered)
             : why.ToProblem();
-        ledgers.MapPost("/", Enter).Requires(Duty.MarkData).WithSummary("填报生产台账");
-        ledgers.MapPost("/{id}/correct", Correct).Requires(Duty.MarkData).WithSummary("更正生产台账");
+        ledgers.MapPost("/", Enter).Requires(Permission.MarkData).WithSummary("填报生产台账");
+        ledgers.MapPost("/{id}/correct", Correct).Requires(Permission.MarkData).WithSummary("更正生产台账");
     }
 
     /// <summary>The first row of an outlet and day.</summary>

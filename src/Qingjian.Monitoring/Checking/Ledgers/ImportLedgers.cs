@@ -31,7 +31,7 @@ internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedg
     public string Key => "ledgers";
     public bool NeedsLoggers => true;
     public string Name => "生产台账";
-    public Duty Duty => Duty.MarkData;
+    public Permission Duty => Permission.MarkData;
     public int Order => 70;
     public ModuleDb Db => db;
 

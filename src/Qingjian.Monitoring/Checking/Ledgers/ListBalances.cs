@@ -29,7 +29,7 @@ internal static class ListBalances
         DateTimeOffset CountedAt
     );
 
-    private static readonly Register<BalanceDay, Row> Register = new("物料衡算", Duty.ReadVerdicts, ("balance.export", "balance", "list"), Rows)
+    private static readonly Register<BalanceDay, Row> Register = new("物料衡算", Permission.ReadVerdicts, ("balance.export", "balance", "list"), Rows)
     {
         Show = View,
         Topic = "ledgers",

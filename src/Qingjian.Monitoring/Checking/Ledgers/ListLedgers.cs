@@ -32,7 +32,7 @@ internal static class ListLedgers
         string? Say
     );
 
-    private static readonly Register<LedgerDay, Row> Register = new("生产台账", Duty.ReadReadings, ("ledger.export", "ledger", "list"), Rows)
+    private static readonly Register<LedgerDay, Row> Register = new("生产台账", Permission.ReadReadings, ("ledger.export", "ledger", "list"), Rows)
     {
         Topic = "ledgers",
         Show = Views,

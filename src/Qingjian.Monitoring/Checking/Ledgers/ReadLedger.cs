@@ -12,7 +12,7 @@ internal static class ReadLedger
     /// <param name="Balances">Newest first.</param>
     internal sealed record History(IReadOnlyList<Line> Lines, IReadOnlyList<Balance> Balances);
 
-    public static void Map(RouteGroupBuilder ledgers) => ledgers.MapGet("/history", Handle).Requires(Duty.ReadReadings).WithSummary("生产台账的更正记录");
+    public static void Map(RouteGroupBuilder ledgers) => ledgers.MapGet("/history", Handle).Requires(Permission.ReadReadings).WithSummary("生产台账的更正记录");
 
     private static async Task<Ok<History>> Handle(string outletId, DateOnly day, MonitoringDb db, CancellationToken ct)
     {

@@ -34,7 +34,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
 
     public static void Map(RouteGroupBuilder ledgers)
     {
-        ledgers.MapGet("/inlets", List).Requires(Duty.ReadReadings).WithSummary("排放口对应的进水口");
+        ledgers.MapGet("/inlets", List).Requires(Permission.ReadReadings).WithSummary("排放口对应的进水口");
         ledgers
             .MapPost("/inlets", async Task<Results<NoContent, ProblemHttpResult>> (Request request, SetInlet act, CancellationToken ct) => (
                     await act.Set(request, ct)
@@ -42,7 +42,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
                     ? TypedResults.NoContent()
                 : why.Code == "outlet-unknown" ? Problems.NotFound()
                 : why.ToProblem())
-            .Requires(Duty.EditSources)
+            .Requires(Permission.EditSources)
             .WithSummary("登记进水口");
     }
 

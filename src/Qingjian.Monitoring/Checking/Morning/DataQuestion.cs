@@ -69,7 +69,7 @@ internal sealed class DataQuestion : ILiving<DataQuestionState>, IOfEnterprise
                 [
                     new Turn("答复问询", AskedAt)
                     {
-                        Of = Duty.AnswerOrders,
+                        Permission = Permission.AnswerOrders,
                         Due = DueAt,
                         Urges = true,
                     },
@@ -85,8 +85,8 @@ internal sealed class DataQuestion : ILiving<DataQuestionState>, IOfEnterprise
 internal static class DataQuestionLife
 {
     public static readonly Life<DataQuestion, DataQuestionState> Table = new Life<DataQuestion, DataQuestionState>("data-question", "数据问询")
-        .Act<AnswerQuestion, AnswerQuestion.Request>("answer", "答复", Duty.AnswerOrders, Way.From(DataQuestionState.Asked).To(DataQuestionState.Answered))
-        .Act<Reasoned>("withdraw", "撤回", Duty.ReviewData, Way.From(DataQuestionState.Asked).To(DataQuestionState.Withdrawn));
+        .Act<AnswerQuestion, AnswerQuestion.Request>("answer", "答复", Permission.AnswerOrders, Way.From(DataQuestionState.Asked).To(DataQuestionState.Answered))
+        .Act<Reasoned>("withdraw", "撤回", Permission.ReviewData, Way.From(DataQuestionState.Asked).To(DataQuestionState.Withdrawn));
 }
 
 internal sealed class AnswerQuestion(FileStore files) : ActOn<DataQuestion, AnswerQuestion.Request>
@@ -125,7 +125,7 @@ internal static class ListDataQuestions
         string? Answer
     );
 
-    public static readonly Register<DataQuestion, Row> Register = new("数据问询", Duty.ReadOrders, question => question.AskedAt)
+    public static readonly Register<DataQuestion, Row> Register = new("数据问询", Permission.ReadOrders, question => question.AskedAt)
     {
         ["subject"] = new("问询事项", 24),
         ["enterpriseName"] = new("企业", 27),

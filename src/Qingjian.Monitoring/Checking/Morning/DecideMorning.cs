@@ -34,22 +34,22 @@ internal sealed class DecideMorning(
 
     public static void Map(RouteGroupBuilder morning)
     {
-        morning.MapGet("/", ShowMorning.Handle).Requires(Duty.ReadClues).WithSummary("今日核实：按排放口和原因归并的异常");
+        morning.MapGet("/", ShowMorning.Handle).Requires(Permission.ReadClues).WithSummary("今日核实：按排放口和原因归并的异常");
         morning
             .MapPost("/ask", (Ask request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
-            .Requires(Duty.ReviewData)
+            .Requires(Permission.ReviewData)
             .WithSummary("就数据异常问企业");
         morning
             .MapPost("/clue", (Clue request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
-            .Requires(Duty.ReviewData)
+            .Requires(Permission.ReviewData)
             .WithSummary("把数据异常转为线索");
         morning
             .MapPost("/normal", (Normal request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
-            .Requires(Duty.ReviewData)
+            .Requires(Permission.ReviewData)
             .WithSummary("把数据异常定为正常");
         morning
             .MapPost("/reopen", (Reopen request, DecideMorning it, CancellationToken ct) => it.Each(request, request.Keys, it.Take, ct))
-            .Requires(Duty.ReviewData)
+            .Requires(Permission.ReviewData)
             .WithSummary("撤回“属正常”的结论");
     }
 

@@ -68,9 +68,9 @@ internal static class AmountSeries
 
     public static void Map(RouteGroupBuilder amounts)
     {
-        amounts.MapGet("/series", Series).Requires(Duty.ReadReadings).WithSummary("一种污染物逐日或逐月的排放量");
-        amounts.MapGet("/series/export", Export).Requires(Duty.ReadReadings);
-        amounts.MapGet("/hours", OfDay).Requires(Duty.ReadReadings).WithSummary("一个排放口一天的逐时排放量");
+        amounts.MapGet("/series", Series).Requires(Permission.ReadReadings).WithSummary("一种污染物逐日或逐月的排放量");
+        amounts.MapGet("/series/export", Export).Requires(Permission.ReadReadings);
+        amounts.MapGet("/hours", OfDay).Requires(Permission.ReadReadings).WithSummary("一个排放口一天的逐时排放量");
     }
 
     private static async Task<Ok<IReadOnlyList<Bar>>> Series([AsParameters] Query query, AmountRows amounts, MonitoringDb db, CancellationToken ct) =>

@@ -11,7 +11,7 @@ internal sealed class FlowBasisInbox(MonitoringDb db, FlowBases bases) : IInboxS
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.EditSources))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.EditSources))
             return InboxSlice.Empty;
         var open = (await bases.Today(ct)).Count(each => each.Basis is null);
         if (open == 0)

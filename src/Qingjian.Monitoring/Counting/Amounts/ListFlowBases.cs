@@ -8,7 +8,7 @@ internal static class ListFlowBases
     /// <param name="FromOn">Null where it has always been so.</param>
     internal sealed record Row(string Id, string Name, string EnterpriseName, string Division, string? Basis, DateOnly? FromOn, string? Note, string? SetBy);
 
-    private static readonly Register<Row, Row> Register = new("流量基准", Duty.ReadReadings, ("flow-basis.export", "list", "flow-bases"), Rows)
+    private static readonly Register<Row, Row> Register = new("流量基准", Permission.ReadReadings, ("flow-basis.export", "list", "flow-bases"), Rows)
     {
         Topic = "amounts",
         Ticks = true,

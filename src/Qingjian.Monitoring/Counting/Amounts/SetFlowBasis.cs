@@ -32,8 +32,8 @@ internal static class SetFlowBasis
 
     public static void Map(RouteGroupBuilder amounts)
     {
-        amounts.MapGet("/flow-basis", List).Requires(Duty.ReadReadings).WithSummary("废气排放口的流量基准");
-        amounts.MapPost("/flow-basis", Handle).Requires(Duty.EditSources).WithSummary("登记流量基准");
+        amounts.MapGet("/flow-basis", List).Requires(Permission.ReadReadings).WithSummary("废气排放口的流量基准");
+        amounts.MapPost("/flow-basis", Handle).Requires(Permission.EditSources).WithSummary("登记流量基准");
     }
 
     private static async Task<Ok<IReadOnlyList<Line>>> List(string outletId, MonitoringDb db, CancellationToken ct) =>

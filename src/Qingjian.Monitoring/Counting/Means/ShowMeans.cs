@@ -56,8 +56,8 @@ internal static class ShowMeans
 
     public static void Map(RouteGroupBuilder means)
     {
-        means.MapGet("/", Handle).Requires(Duty.ReadReadings).WithSummary("排放口的计算均值与上报值");
-        means.MapGet("/history", History).Requires(Duty.ReadReadings).WithSummary("一个计算均值的历次结果");
+        means.MapGet("/", Handle).Requires(Permission.ReadReadings).WithSummary("排放口的计算均值与上报值");
+        means.MapGet("/history", History).Requires(Permission.ReadReadings).WithSummary("一个计算均值的历次结果");
     }
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(

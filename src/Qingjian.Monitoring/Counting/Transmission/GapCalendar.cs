@@ -68,9 +68,9 @@ internal static class GapCalendar
 
     public static void Map(RouteGroupBuilder transmission)
     {
-        transmission.MapGet("/calendar", Handle).Requires(Duty.ReadReadings).WithSummary("一个排放口一个月的缺数日历");
-        transmission.MapGet("/hour", Hour).Requires(Duty.ReadReadings).WithSummary("缺数日历中一个小时的详情");
-        transmission.MapGet("/counts", Counts).Requires(Duty.ReadReadings).WithSummary("一个排放口一天的传输率的历次计算");
+        transmission.MapGet("/calendar", Handle).Requires(Permission.ReadReadings).WithSummary("一个排放口一个月的缺数日历");
+        transmission.MapGet("/hour", Hour).Requires(Permission.ReadReadings).WithSummary("缺数日历中一个小时的详情");
+        transmission.MapGet("/counts", Counts).Requires(Permission.ReadReadings).WithSummary("一个排放口一天的传输率的历次计算");
     }
 
     private static async Task<Results<Ok<Calendar>, ProblemHttpResult>> Handle(

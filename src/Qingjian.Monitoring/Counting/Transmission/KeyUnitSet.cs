@@ -9,7 +9,7 @@ internal sealed class KeyUnitSet(ISources sources, IStations stations, LinkBoard
 {
     private sealed record Row(string Title, string Path, string Division, bool Connected) : CountedRow(Title, Path, Division, null);
 
-    private static readonly DatasetModel Described = new("key-units", "重点排污单位", null, Duty.ReadReadings)
+    private static readonly DatasetModel Described = new("key-units", "重点排污单位", null, Permission.ReadReadings)
     {
         OfEnterprises = true,
         Measures =

@@ -42,7 +42,7 @@ internal static class ListGaps
 
     private static readonly Register<GapRow, GapRow> Register = new(
         Title,
-        Duty.ReadReadings,
+        Permission.ReadReadings,
         ("transmission.gaps-export", "list", "gaps"),
         (ListQuery query, Filter filter, Gaps gaps, CancellationToken ct) => gaps.Page(query, filter, ct)
     )

@@ -47,7 +47,7 @@ internal static class ListRates
         decimal? ProductThen
     );
 
-    private static readonly Register<RateRow, RateRow> Register = new(Title, Duty.ReadReadings, ("transmission.export", "list", "transmission"), Rows)
+    private static readonly Register<RateRow, RateRow> Register = new(Title, Permission.ReadReadings, ("transmission.export", "list", "transmission"), Rows)
     {
         Topic = "transmission",
         Head = HeadOf(Title),
@@ -108,8 +108,8 @@ internal static class ListRates
     public static void Map(RouteGroupBuilder transmission)
     {
         Register.Map<Filter>(transmission);
-        transmission.MapGet("/summary", Total).Requires(Duty.ReadReadings).WithSummary("传输有效率的合计");
-        transmission.MapGet("/days", Days).Requires(Duty.ReadReadings).WithSummary("逐日的传输有效率");
+        transmission.MapGet("/summary", Total).Requires(Permission.ReadReadings).WithSummary("传输有效率的合计");
+        transmission.MapGet("/days", Days).Requires(Permission.ReadReadings).WithSummary("逐日的传输有效率");
     }
 
     private static async Task<Ok<Summary>> Total([AsParameters] ListQuery query, RateRows rates, MonitoringDb db, Rulebook book, CancellationToken ct)

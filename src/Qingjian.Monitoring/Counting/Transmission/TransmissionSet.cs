@@ -9,7 +9,7 @@ internal sealed class TransmissionSet(RateRows rates, ISources sources) : IDatas
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, TransmissionCount Hours) : CountedRow(Title, Path, Division, Day);
 
-    private static readonly DatasetModel Described = new("transmission", "数据传输", "数据日期", Duty.ReadReadings)
+    private static readonly DatasetModel Described = new("transmission", "数据传输", "数据日期", Permission.ReadReadings)
     {
         OfEnterprises = true,
         Grain = Grain.Month,

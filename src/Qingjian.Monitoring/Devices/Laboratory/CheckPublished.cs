@@ -18,7 +18,7 @@ internal static class CheckPublished
     );
 
     public static void Map(RouteGroupBuilder plans) =>
-        plans.MapPost("/units/{id}/published", Handle).Requires(Duty.CheckOrders).WithSummary("登记或者更正企业公开的自行监测结果");
+        plans.MapPost("/units/{id}/published", Handle).Requires(Permission.CheckOrders).WithSummary("登记或者更正企业公开的自行监测结果");
 
     public static string Words(PublishedValue line) => $"{line.Outlet} {line.FactorName} {line.Day:yyyy-MM-dd} {line.Value}";
 

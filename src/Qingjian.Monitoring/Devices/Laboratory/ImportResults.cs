@@ -31,7 +31,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
 
     public string Key => "results";
     public string Name => "手工监测结果";
-    public Duty Duty => Duty.EditSources;
+    public Permission Duty => Permission.EditSources;
     public int Order => 60;
     public ModuleDb Db => db;
 

@@ -34,7 +34,7 @@ internal static class ListPlans
     /// <param name="EnterpriseId">One enterprise.</param>
     internal sealed record Filter(int? Year = null, string? EnterpriseId = null);
 
-    private static readonly Register<Row, Row> Register = new("自行监测", Duty.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
+    private static readonly Register<Row, Row> Register = new("自行监测", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
     {
         County = row => row.Division,
         FiltersItself = true,

@@ -31,7 +31,7 @@ internal static class ListPublished
     /// <param name="Version">0 before the first check.</param>
     internal sealed record Sheet(string Address, string Lines, string Measured, string CheckedBy, long Version);
 
-    private static readonly Register<Row, Row> Register = new("自行监测和公开", Duty.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
+    private static readonly Register<Row, Row> Register = new("自行监测和公开", Permission.ReadReadings, ("self-monitoring.export", "list", "self-monitoring"), Read)
     {
         County = row => row.Division,
         FiltersItself = true,
@@ -57,7 +57,7 @@ internal static class ListPublished
     public static void Map(RouteGroupBuilder plans)
     {
         Register.Map<ListPlans.Filter>(plans, "/units").WithSummary("列出各企业自行监测的方案、完成和公开情况");
-        plans.MapGet("/units/{id}/published", SheetOf).Requires(Duty.CheckOrders).WithSummary("已登记的企业公开的自行监测结果");
+        plans.MapGet("/units/{id}/published", SheetOf).Requires(Permission.CheckOrders).WithSummary("已登记的企业公开的自行监测结果");
     }
 
     private static string Summary(Row row) =>

@@ -43,7 +43,7 @@ internal static class ListResults
 
     private static readonly Register<ManualResult, Row> Register = new(
         "手工监测结果",
-        Duty.ReadReadings,
+        Permission.ReadReadings,
         ("manual-result.export", "manual-result", "list"),
         Rows
     )

@@ -11,10 +11,10 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
             .MapPost("/linkages", async Task<Results<Ok<string>, ProblemHttpResult>> (LinkageForm form, LinkMeters act, CancellationToken ct) =>
                 (await act.Enter(form, ct)).ToAnswer()
             )
-            .Requires(Duty.EditSources)
+            .Requires(Permission.EditSources)
             .WithSummary("新建产污与治污的用电关联规则");
-        meters.MapPut("/linkages/{id}", Change).Requires(Duty.EditSources).WithSummary("修改用电关联规则");
-        meters.MapPost("/linkages/{id}/retire", Retire).Requires(Duty.EditSources).WithSummary("停用用电关联规则");
+        meters.MapPut("/linkages/{id}", Change).Requires(Permission.EditSources).WithSummary("修改用电关联规则");
+        meters.MapPost("/linkages/{id}/retire", Retire).Requires(Permission.EditSources).WithSummary("停用用电关联规则");
     }
 
     /// <summary>A new linkage; its id.</summary>

@@ -27,7 +27,7 @@ internal static class ListMeters
         long Version
     );
 
-    private static readonly Register<MeterPoint, Row> Register = new("用电监控点", Duty.ReadReadings, ("meter.export", "meter", "list"), Rows)
+    private static readonly Register<MeterPoint, Row> Register = new("用电监控点", Permission.ReadReadings, ("meter.export", "meter", "list"), Rows)
     {
         Topic = "meters",
         Show = (IReadOnlyList<MeterPoint> meters, MonitoringDb db, MeterPower power, Rulebook book) =>

@@ -24,7 +24,7 @@ internal static class ListViolations
 
     private static readonly Register<LinkageViolation, Row> Register = new(
         "治污设施未同步运行记录",
-        Duty.ReadReadings,
+        Permission.ReadReadings,
         ("linkage.export", "linkage", "list"),
         Rows
     )

@@ -13,10 +13,10 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (MeterForm form, RegisterMeter act, CancellationToken ct) =>
                 (await act.Enter(form, ct)).ToAnswer()
             )
-            .Requires(Duty.EditSources)
+            .Requires(Permission.EditSources)
             .WithSummary("登记用电监测点");
-        meters.MapPut("/{id}", Change).Requires(Duty.EditSources).WithSummary("修改用电监测点");
-        meters.MapPost("/{id}/retire", Retire).Requires(Duty.EditSources).WithSummary("停用用电监测点");
+        meters.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改用电监测点");
+        meters.MapPost("/{id}/retire", Retire).Requires(Permission.EditSources).WithSummary("停用用电监测点");
     }
 
     /// <summary>A new meter; its id.</summary>

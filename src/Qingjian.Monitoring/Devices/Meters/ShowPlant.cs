@@ -37,7 +37,7 @@ internal static class ShowPlant
     );
 
     public static void Map(RouteGroupBuilder meters) =>
-        meters.MapGet("/plants/{enterpriseId}", Handle).Requires(Duty.ReadReadings).WithSummary("一家企业的用电监控");
+        meters.MapGet("/plants/{enterpriseId}", Handle).Requires(Permission.ReadReadings).WithSummary("一家企业的用电监控");
 
     /// <param name="enterpriseId">The enterprise.</param>
     /// <param name="day">Beijing day; without it the last 24 hours.</param>

@@ -24,7 +24,7 @@ internal static class ListSamplers
         long Version
     );
 
-    private static readonly Register<Sampler, Row> Register = new("自动采样器", Duty.ReadReadings, ("sampler.export", "sampler", "list"), Rows)
+    private static readonly Register<Sampler, Row> Register = new("自动采样器", Permission.ReadReadings, ("sampler.export", "sampler", "list"), Rows)
     {
         Topic = "samplers",
         Show = Views,

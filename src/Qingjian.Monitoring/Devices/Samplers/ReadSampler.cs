@@ -56,8 +56,8 @@ internal static class ReadSampler
 
     public static void Map(RouteGroupBuilder samplers)
     {
-        samplers.MapGet("/{id}", Read).Requires(Duty.ReadReadings).WithSummary("自动采样器详情");
-        samplers.MapGet("/samples/of-verdict/{verdict}", OfVerdict).Requires(Duty.ReadVerdicts).WithSummary("一次超标判定的留样");
+        samplers.MapGet("/{id}", Read).Requires(Permission.ReadReadings).WithSummary("自动采样器详情");
+        samplers.MapGet("/samples/of-verdict/{verdict}", OfVerdict).Requires(Permission.ReadVerdicts).WithSummary("一次超标判定的留样");
     }
 
     private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, FileStore files, Desk<Sample> desk, CancellationToken ct)

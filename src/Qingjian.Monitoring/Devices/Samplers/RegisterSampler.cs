@@ -20,9 +20,9 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
             .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (Form form, RegisterSampler act, CancellationToken ct) =>
                 (await act.Enter(form, ct)).ToAnswer()
             )
-            .Requires(Duty.EditSources)
+            .Requires(Permission.EditSources)
             .WithSummary("登记自动采样器");
-        samplers.MapPut("/{id}", Change).Requires(Duty.EditSources).WithSummary("修改自动采样器");
+        samplers.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改自动采样器");
     }
 
     /// <summary>A new sampler; its id.</summary>

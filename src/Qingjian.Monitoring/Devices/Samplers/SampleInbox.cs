@@ -9,7 +9,7 @@ internal sealed class SampleInbox(MonitoringDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.CheckOrders) || box != InboxBox.Todo)
+        if (!db.Caller.May(Permission.CheckOrders) || box != InboxBox.Todo)
             return InboxSlice.Empty;
         var samples = db.Set<Sample>().AsNoTracking().Where(sample => sample.State == SampleState.Full || sample.State == SampleState.Expired);
         var full = await db.Set<Sampler>()

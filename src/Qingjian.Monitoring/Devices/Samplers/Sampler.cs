@@ -140,11 +140,11 @@ internal sealed class Sample : ILiving<SampleState>, IOfEnterprise
     {
         var held = Custody is [.., var last] ? last.At : SampledAt;
         if (State is SampleState.Full or SampleState.Expired)
-            yield return new Turn("取样", SampledAt) { Of = Duty.CheckOrders, Due = KeepsUntil };
+            yield return new Turn("取样", SampledAt) { Permission = Permission.CheckOrders, Due = KeepsUntil };
         if (State is SampleState.Taken)
-            yield return new Turn("送检", held) { Of = Duty.CheckOrders, Due = KeepsUntil };
+            yield return new Turn("送检", held) { Permission = Permission.CheckOrders, Due = KeepsUntil };
         if (State is SampleState.Received)
-            yield return new Turn("登记检测结果", held) { Of = Duty.CheckOrders };
+            yield return new Turn("登记检测结果", held) { Permission = Permission.CheckOrders };
     }
 }
 

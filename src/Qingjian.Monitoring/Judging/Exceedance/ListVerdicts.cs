@@ -48,7 +48,7 @@ internal static class ListVerdicts
         bool AwaitsReview
     );
 
-    private static readonly Register<VerdictRecord, Row> Register = new("超标判定", Duty.ReadVerdicts, ("verdict.export", "verdict", "list"), Rows)
+    private static readonly Register<VerdictRecord, Row> Register = new("超标判定", Permission.ReadVerdicts, ("verdict.export", "verdict", "list"), Rows)
     {
         Topic = "verdicts",
         Texts = [v => v.EnterpriseName, v => v.OutletName, v => v.FactorName],

@@ -49,9 +49,9 @@ internal static class ReadVerdict
 
     public static void Map(RouteGroupBuilder verdicts)
     {
-        verdicts.MapGet("/{id}", Handle).Requires(Duty.ReadVerdicts).WithSummary("超标判定详情");
-        verdicts.MapGet("/{id}/why", Why).Requires(Duty.ReadVerdicts).WithSummary("这项判定是怎样得出的");
-        verdicts.MapGet("/why", WhyOf).Requires(Duty.ReadVerdicts).WithSummary("一个时段的判定是怎样得出的");
+        verdicts.MapGet("/{id}", Handle).Requires(Permission.ReadVerdicts).WithSummary("超标判定详情");
+        verdicts.MapGet("/{id}/why", Why).Requires(Permission.ReadVerdicts).WithSummary("这项判定是怎样得出的");
+        verdicts.MapGet("/why", WhyOf).Requires(Permission.ReadVerdicts).WithSummary("一个时段的判定是怎样得出的");
     }
 
     private static async Task<Results<Ok<VerdictFile>, ProblemHttpResult>> Handle(

@@ -28,7 +28,7 @@ internal static class Rejudge
 
     internal sealed record Answer(string Sentence, bool Same, string Book, IReadOnlyList<Group> Groups, IReadOnlyList<Line> Lines);
 
-    public static void Map(RouteGroupBuilder verdicts) => verdicts.MapPost("/rejudge", Handle).Requires(Duty.Rejudge).WithSummary("发起重新判定");
+    public static void Map(RouteGroupBuilder verdicts) => verdicts.MapPost("/rejudge", Handle).Requires(Permission.Rejudge).WithSummary("发起重新判定");
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
         Request request,

@@ -71,8 +71,8 @@ internal static class ReviewHours
 
     public static void Map(RouteGroupBuilder verdicts)
     {
-        verdicts.MapGet("/review", Show).Requires(Duty.ReviewData).WithSummary("待人工审核的小时数据及相关情况");
-        verdicts.MapPost("/review", Decide).Requires(Duty.ReviewData).WithSummary("人工审核小时数据");
+        verdicts.MapGet("/review", Show).Requires(Permission.ReviewData).WithSummary("待人工审核的小时数据及相关情况");
+        verdicts.MapPost("/review", Decide).Requires(Permission.ReviewData).WithSummary("人工审核小时数据");
     }
 
     private static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Show(

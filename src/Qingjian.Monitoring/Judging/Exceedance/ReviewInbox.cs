@@ -9,7 +9,7 @@ internal sealed class ReviewInbox(MonitoringDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ReviewData))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ReviewData))
             return InboxSlice.Empty;
         var waiting = db.Verdicts.AsNoTracking().Where(v => v.AwaitsReview && v.SupersededAt == null);
         var some = await waiting.OrderBy(v => v.StartAt).ThenBy(v => v.Id).Take(most).ToListAsync(ct);

@@ -14,7 +14,7 @@ internal static class VerdictTable
     internal sealed record TableRow(DateTimeOffset StartAt, IReadOnlyList<Cell> Cells);
 
     public static void Map(RouteGroupBuilder verdicts) =>
-        verdicts.MapGet("/table", Handle).Requires(Duty.ReadVerdicts).WithSummary("一个排放口逐时、逐日的全部判定");
+        verdicts.MapGet("/table", Handle).Requires(Permission.ReadVerdicts).WithSummary("一个排放口逐时、逐日的全部判定");
 
     private static async Task<Results<Ok<IReadOnlyList<TableRow>>, ProblemHttpResult>> Handle(
         string outletId,

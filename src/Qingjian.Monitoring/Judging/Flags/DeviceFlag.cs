@@ -57,6 +57,6 @@ internal sealed class DeviceFlag : ILiving<DeviceFlagState>, IOfEnterprise
             LoggerName,
             State.InChinese(),
             $"/device-flags/{Id}",
-            State == DeviceFlagState.Unknown ? [new Turn("登记含义", FoundAt) { Of = Duty.ManageMonitors }] : []
+            State == DeviceFlagState.Unknown ? [new Turn("登记含义", FoundAt) { Permission = Permission.ManageMonitors }] : []
         );
 }

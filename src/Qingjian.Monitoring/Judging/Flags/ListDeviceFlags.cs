@@ -18,7 +18,7 @@ internal static class ListDeviceFlags
         DateTimeOffset FoundAt
     );
 
-    public static readonly Register<DeviceFlag, Row> Register = new("设备自定标记", Duty.ReadReadings, f => f.FoundAt)
+    public static readonly Register<DeviceFlag, Row> Register = new("设备自定标记", Permission.ReadReadings, f => f.FoundAt)
     {
         ["enterpriseName"] = new("企业", 30),
         ["loggerName"] = new("数采仪", 18),

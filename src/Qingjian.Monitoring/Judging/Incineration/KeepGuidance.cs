@@ -38,8 +38,8 @@ internal static class KeepGuidance
 
     public static void Map(RouteGroupBuilder incineration)
     {
-        incineration.MapGet("/plants/{enterpriseId}/guidance", Read).Requires(Duty.ReadReadings).WithSummary("焚烧厂的云端帮扶记录");
-        incineration.MapPost("/plants/{enterpriseId}/guidance", Add).Requires(Duty.CheckOrders).WithSummary("登记一次云端帮扶");
+        incineration.MapGet("/plants/{enterpriseId}/guidance", Read).Requires(Permission.ReadReadings).WithSummary("焚烧厂的云端帮扶记录");
+        incineration.MapPost("/plants/{enterpriseId}/guidance", Add).Requires(Permission.CheckOrders).WithSummary("登记一次云端帮扶");
     }
 
     private static async Task<Results<Ok<Log>, ProblemHttpResult>> Read(string enterpriseId, MonitoringDb db, ISources sources, CancellationToken ct) =>
@@ -91,7 +91,7 @@ internal static class KeepGuidance
         return new(
             [.. lines.Select(line => new Line(line.Id, line.Day, line.Topic, line.Found, line.Advice, line.DataCount, line.PersonName, line.Post, line.At))],
             lines.Sum(line => line.DataCount),
-            db.Caller.May(Duty.CheckOrders)
+            db.Caller.May(Permission.CheckOrders)
         );
     }
 }

@@ -24,7 +24,7 @@ internal static class ListPlants
         SourceCondition? Condition
     );
 
-    private static readonly Register<Row, Row> Register = new("焚烧厂", Duty.ReadReadings, ("incineration.export", "plant", "list"), Found)
+    private static readonly Register<Row, Row> Register = new("焚烧厂", Permission.ReadReadings, ("incineration.export", "plant", "list"), Found)
     {
         County = row => row.Division,
         FiltersItself = true,

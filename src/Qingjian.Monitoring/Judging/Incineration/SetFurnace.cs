@@ -12,7 +12,7 @@ internal static class SetFurnace
     internal sealed record Request(long Version, string Name, IReadOnlyList<string> SpareProbes, bool Shown);
 
     public static void Map(RouteGroupBuilder incineration) =>
-        incineration.MapPut("/furnaces/{outletId}", Handle).Requires(Duty.EditSources).WithSummary("登记焚烧炉的参数");
+        incineration.MapPut("/furnaces/{outletId}", Handle).Requires(Permission.EditSources).WithSummary("登记焚烧炉的参数");
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string outletId,

@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Judging.Incineration;
 internal static class ShowPlant
 {
     public static void Map(RouteGroupBuilder incineration) =>
-        incineration.MapGet("/plants/{enterpriseId}", Handle).Requires(Duty.ReadReadings).WithSummary("垃圾焚烧厂详情");
+        incineration.MapGet("/plants/{enterpriseId}", Handle).Requires(Permission.ReadReadings).WithSummary("垃圾焚烧厂详情");
 
     private static async Task<Results<Ok<PlantView>, ProblemHttpResult>> Handle(
         string enterpriseId,

@@ -58,7 +58,7 @@ internal static class ListMarks
     internal static readonly Expression<Func<Mark, bool>> Wanting = mark =>
         mark.State == MarkState.Waiting || (mark.State == MarkState.Standing && mark.Doubtful && mark.ReviewedAt == null);
 
-    private static readonly Register<Mark, Row> Register = new("自动监测数据标记", Duty.ReadReadings, ("mark.export", "mark", "list"), Rows)
+    private static readonly Register<Mark, Row> Register = new("自动监测数据标记", Permission.ReadReadings, ("mark.export", "mark", "list"), Rows)
     {
         Topic = "marks",
         Show = View,
@@ -105,7 +105,7 @@ internal static class ListMarks
     public static void Map(RouteGroupBuilder marks)
     {
         Register.Map<Filter>(marks);
-        marks.MapGet("/words", Words).Requires(Duty.ReadReadings).WithSummary("各行业可用的标记");
+        marks.MapGet("/words", Words).Requires(Permission.ReadReadings).WithSummary("各行业可用的标记");
     }
 
     private static Ok<List<IndustryWord>> Words(Rulebook book, TimeProvider clock) =>

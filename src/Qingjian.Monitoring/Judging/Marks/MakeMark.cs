@@ -31,7 +31,7 @@ internal static class MakeMark
     [StableSchema("CreatedMarks")]
     internal sealed record Made(IReadOnlyList<MarkView> Marks, string Sentence, bool Again);
 
-    public static void Map(RouteGroupBuilder marks) => marks.MapPost("/", Handle).Requires(Duty.MarkData).WithSummary("标记数据");
+    public static void Map(RouteGroupBuilder marks) => marks.MapPost("/", Handle).Requires(Permission.MarkData).WithSummary("标记数据");
 
     private static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
         Request request,

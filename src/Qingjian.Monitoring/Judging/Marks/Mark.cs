@@ -99,11 +99,11 @@ internal sealed class Mark : ILiving<MarkState>, IOfEnterprise, ISequenced
     private IEnumerable<Turn> Turns()
     {
         if (WantsReview)
-            yield return new Turn("审核", MadeAt) { Of = Duty.ReviewData };
+            yield return new Turn("审核", MadeAt) { Permission = Permission.ReviewData };
         if (State == MarkState.Refused)
             yield return new Turn("核对", EndedAt ?? MadeAt)
             {
-                Of = Duty.MarkData,
+                Permission = Permission.MarkData,
                 Box = InboxBox.Returned,
                 ShowsUntil = EndedAt?.AddDays(7),
             };

@@ -13,7 +13,7 @@ internal static class ReadMark
     /// <param name="ReplacedBy">The mark that stands in its place.</param>
     internal sealed record MarkFile(MarkView Mark, IReadOnlyList<FileLine> Files, IReadOnlyList<StepView> Steps, string? ReplacedBy);
 
-    public static void Map(RouteGroupBuilder marks) => marks.MapGet("/{id}", Handle).Requires(Duty.ReadReadings).WithSummary("数据标记详情");
+    public static void Map(RouteGroupBuilder marks) => marks.MapGet("/{id}", Handle).Requires(Permission.ReadReadings).WithSummary("数据标记详情");
 
     private static async Task<Results<Ok<MarkFile>, ProblemHttpResult>> Handle(
         string id,

@@ -55,8 +55,8 @@ internal static class ShowDesk
 
     public static void Map(RouteGroupBuilder marks)
     {
-        marks.MapGet("/desk", Handle).Requires(Duty.ReadReadings).WithSummary("标记台：一个排放口一天可标记和已标记的时段");
-        marks.MapGet("/outlets", Outlets).Requires(Duty.ReadReadings).WithSummary("可以标记的排放口");
+        marks.MapGet("/desk", Handle).Requires(Permission.ReadReadings).WithSummary("标记台：一个排放口一天可标记和已标记的时段");
+        marks.MapGet("/outlets", Outlets).Requires(Permission.ReadReadings).WithSummary("可以标记的排放口");
     }
 
     private static Ok<List<OutletChoice>> Outlets(VisibleStations stations, TimeProvider clock, string? q = null)
@@ -143,7 +143,7 @@ internal static class ShowDesk
                     )),
                 ],
                 await MarkView.Of(marks, desk, ct),
-                db.Caller.May(Duty.MarkData)
+                db.Caller.May(Permission.MarkData)
             )
         );
     }

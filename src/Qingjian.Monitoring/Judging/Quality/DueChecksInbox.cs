@@ -18,7 +18,7 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !(db.Caller.May(Duty.ManageMonitors) || db.Caller.May(Duty.MarkData)))
+        if (box != InboxBox.Todo || !(db.Caller.May(Permission.ManageMonitors) || db.Caller.May(Permission.MarkData)))
             return InboxSlice.Empty;
         var since = db.Now.AddDays(-LayOutOfControl.HistoryDays);
         var entered = db.Set<QualityCheck>().AsNoTracking().Where(check => check.State != QualityState.Refused && check.MadeOn > since);

@@ -39,8 +39,8 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
     {
         static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(Request request, EnterCheck act, CancellationToken ct) =>
             (await act.Enter(request, ct)).ToAnswer();
-        checks.MapPost("/", Handle).Requires(Duty.ManageMonitors).WithSummary("登记质控记录");
-        checks.MapPost("/own", Handle).Requires(Duty.MarkData).WithSummary("企业报送质控记录");
+        checks.MapPost("/", Handle).Requires(Permission.ManageMonitors).WithSummary("登记质控记录");
+        checks.MapPost("/own", Handle).Requires(Permission.MarkData).WithSummary("企业报送质控记录");
     }
 
     /// <summary>A new record.</summary>

@@ -69,7 +69,7 @@ internal static class ListQualityChecks
         string Trust
     );
 
-    private static readonly Register<QualityCheck, Row> Register = new("质控记录", Duty.ReadReadings, ("quality.export", "quality-check", "list"), Rows)
+    private static readonly Register<QualityCheck, Row> Register = new("质控记录", Permission.ReadReadings, ("quality.export", "quality-check", "list"), Rows)
     {
         Topic = "quality",
         Show = WithNextActs,
@@ -105,8 +105,8 @@ internal static class ListQualityChecks
     public static void Map(RouteGroupBuilder checks)
     {
         Register.Map<Filter>(checks);
-        checks.MapGet("/outlets/{outletId}", OfOutlet).Requires(Duty.ReadReadings).WithSummary("排放口的质控情况和失控时段");
-        checks.MapFile<QualityCheck, Row>(Duty.ReadReadings, View);
+        checks.MapGet("/outlets/{outletId}", OfOutlet).Requires(Permission.ReadReadings).WithSummary("排放口的质控情况和失控时段");
+        checks.MapFile<QualityCheck, Row>(Permission.ReadReadings, View);
     }
 
     private static async Task<List<Row>> WithNextActs(

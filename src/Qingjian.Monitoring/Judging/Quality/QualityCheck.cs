@@ -66,7 +66,7 @@ internal sealed class QualityCheck : ILiving<QualityState>, IOfEnterprise
             $"{OutletName} {Say}",
             State.InChinese(),
             $"/quality-checks/{Id}",
-            [.. State == QualityState.Waiting ? [new Turn("审核", MadeAt) { Of = Duty.ReviewData }] : Array.Empty<Turn>()]
+            [.. State == QualityState.Waiting ? [new Turn("审核", MadeAt) { Permission = Permission.ReviewData }] : Array.Empty<Turn>()]
         )
         {
             Group = WorkGroup.Monitoring,

@@ -10,7 +10,7 @@ internal static class ListDictionaries
 
     internal sealed record Row(string Key, string Name, string Code, string Dictionary, string? Note);
 
-    private static readonly Register<Row, Row> Register = new("数据字典", Duty.ReadSettings, ("dictionary.export", "list", "dictionaries"), Found)
+    private static readonly Register<Row, Row> Register = new("数据字典", Permission.ReadSettings, ("dictionary.export", "list", "dictionaries"), Found)
     {
         Numbers = [row => row.Code],
         Texts = [row => row.Name, row => row.Note],
@@ -24,7 +24,7 @@ internal static class ListDictionaries
     public static void Map(IEndpointRouteBuilder app)
     {
         var lists = app.MapGroup("/api/dictionaries").WithTags("rules");
-        lists.MapGet("/", Heads).Requires(Duty.ReadSettings).WithSummary("列出数据字典");
+        lists.MapGet("/", Heads).Requires(Permission.ReadSettings).WithSummary("列出数据字典");
         Register.Map<Filter>(lists, "/entries");
     }
 

@@ -13,7 +13,7 @@ internal static class ListOwnRules
     /// <param name="Why">The outlets it holds for; null for all enterprises.</param>
     internal sealed record OwnRule(string Digest, string KindWord, string Title, string Document, string? Why);
 
-    public static void Map(RouteGroupBuilder rules) => rules.MapGet("/own", Handle).Requires(Duty.ReadReadings).WithSummary("本单位适用的规则");
+    public static void Map(RouteGroupBuilder rules) => rules.MapGet("/own", Handle).Requires(Permission.ReadReadings).WithSummary("本单位适用的规则");
 
     private static async Task<Ok<List<OwnRule>>> Handle(ISources sources, Rulebook book, TimeProvider clock, CancellationToken ct)
     {

@@ -44,7 +44,7 @@ internal static class ListTimeLimits
         public Provenance Provenance { get; init; } = Trust.AsProvenance();
     }
 
-    private static readonly Register<Row, Row> Register = new("时限一览", Duty.ReadSettings, ("time-limit.export", "list", "time-limits"), List)
+    private static readonly Register<Row, Row> Register = new("时限一览", Permission.ReadSettings, ("time-limit.export", "list", "time-limits"), List)
     {
         OnlyOwnOrders = true,
         ["name"] = new("事项", 33),

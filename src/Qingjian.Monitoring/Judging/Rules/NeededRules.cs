@@ -53,7 +53,7 @@ internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sourc
                     "超标案件的判定依据这几项规则；法制审核确认之前，不能制作事先告知书；其中的排放标准确认之前，不下发超标督办单。",
                     "核对并确认",
                     "/rules/needed",
-                    Duty.ConfirmRules
+                    Permission.ConfirmRules
                 )
                 {
                     Stops = TrialStage.Notice,
@@ -67,9 +67,9 @@ internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sourc
                     "另一人核对原文并施行之后，它们才生效。",
                     "核对并施行",
                     "/rule-drafts?state=draft",
-                    Duty.ConfirmRules
+                    Permission.ConfirmRules
                 )
             );
-        return [new(OpeningStep.Law, needed.Count - waiting.Count, needed.Count + drafts, "项", "", "/local-rules", Duty.ConfirmRules, lacks)];
+        return [new(OpeningStep.Law, needed.Count - waiting.Count, needed.Count + drafts, "项", "", "/local-rules", Permission.ConfirmRules, lacks)];
     }
 }

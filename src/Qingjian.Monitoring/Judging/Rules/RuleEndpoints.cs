@@ -45,7 +45,7 @@ internal static class RuleEndpoints
     /// <param name="Note">What was compared and found.</param>
     internal sealed record Confirmation(string Source, string Note);
 
-    private static readonly Register<RuleRow, RuleRow> Register = new("规则确认", Duty.SignedIn, ("rule.export", "list", "rules"), List)
+    private static readonly Register<RuleRow, RuleRow> Register = new("规则确认", Permission.SignedIn, ("rule.export", "list", "rules"), List)
     {
         Topic = "rules",
         OnlyOwnOrders = true,
@@ -96,15 +96,15 @@ internal static class RuleEndpoints
             .MapGet("/kinds", (Rulebook book, CallerContext caller) =>
                 TypedResults.Ok(book.Rules.Where(caller.Current.Reads).Select(rule => KindWord(rule.Kind)).Distinct().ToList())
             )
-            .Requires(Duty.SignedIn)
+            .Requires(Permission.SignedIn)
             .WithSummary("规则的种类");
         ListOwnRules.Map(rules);
-        rules.MapGet("/needed", Needed).Requires(Duty.ReadSettings).WithSummary("第一件超标案件需要确认的规则");
-        rules.MapGet("/checked", LastCheck).Requires(Duty.SignedIn).WithSummary("法规核对到哪一天，已知缺少什么");
-        rules.MapGet("/area", Area).Requires(Duty.ReadSettings).WithSummary("当前岗位的管辖范围能否导入和施行规则");
-        rules.MapGet("/uploaded", Uploaded).Requires(Duty.ReadSettings).WithSummary("本单位用表格导入的规则");
-        rules.MapGet("/{digest}", Read).Requires(Duty.SignedIn).WithSummary("规则详情");
-        rules.MapPost("/{digest}/confirm", Confirm).Requires(Duty.ConfirmRules).WithSummary("法制确认规则");
+        rules.MapGet("/needed", Needed).Requires(Permission.ReadSettings).WithSummary("第一件超标案件需要确认的规则");
+        rules.MapGet("/checked", LastCheck).Requires(Permission.SignedIn).WithSummary("法规核对到哪一天，已知缺少什么");
+        rules.MapGet("/area", Area).Requires(Permission.ReadSettings).WithSummary("当前岗位的管辖范围能否导入和施行规则");
+        rules.MapGet("/uploaded", Uploaded).Requires(Permission.ReadSettings).WithSummary("本单位用表格导入的规则");
+        rules.MapGet("/{digest}", Read).Requires(Permission.SignedIn).WithSummary("规则详情");
+        rules.MapPost("/{digest}/confirm", Confirm).Requires(Permission.ConfirmRules).WithSummary("法制确认规则");
     }
 
     // It cuts the page itself, because its counts name only the states that occur.

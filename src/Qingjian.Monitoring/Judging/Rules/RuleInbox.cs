@@ -10,7 +10,7 @@ internal sealed class RuleInbox(MonitoringDb db, NeededRules needed, RuleConfirm
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ConfirmRules))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ConfirmRules))
             return InboxSlice.Empty;
         var waiting = await confirmations.Missing([.. (await needed.All(ct)).Select(rule => rule.Digest)], ct);
         if (waiting.Count == 0)

@@ -32,7 +32,7 @@ internal static class ListUnjudged
     /// <param name="EnterpriseId">Only of this enterprise.</param>
     internal sealed record Filter([Offered("原因")] Word<UnjudgedReason>? Reason = null, string? EnterpriseId = null);
 
-    private static readonly Register<Row, Row> Register = new("未判定的数据", Duty.ReadReadings, ("verdict.unjudged-export", "list", "unjudged"), Found)
+    private static readonly Register<Row, Row> Register = new("未判定的数据", Permission.ReadReadings, ("verdict.unjudged-export", "list", "unjudged"), Found)
     {
         Topic = "verdicts",
         Texts = [r => r.EnterpriseName, r => r.Name, r => r.Factors],

@@ -19,9 +19,9 @@ internal static class MendUnjudged
 
     public static void Map(RouteGroupBuilder unjudged)
     {
-        unjudged.MapPost("/factors", Register).Requires(Duty.EditSources).WithSummary("按报文登记排放口的因子");
-        unjudged.MapPost("/waive", Waive).Requires(Duty.EditSources).WithSummary("确认数据不需判定");
-        unjudged.MapPost("/resume", Resume).Requires(Duty.EditSources).WithSummary("恢复提醒没有判定的数据");
+        unjudged.MapPost("/factors", Register).Requires(Permission.EditSources).WithSummary("按报文登记排放口的因子");
+        unjudged.MapPost("/waive", Waive).Requires(Permission.EditSources).WithSummary("确认数据不需判定");
+        unjudged.MapPost("/resume", Resume).Requires(Permission.EditSources).WithSummary("恢复提醒没有判定的数据");
     }
 
     private static async Task<Results<Ok<Mended>, ProblemHttpResult>> Register(

@@ -21,7 +21,7 @@ internal sealed class UnjudgedInbox(MonitoringDb db, FindUnjudged find) : IInbox
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.EditSources))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.EditSources))
             return InboxSlice.Empty;
         var waiting = (await find.Open(null, ct)).FindAll(one => one.Reason != UnjudgedReason.Waiting);
         var items = waiting.Select(one => new InboxItem(

@@ -62,6 +62,6 @@ internal sealed class DamagedBlock : ILiving<DamagedBlockState>, IOfHouse
             "系统自检",
             State.InChinese(),
             $"/damaged-blocks/{Id}",
-            State == DamagedBlockState.Found ? [new Turn("检查磁盘和备份", FoundAt) { Of = Duty.ManageSettings }] : []
+            State == DamagedBlockState.Found ? [new Turn("检查磁盘和备份", FoundAt) { Permission = Permission.ManageSettings }] : []
         );
 }

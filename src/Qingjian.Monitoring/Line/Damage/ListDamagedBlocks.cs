@@ -14,7 +14,7 @@ internal static class ListDamagedBlocks
         DamagedBlockState State
     );
 
-    public static readonly Register<DamagedBlock, Row> Register = new("数据损坏", Duty.ManageSettings, block => block.FoundAt)
+    public static readonly Register<DamagedBlock, Row> Register = new("数据损坏", Permission.ManageSettings, block => block.FoundAt)
     {
         ["name"] = new("损坏的数据", 36),
         ["state"] = new("状态"),

@@ -16,7 +16,7 @@ internal static class ListLoggerEnrolments
         string Macs
     );
 
-    public static readonly Register<LoggerEnrolment, Row> Register = new("入网申请", Duty.ManageMonitors, row => row.AskedAt)
+    public static readonly Register<LoggerEnrolment, Row> Register = new("入网申请", Permission.ManageMonitors, row => row.AskedAt)
     {
         Numbers = [row => row.LoggerNo, row => row.ProposedMn, row => row.Mn],
         // The import of loggers would take a column 数采仪编号 for the MN.

@@ -53,8 +53,8 @@ internal sealed class LoggerEnrolment : ILiving<LoggerEnrolmentState>, IOfHouse
             $"/logger-enrolments/{Id}",
             State switch
             {
-                LoggerEnrolmentState.Waiting => [new Turn("审核入网", AskedAt) { Of = Duty.ManageMonitors }],
-                LoggerEnrolmentState.Assigned => [new Turn("跟进入网", AskedAt) { Of = Duty.ManageMonitors }],
+                LoggerEnrolmentState.Waiting => [new Turn("审核入网", AskedAt) { Permission = Permission.ManageMonitors }],
+                LoggerEnrolmentState.Assigned => [new Turn("跟进入网", AskedAt) { Permission = Permission.ManageMonitors }],
                 _ => [],
             }
         );

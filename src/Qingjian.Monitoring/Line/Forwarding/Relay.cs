@@ -45,7 +45,7 @@ internal sealed class Relay : ILiving<RelayState>
             "",
             State.InChinese(),
             $"/relays/{Id}",
-            State == RelayState.Paused ? [new Turn("恢复转发", CreatedAt) { Of = Duty.ManageMonitors }] : []
+            State == RelayState.Paused ? [new Turn("恢复转发", CreatedAt) { Permission = Permission.ManageMonitors }] : []
         )
         {
             Group = WorkGroup.Monitoring,

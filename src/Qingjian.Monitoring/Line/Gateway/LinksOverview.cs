@@ -29,6 +29,6 @@ internal sealed class LinksOverview(VisibleStations stations, LinkBoard links, T
         ]);
 
         static OverviewCard Card(string key, string title, string definition, int value, string path) =>
-            new(key, "联网", title, value, "台", definition, path, Duty.ReadReadings);
+            new(key, "联网", title, value, "台", definition, path, Permission.ReadReadings);
     }
 }

@@ -43,8 +43,8 @@ internal static class ListLinks
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/links", List).Requires(Duty.ReadReadings).WithTags("monitors").WithSummary("列出数采仪链路");
-        app.MapGet("/api/links/export", Export).Requires(Duty.ReadReadings).WithTags("monitors");
+        app.MapGet("/api/links", List).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("列出数采仪链路");
+        app.MapGet("/api/links/export", Export).Requires(Permission.ReadReadings).WithTags("monitors");
     }
 
     private static Ok<Page<LinkRow>> List(

@@ -52,9 +52,9 @@ internal static class ListPackets
     public static void Map(IEndpointRouteBuilder app)
     {
         var packets = app.MapGroup("/api/packets").WithTags("packets");
-        packets.MapGet("/", List).Requires(Duty.ReadReadings).WithSummary("列出原始报文");
-        packets.MapGet("/{id}", Open).Requires(Duty.ReadReadings).WithSummary("一条原始报文及其解析");
-        packets.MapPost("/inspect", Inspect).Requires(Duty.ReadReadings).WithSummary("解析粘贴的报文");
+        packets.MapGet("/", List).Requires(Permission.ReadReadings).WithSummary("列出原始报文");
+        packets.MapGet("/{id}", Open).Requires(Permission.ReadReadings).WithSummary("一条原始报文及其解析");
+        packets.MapPost("/inspect", Inspect).Requires(Permission.ReadReadings).WithSummary("解析粘贴的报文");
     }
 
     /// <param name="monitor">Monitor id.</param>

@@ -33,7 +33,7 @@ internal static class LookAtLink
     internal sealed record PeerSeen(string Address, DateTimeOffset? LastAt, bool Known, string? ConfirmedBy, DateTimeOffset? ConfirmedAt, string Note);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/links/{id}", Look).Requires(Duty.ReadReadings).WithTags("monitors").WithSummary("数采仪链路详情");
+        app.MapGet("/api/links/{id}", Look).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("数采仪链路详情");
 
     private static async Task<Results<Ok<LinkFile>, ProblemHttpResult>> Look(
         string id,

@@ -22,9 +22,9 @@ internal static class AskKeyChange
 
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapPost("/change", Change).Requires(Duty.SendCommands).WithSummary("更换数采仪的加密密钥");
-        keys.MapPost("/cancel", Cancel).Requires(Duty.SendCommands).WithSummary("取消尚未完成的密钥更换");
-        keys.MapPost("/sharing", StateSharing).Requires(Duty.SendCommands).WithSummary("确认密钥是否与其他平台共用");
+        keys.MapPost("/change", Change).Requires(Permission.SendCommands).WithSummary("更换数采仪的加密密钥");
+        keys.MapPost("/cancel", Cancel).Requires(Permission.SendCommands).WithSummary("取消尚未完成的密钥更换");
+        keys.MapPost("/sharing", StateSharing).Requires(Permission.SendCommands).WithSummary("确认密钥是否与其他平台共用");
     }
 
     private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Change(

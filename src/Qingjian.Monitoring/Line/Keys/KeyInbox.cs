@@ -14,13 +14,13 @@ internal sealed class KeyInbox(CallerContext caller, VisibleStations stations, L
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
         var who = caller.Current;
-        if (box != InboxBox.Todo || !(who.May(Duty.ManageMonitors) || who.May(Duty.SendCommands)) || !stations.All.Any(station => station.HasKey))
+        if (box != InboxBox.Todo || !(who.May(Permission.ManageMonitors) || who.May(Permission.SendCommands)) || !stations.All.Any(station => station.HasKey))
             return InboxSlice.Empty;
         var counts = (await ListLoggerKeys.Rows(new(), stations, links, raw, plan, clock, ct)).CountBy(row => row.State).ToDictionary();
         List<InboxItem> items = [];
-        if (who.May(Duty.ManageMonitors) && counts.TryGetValue(LoggerKeyState.Unencrypted, out var plain))
+        if (who.May(Permission.ManageMonitors) && counts.TryGetValue(LoggerKeyState.Unencrypted, out var plain))
             items.Add(Line("unencrypted", $"{plain}台数采仪发来未加密的报文，尚未判定", "核实来源", LoggerKeyState.Unencrypted));
-        if (who.May(Duty.SendCommands) && counts.TryGetValue(LoggerKeyState.Unstated, out var unstated))
+        if (who.May(Permission.SendCommands) && counts.TryGetValue(LoggerKeyState.Unstated, out var unstated))
             items.Add(Line("unstated", $"{unstated}台数采仪尚未确认密钥是否与其他平台共用", "确认密钥用途", LoggerKeyState.Unstated));
         return new([.. items.Take(most)], items.Count);
     }

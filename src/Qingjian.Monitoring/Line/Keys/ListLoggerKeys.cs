@@ -49,7 +49,7 @@ internal static class ListLoggerKeys
         bool? Shared
     );
 
-    private static readonly Register<Row, Row> Register = new("加密密钥", Duty.ReadReadings, ("logger-key.export", "list", "logger-keys"), Rows)
+    private static readonly Register<Row, Row> Register = new("加密密钥", Permission.ReadReadings, ("logger-key.export", "list", "logger-keys"), Rows)
     {
         Topic = "links",
         Ticks = true,

@@ -5,7 +5,7 @@ internal static class ListOutages
 {
     internal sealed record Row(string Id, OutageCause Cause, DateTimeOffset Since, DateTimeOffset? EndedAt, OutageState State, string? Note, bool Deducted);
 
-    public static readonly Register<Outage, Row> Register = new("平台中断", Duty.ReadReadings, o => o.Since)
+    public static readonly Register<Outage, Row> Register = new("平台中断", Permission.ReadReadings, o => o.Since)
     {
         Texts = [o => o.Note],
         ["since"] = new("开始"),

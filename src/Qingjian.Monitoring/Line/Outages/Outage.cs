@@ -59,7 +59,7 @@ internal sealed class Outage : ILiving<OutageState>, IOfHouse
             State.InChinese(),
             $"/outages/{Id}",
             this is { State: OutageState.Ours, EndedAt: null }
-                ? [new Turn(Cause == OutageCause.Entered ? "恢复后填写恢复时间" : "查明原因", Since) { Of = Duty.ManageMonitors }]
+                ? [new Turn(Cause == OutageCause.Entered ? "恢复后填写恢复时间" : "查明原因", Since) { Permission = Permission.ManageMonitors }]
                 : []
         );
 }

@@ -123,13 +123,13 @@ internal static class QueryReadings
     public static void Map(IEndpointRouteBuilder app)
     {
         var readings = app.MapGroup("/api/readings").WithTags("readings");
-        readings.MapGet("/sources", Sources).Requires(Duty.ReadReadings).WithSummary("可以查询数据的企业和排放口");
-        readings.MapGet("/series", OfSeries).Requires(Duty.ReadReadings).WithSummary("监测数据的曲线");
-        readings.MapGet("/together", OfSeveral).Requires(Duty.ReadReadings).WithSummary("多个排放口的曲线对比");
-        readings.MapGet("/", OfTable).Requires(Duty.ReadReadings).WithSummary("查询监测数据");
-        readings.MapGet("/export", Export).Requires(Duty.ReadReadings);
-        readings.MapGet("/revisions", Revisions).Requires(Duty.ReadReadings).WithSummary("监测数据的修订记录");
-        readings.MapGet("/winds", ListWinds.Handle).Requires(Duty.ReadReadings).WithSummary("各站点的风向");
+        readings.MapGet("/sources", Sources).Requires(Permission.ReadReadings).WithSummary("可以查询数据的企业和排放口");
+        readings.MapGet("/series", OfSeries).Requires(Permission.ReadReadings).WithSummary("监测数据的曲线");
+        readings.MapGet("/together", OfSeveral).Requires(Permission.ReadReadings).WithSummary("多个排放口的曲线对比");
+        readings.MapGet("/", OfTable).Requires(Permission.ReadReadings).WithSummary("查询监测数据");
+        readings.MapGet("/export", Export).Requires(Permission.ReadReadings);
+        readings.MapGet("/revisions", Revisions).Requires(Permission.ReadReadings).WithSummary("监测数据的修订记录");
+        readings.MapGet("/winds", ListWinds.Handle).Requires(Permission.ReadReadings).WithSummary("各站点的风向");
     }
 
     private static async Task<Ok<IReadOnlyList<SourceChoice>>> Sources(

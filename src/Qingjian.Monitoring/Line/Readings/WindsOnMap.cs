@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Line.Readings;
 internal sealed class WindsOnMap(VisibleStations stations, IReadings readings, TimeProvider clock) : IMapLayer
 {
     public string Key => "winds";
-    public Duty Duty => Duty.ReadReadings;
+    public Permission Duty => Permission.ReadReadings;
 
     public Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct)
     {

@@ -82,13 +82,13 @@ internal sealed class Card : ILiving<CardState>, IOfEnterprise
     private IEnumerable<Turn> Turns()
     {
         if (State == CardState.Candidate && !Preview)
-            yield return new Turn("审定", CreatedAt) { Of = Duty.DecideCases };
+            yield return new Turn("审定", CreatedAt) { Permission = Permission.DecideCases };
         if (State == CardState.Approved)
-            yield return new Turn("公布", CreatedAt) { Of = Duty.Publish };
+            yield return new Turn("公布", CreatedAt) { Permission = Permission.Publish };
         if (State == CardState.Published && CorrectionDue is null)
-            yield return new Turn("责令整改", PublishedAt ?? CreatedAt) { Of = Duty.CheckOrders };
+            yield return new Turn("责令整改", PublishedAt ?? CreatedAt) { Permission = Permission.CheckOrders };
         if (State == CardState.Published && CorrectionDue is { } due)
-            yield return new Turn("核查整改", BeijingTime.StartOf(due)) { Of = Duty.CheckOrders, ShowsFrom = BeijingTime.StartOf(due) };
+            yield return new Turn("核查整改", BeijingTime.StartOf(due)) { Permission = Permission.CheckOrders, ShowsFrom = BeijingTime.StartOf(due) };
     }
 }
 

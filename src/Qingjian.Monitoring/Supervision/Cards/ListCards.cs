@@ -43,7 +43,7 @@ internal static class ListCards
 
     internal sealed record Restriction(string Id, string Number, string Say, DateTimeOffset ToAt, DateTimeOffset? LiftedAt);
 
-    private static readonly Register<Card, Row> Register = new("黄红牌", Duty.ReadVerdicts, ("card.export", "card", "list"), Rows)
+    private static readonly Register<Card, Row> Register = new("黄红牌", Permission.ReadVerdicts, ("card.export", "card", "list"), Rows)
     {
         Topic = "cards",
         Show = View,
@@ -78,8 +78,8 @@ internal static class ListCards
     public static void Map(RouteGroupBuilder cards)
     {
         Register.Map(cards);
-        cards.MapGet("/runs", Runs).Requires(Duty.ReadDrafts).WithSummary("列出黄红牌的季度测算");
-        cards.MapGet("/{id}", Read).Requires(Duty.ReadVerdicts).WithSummary("黄红牌详情");
+        cards.MapGet("/runs", Runs).Requires(Permission.ReadDrafts).WithSummary("列出黄红牌的季度测算");
+        cards.MapGet("/{id}", Read).Requires(Permission.ReadVerdicts).WithSummary("黄红牌详情");
     }
 
     private static async Task<Ok<List<CardRun>>> Runs(MonitoringDb db, CancellationToken ct)

@@ -16,7 +16,7 @@ internal static class RunQuarter
 
     internal sealed record Ran(string RunId, int Units, int Yellow, int Red, bool Preview);
 
-    public static void Map(RouteGroupBuilder cards) => cards.MapPost("/runs", Handle).Requires(Duty.CheckOrders).WithSummary("进行黄红牌季度测算");
+    public static void Map(RouteGroupBuilder cards) => cards.MapPost("/runs", Handle).Requires(Permission.CheckOrders).WithSummary("进行黄红牌季度测算");
 
     private static async Task<Results<Ok<Ran>, ProblemHttpResult>> Handle(
         Request request,

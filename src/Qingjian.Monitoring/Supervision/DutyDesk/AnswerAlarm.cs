@@ -37,7 +37,7 @@ internal static class AnswerAlarm
         string OutletId
     );
 
-    private static readonly Register<DutyAlarm, Row> Register = new("值守警情", Duty.ReadDuty, ("duty.alarm.export", "list", "duty"), Rows)
+    private static readonly Register<DutyAlarm, Row> Register = new("值守警情", Permission.ReadDuty, ("duty.alarm.export", "list", "duty"), Rows)
     {
         Topic = "duty",
         Texts = [a => a.EnterpriseName, a => a.Title, a => a.Note],
@@ -67,8 +67,8 @@ internal static class AnswerAlarm
     public static void Map(RouteGroupBuilder alarms)
     {
         Register.Map(alarms);
-        alarms.MapPost("/{id}/acknowledge", Handle).Requires(Duty.StandDuty).WithSummary("处置一条警情");
-        alarms.MapPost("/acknowledge", Several).Requires(Duty.StandDuty).WithSummary("批量处置警情");
+        alarms.MapPost("/{id}/acknowledge", Handle).Requires(Permission.StandDuty).WithSummary("处置一条警情");
+        alarms.MapPost("/acknowledge", Several).Requires(Permission.StandDuty).WithSummary("批量处置警情");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(

@@ -31,7 +31,7 @@ internal static class HandOver
         string? TakenNote
     );
 
-    private static readonly Register<DutyHandover, View> Register = new("交接班记录", Duty.ReadDuty, ("duty.handover.export", "list", "duty"), Rows)
+    private static readonly Register<DutyHandover, View> Register = new("交接班记录", Permission.ReadDuty, ("duty.handover.export", "list", "duty"), Rows)
     {
         Topic = "duty",
         Show = Show,
@@ -55,8 +55,8 @@ internal static class HandOver
     public static void Map(RouteGroupBuilder handovers)
     {
         Register.Map(handovers);
-        handovers.MapPost("/", GiveOver).Requires(Duty.StandDuty).WithSummary("交班");
-        handovers.MapPost("/{id}/take", TakeOver).Requires(Duty.StandDuty).WithSummary("接班");
+        handovers.MapPost("/", GiveOver).Requires(Permission.StandDuty).WithSummary("交班");
+        handovers.MapPost("/{id}/take", TakeOver).Requires(Permission.StandDuty).WithSummary("接班");
     }
 
     private static async Task<Results<Ok<RosterActs.Changed>, ProblemHttpResult>> GiveOver(

@@ -29,7 +29,7 @@ internal static class ListShifts
     /// <param name="Open">Alarms nobody has answered yet.</param>
     internal sealed record Now(IReadOnlyList<Row> Shifts, IReadOnlyList<Row> Next, Row? Mine, HandOver.View? Waiting, int Open);
 
-    private static readonly Register<DutyShift, Row> Register = new("值班表", Duty.ReadDuty, ("duty.export", "list", "duty"), WithTabs)
+    private static readonly Register<DutyShift, Row> Register = new("值班表", Permission.ReadDuty, ("duty.export", "list", "duty"), WithTabs)
     {
         Texts = [s => s.OrganisationName, s => s.Name],
         County = s => s.Division,
@@ -53,7 +53,7 @@ internal static class ListShifts
 
     public static void Map(RouteGroupBuilder duty)
     {
-        duty.MapGet("/now", OnNow).Requires(Duty.ReadDuty).WithSummary("当前的值班情况");
+        duty.MapGet("/now", OnNow).Requires(Permission.ReadDuty).WithSummary("当前的值班情况");
         Register.Map(duty, "/shifts");
     }
 

@@ -36,8 +36,8 @@ internal static class RosterActs
 
     public static void Map(RouteGroupBuilder shifts)
     {
-        shifts.MapPost("/", Generate).Requires(Duty.KeepRoster).WithSummary("排班");
-        shifts.MapPut("/{id}", Change).Requires(Duty.KeepRoster).WithSummary("修改一个班次");
+        shifts.MapPost("/", Generate).Requires(Permission.KeepRoster).WithSummary("排班");
+        shifts.MapPut("/{id}", Change).Requires(Permission.KeepRoster).WithSummary("修改一个班次");
     }
 
     private static async Task<Results<Ok<Made>, ProblemHttpResult>> Generate(

@@ -70,9 +70,9 @@ internal static class ListLatest
     public static void Map(IEndpointRouteBuilder app)
     {
         var latest = app.MapGroup("/api/readings/latest").WithTags("readings");
-        latest.MapGet("/", Handle).Requires(Duty.ReadReadings).WithSummary("各排放口的最新数据");
-        latest.MapGet("/export", Export).Requires(Duty.ReadReadings);
-        latest.MapGet("/hours", OutletHours.Handle).Requires(Duty.ReadReadings).WithSummary("各排放口一天中逐时的状态");
+        latest.MapGet("/", Handle).Requires(Permission.ReadReadings).WithSummary("各排放口的最新数据");
+        latest.MapGet("/export", Export).Requires(Permission.ReadReadings);
+        latest.MapGet("/hours", OutletHours.Handle).Requires(Permission.ReadReadings).WithSummary("各排放口一天中逐时的状态");
     }
 
     private static async Task<Ok<Answer>> Handle([AsParameters] Query query, GatherLatest gather, TimeProvider clock, CancellationToken ct)

@@ -13,8 +13,8 @@ internal sealed class HeldOrderInbox(MonitoringDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        var confirms = db.Caller.May(Duty.ConfirmRules);
-        if (box != InboxBox.Todo || !(confirms || db.Caller.May(Duty.ReviewData)))
+        var confirms = db.Caller.May(Permission.ConfirmRules);
+        if (box != InboxBox.Todo || !(confirms || db.Caller.May(Permission.ReviewData)))
             return InboxSlice.Empty;
         var ids = db.Set<HeldOrder>().Select(held => held.Id);
         var judged = await db.Verdicts.Where(verdict => ids.Contains(verdict.Id)).Select(verdict => verdict.JudgedAt).ToListAsync(ct);

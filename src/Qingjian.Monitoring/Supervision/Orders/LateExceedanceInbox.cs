@@ -14,7 +14,7 @@ internal sealed class LateExceedanceInbox(MonitoringDb db, IOptions<JudgementOpt
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ReviewData))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ReviewData))
             return InboxSlice.Empty;
         var within = options.Value.OrderWithin;
         var (since, before) = (db.Now.AddDays(-DaysShown), db.Now - within);

@@ -98,7 +98,7 @@ internal static class ListOrders
             o.Returns
         );
 
-    private static readonly Register<SupervisionOrder, Row> Register = new("电子督办单", Duty.ReadOrders, ("order.export", "order", "list"), WithTabs)
+    private static readonly Register<SupervisionOrder, Row> Register = new("电子督办单", Permission.ReadOrders, ("order.export", "order", "list"), WithTabs)
     {
         Show = View,
         ExportReads = o => new
@@ -193,7 +193,7 @@ internal static class ListOrders
     public static void Map(RouteGroupBuilder orders)
     {
         Register.Map<Filter>(orders);
-        orders.MapGet("/words", RuleWords).Requires(Duty.ReadOrders).WithSummary("督办单的类别和用语");
+        orders.MapGet("/words", RuleWords).Requires(Permission.ReadOrders).WithSummary("督办单的类别和用语");
     }
 
     private static Tabbed<SupervisionOrder> WithTabs(MonitoringDb db, ListQuery query, Filter filter) => new(Rows(db, query, filter), Tabs(db.Now));

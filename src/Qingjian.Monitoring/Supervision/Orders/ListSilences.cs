@@ -25,7 +25,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
 
     private static readonly Register<Row, Row> Register = new(
         "断线记录",
-        Duty.ReadReadings,
+        Permission.ReadReadings,
         ("link.silences-export", "list", "silences"),
         (ListQuery query, ListSilences silences, CancellationToken ct) => silences.Of(query, ct)
     )

@@ -48,12 +48,12 @@ internal static class OrderLife
         "督办单",
         refusal: "order-act-not-allowed"
     )
-        .Act<AnswerOrder, AnswerOrder.Request>("answer", "反馈", Duty.AnswerOrders, From(Reminded, OrderState.Issued, SentBack).To(Answered))
-        .Act<AcceptOrder, CheckOrder.Request>("accept", "采纳", Duty.CheckOrders, From(Answered).To(OrderState.Accepted))
-        .Act<SendBackOrder, CheckOrder.Request>("send-back", "退回", Duty.CheckOrders, From(Answered).To(SentBack))
-        .Act<UpholdOrder, CheckOrder.Request>("uphold", "核实为超标", Duty.CheckOrders, From(OrderState.Issued, SentBack, Answered).To(Upheld))
-        .Act<UrgeOrder, UrgeOrder.Request>("urge", "催办", Duty.CheckOrders, From(OrderState.Issued, SentBack, Answered), closed: "nothing-to-urge")
-        .Act<WithdrawOrder, CheckOrder.Request>("withdraw", "撤销", Duty.CheckOrders, From(Reminded, OrderState.Issued, SentBack, Answered).To(Withdrawn))
+        .Act<AnswerOrder, AnswerOrder.Request>("answer", "反馈", Permission.AnswerOrders, From(Reminded, OrderState.Issued, SentBack).To(Answered))
+        .Act<AcceptOrder, CheckOrder.Request>("accept", "采纳", Permission.CheckOrders, From(Answered).To(OrderState.Accepted))
+        .Act<SendBackOrder, CheckOrder.Request>("send-back", "退回", Permission.CheckOrders, From(Answered).To(SentBack))
+        .Act<UpholdOrder, CheckOrder.Request>("uphold", "核实为超标", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered).To(Upheld))
+        .Act<UrgeOrder, UrgeOrder.Request>("urge", "催办", Permission.CheckOrders, From(OrderState.Issued, SentBack, Answered), closed: "nothing-to-urge")
+        .Act<WithdrawOrder, CheckOrder.Request>("withdraw", "撤销", Permission.CheckOrders, From(Reminded, OrderState.Issued, SentBack, Answered).To(Withdrawn))
         .House<EscalateOrder, EscalateOrder.Late>("escalate", "升级", From(OrderState.Issued, SentBack))
         .House<UrgeCheck, UrgeCheck.Late>("urge", "催办核查", From(Answered))
         .House<ReissueOrder, ReissueOrder.Again>("reissue", "重新下发", From(Withdrawn).To(OrderState.Issued).Or(Reminded))

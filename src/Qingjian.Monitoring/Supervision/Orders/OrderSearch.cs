@@ -11,7 +11,7 @@ internal sealed class OrderSearch(MonitoringDb db, IIndexedIds index) : ISourceS
 
     public async Task<IReadOnlyList<SearchHit>> Find(string text, int most, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.ReadOrders))
+        if (!db.Caller.May(Permission.ReadOrders))
             return [];
         var ids = await index.Of<SupervisionOrder>(text, ct);
         var numbered = db.Orders.AsNoTracking().Where(o => ids.Contains(o.Id)).Saying(new ListQuery(text), o => o.Number);

@@ -21,7 +21,7 @@ internal sealed class OrderSet(MonitoringDb db, Rulebook book) : IStoredDataset
 
     private static readonly HashSet<string> Exceedances = ["hour_exceeded", "hour_dispatch", "day_exceeded"];
 
-    private static readonly DatasetModel Described = new("orders", "电子督办", "下发日期", Duty.ReadOrders)
+    private static readonly DatasetModel Described = new("orders", "电子督办", "下发日期", Permission.ReadOrders)
     {
         OfEnterprises = true,
         Dimensions =

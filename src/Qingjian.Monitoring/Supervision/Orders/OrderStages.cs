@@ -38,7 +38,7 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
                 ],
                 null,
                 null,
-                Duty.ReadOrders
+                Permission.ReadOrders
             ),
             new(
                 20,
@@ -49,7 +49,7 @@ internal sealed class OrderStages(MonitoringDb db) : IStageSource
                 [Waits("待核查", "已反馈、还没有核查的督办单", await all.CountAsync(o => o.State == OrderState.Answered, ct), "state=answered")],
                 StageSpan.Median(answered.Select(o => o.FirstAnsweredAt!.Value - o.IssuedAt)),
                 StageSpan.Median(orders.Where(o => o.IssuedAt < from && o.FirstAnsweredAt is not null).Select(o => o.FirstAnsweredAt!.Value - o.IssuedAt)),
-                Duty.ReadOrders
+                Permission.ReadOrders
             ),
         ];
 

@@ -87,8 +87,8 @@ internal static class OrderStatistics
 
     public static void Map(RouteGroupBuilder orders)
     {
-        orders.MapGet("/statistics", Handle).Requires(Duty.ReadOrders).WithSummary("督办统计");
-        orders.MapGet("/statistics/export", Export).Requires(Duty.ReadOrders);
+        orders.MapGet("/statistics", Handle).Requires(Permission.ReadOrders).WithSummary("督办统计");
+        orders.MapGet("/statistics/export", Export).Requires(Permission.ReadOrders);
     }
 
     private static async Task<Ok<Table>> Handle(

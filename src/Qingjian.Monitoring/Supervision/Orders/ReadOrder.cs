@@ -99,7 +99,7 @@ internal static class ReadOrder
         IReadOnlyList<string> ImportedFileIds
     );
 
-    public static void Map(RouteGroupBuilder orders) => orders.MapGet("/{id}", Handle).Requires(Duty.ReadOrders).WithSummary("督办单详情");
+    public static void Map(RouteGroupBuilder orders) => orders.MapGet("/{id}", Handle).Requires(Permission.ReadOrders).WithSummary("督办单详情");
 
     private static async Task<Results<Ok<OrderFile>, ProblemHttpResult>> Handle(
         string id,

@@ -5,7 +5,7 @@ internal static class ReceiveOrder
 {
     private const int Tries = 5;
 
-    public static void Map(RouteGroupBuilder orders) => orders.MapPost("/{id}/receive", Handle).Requires(Duty.ReadOrders).WithSummary("企业签收督办单");
+    public static void Map(RouteGroupBuilder orders) => orders.MapPost("/{id}/receive", Handle).Requires(Permission.ReadOrders).WithSummary("企业签收督办单");
 
     // An order grows while it is opened. Opening rests on no version of it, so it is simply noted on the newer one.
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, MonitoringDb db, Desk<SupervisionOrder> desk, CancellationToken ct)

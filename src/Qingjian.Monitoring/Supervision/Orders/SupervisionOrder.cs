@@ -140,8 +140,8 @@ internal sealed class SupervisionOrder : ILiving<OrderState>, INumbered, IOfEnte
     private IEnumerable<Turn> Turns()
     {
         var (answer, check) = (
-            new Turn("反馈", IssuedAt) { Of = Duty.AnswerOrders, Due = DueAt },
-            new Turn("核查", AnsweredAt ?? IssuedAt) { Of = Duty.CheckOrders, Due = CheckDueAt }
+            new Turn("反馈", IssuedAt) { Permission = Permission.AnswerOrders, Due = DueAt },
+            new Turn("核查", AnsweredAt ?? IssuedAt) { Permission = Permission.CheckOrders, Due = CheckDueAt }
         );
         switch (State)
         {

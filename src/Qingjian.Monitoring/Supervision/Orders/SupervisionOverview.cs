@@ -23,7 +23,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                 "次",
                 "判定为超标、至今有效的结论",
                 "/verdicts?state=exceeded",
-                Duty.ReadVerdicts
+                Permission.ReadVerdicts
             ),
             new(
                 "verdicts-review",
@@ -33,7 +33,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                 "项",
                 "须由人员审核决定的判定",
                 "/verdicts?state=review",
-                Duty.ReviewData
+                Permission.ReviewData
             ),
             Card(
                     "orders-issued",
@@ -59,7 +59,7 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
                 "条",
                 "值班人员还没有处置的警情",
                 "/duty/alarms?state=open",
-                Duty.ReadDuty
+                Permission.ReadDuty
             ).NearAboveZero(),
             Card(
                     "orders-answered",
@@ -72,6 +72,6 @@ internal sealed class SupervisionOverview(MonitoringDb db) : IOverviewSource
         ];
 
         static OverviewCard Card(string key, string title, string definition, int value, string path) =>
-            new(key, "督办", title, value, "件", definition, path, Duty.ReadOrders);
+            new(key, "督办", title, value, "件", definition, path, Permission.ReadOrders);
     }
 }

@@ -18,7 +18,7 @@ internal static class ListVerdictChanges
         DateTimeOffset FoundAt
     );
 
-    public static readonly Register<VerdictChange, Row> Register = new("判定变更", Duty.CheckOrders, c => c.FoundAt)
+    public static readonly Register<VerdictChange, Row> Register = new("判定变更", Permission.CheckOrders, c => c.FoundAt)
     {
         ["enterpriseName"] = new("企业", 28),
         ["outletName"] = new("排放口", 18),

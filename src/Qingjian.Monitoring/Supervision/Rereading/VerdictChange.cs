@@ -50,7 +50,7 @@ internal sealed class VerdictChange : ILiving<VerdictChangeState>, IOfEnterprise
             OutletName,
             State.InChinese(),
             $"/verdict-changes/{Id}",
-            State == VerdictChangeState.Open ? [new Turn("复核", FoundAt) { Of = Orders.Count > 0 ? Duty.CheckOrders : Duty.ReviewData }] : []
+            State == VerdictChangeState.Open ? [new Turn("复核", FoundAt) { Permission = Orders.Count > 0 ? Permission.CheckOrders : Permission.ReviewData }] : []
         )
         {
             Matter = Summary,

@@ -9,7 +9,7 @@ internal static class CountSupervision
 {
     internal sealed record Answer(Tally Alarms, Tally Unanswered, Tally Orders, Tally Awaited, Tally Overdue, Tally Cards, Tally Approved);
 
-    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/supervision", Handle).Requires(Duty.ReadDuty).WithSummary("驾驶舱：督办");
+    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/supervision", Handle).Requires(Permission.ReadDuty).WithSummary("驾驶舱：督办");
 
     private static async Task<Ok<Answer>> Handle(MonitoringDb db, CancellationToken ct)
     {

@@ -51,7 +51,7 @@ internal static class ShowOutlets
     /// <summary>Together with the silent ones, these are all loggers.</summary>
     internal sealed record LoggerStates(Tally Online, Tally Late, Tally Never);
 
-    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/outlets", Handle).Requires(Duty.ReadDuty).WithSummary("驾驶舱：排放口");
+    public static void Map(RouteGroupBuilder screen) => screen.MapGet("/outlets", Handle).Requires(Permission.ReadDuty).WithSummary("驾驶舱：排放口");
 
     private static async Task<Ok<Answer>> Handle(
         MonitoringDb db,

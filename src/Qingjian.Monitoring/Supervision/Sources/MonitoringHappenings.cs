@@ -9,14 +9,14 @@ namespace Qingjian.Monitoring.Supervision.Sources;
 /// <summary>Tells the file of an enterprise of its supervision orders and of the days on which a limit was exceeded.</summary>
 internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
 {
-    public IReadOnlyDictionary<string, Duty> Matters { get; } = new Dictionary<string, Duty> { ["order"] = Duty.ReadOrders, ["card"] = Duty.ReadOrders };
+    public IReadOnlyDictionary<string, Permission> Matters { get; } = new Dictionary<string, Permission> { ["order"] = Permission.ReadOrders, ["card"] = Permission.ReadOrders };
 
-    public IReadOnlyDictionary<string, Duty> Stepwise { get; } = new Dictionary<string, Duty> { ["card"] = Duty.ReadOrders };
+    public IReadOnlyDictionary<string, Permission> Stepwise { get; } = new Dictionary<string, Permission> { ["card"] = Permission.ReadOrders };
 
     public async Task<IReadOnlyList<SourceHappening>> Of(string enterpriseId, DateTimeOffset? until, int most, CancellationToken ct)
     {
         var found = new List<SourceHappening>();
-        if (db.Caller.May(Duty.ReadOrders))
+        if (db.Caller.May(Permission.ReadOrders))
         {
             var orders = await db
                 .Orders.AsNoTracking()
@@ -45,9 +45,9 @@ internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
                     );
             }
         }
-        if (db.Caller.May(Duty.ReadVerdicts))
+        if (db.Caller.May(Permission.ReadVerdicts))
             found.AddRange(await Days(enterpriseId, until, most, ct));
-        if (db.Caller.May(Duty.ReadReadings))
+        if (db.Caller.May(Permission.ReadReadings))
             found.AddRange(await Samples(enterpriseId, until, most, ct));
         return [.. found.OrderByDescending(each => each.At).Take(most)];
     }

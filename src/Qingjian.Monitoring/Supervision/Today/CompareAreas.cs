@@ -34,7 +34,7 @@ internal static class CompareAreas
 
     private sealed record Place(string Division, string? EnterpriseId, string OutletId);
 
-    public static void Map(RouteGroupBuilder overview) => overview.MapGet("/areas", Handle).Requires(Duty.ReadOrders).WithSummary("各地区近期的对比");
+    public static void Map(RouteGroupBuilder overview) => overview.MapGet("/areas", Handle).Requires(Permission.ReadOrders).WithSummary("各地区近期的对比");
 
     private static Task<Ok<Areas>> Handle(
         MonitoringDb db,

@@ -50,7 +50,7 @@ internal static class CompareToday
         int Compared
     );
 
-    public static void Map(RouteGroupBuilder overview) => overview.MapGet("/today", Handle).Requires(Duty.ReadOrders).WithSummary("今天与平日的对比");
+    public static void Map(RouteGroupBuilder overview) => overview.MapGet("/today", Handle).Requires(Permission.ReadOrders).WithSummary("今天与平日的对比");
 
     private static Task<Ok<Today>> Handle(MonitoringDb db, GatherLatest gather, FindUnjudged unjudged, CancellationToken ct, string? division = null) =>
         db.Shared($"today {division}", () => Read(db, gather, unjudged, division, ct), ct);

@@ -20,7 +20,7 @@ internal static class ShowMonth
     /// <param name="Mean">Of the days that are over; null before the first.</param>
     internal sealed record Month(IReadOnlyList<DayHours> Days, decimal? Mean, IReadOnlyList<Warning> Warnings);
 
-    public static void Map(RouteGroupBuilder overview) => overview.MapGet("/month", Handle).Requires(Duty.ReadOrders).WithSummary("本月概况");
+    public static void Map(RouteGroupBuilder overview) => overview.MapGet("/month", Handle).Requires(Permission.ReadOrders).WithSummary("本月概况");
 
     private static Task<Ok<Month>> Handle(MonitoringDb db, CancellationToken ct, string? division = null) =>
         db.Shared($"month {division}", () => Read(db, division, ct), ct);

@@ -45,7 +45,7 @@ public sealed record Caller(
     /// <summary>Whether one of some stored ids names him.</summary>
     public bool IsAmong(IEnumerable<string?> personIds) => personIds.Contains(PersonId) || (FormerPersonId is not null && personIds.Contains(FormerPersonId));
 
-    private static readonly FrozenSet<Duty> None = FrozenSet<Duty>.Empty;
+    private static readonly FrozenSet<Permission> None = FrozenSet<Permission>.Empty;
 
     /// <summary>The same person in each of his posts for enterprises, while he looks at all of them together; empty in one post. Together they speak for no
     /// enterprise: <see cref="EnterpriseId"/> is empty then.</summary>
@@ -57,11 +57,11 @@ public sealed record Caller(
     /// <summary>His posts in this area between which he need not switch, this one among them; empty where he works in one alone.</summary>
     public IReadOnlyList<JoinedPost> Posts { get; init; } = [];
 
-    private FrozenSet<Duty>? OfAllPosts { get; init; }
+    private FrozenSet<Permission>? OfAllPosts { get; init; }
 
     /// <summary>The same person with the duties of all his <see cref="Posts"/>. It is for reading: whatever is written is written in one post.</summary>
     public Caller InAllPosts() =>
-        Posts.Count == 0 || OfAllPosts is not null ? this : this with { OfAllPosts = Posts.SelectMany(post => Access.Duties.Of(post.Role)).ToFrozenSet() };
+        Posts.Count == 0 || OfAllPosts is not null ? this : this with { OfAllPosts = Posts.SelectMany(post => Access.Permissions.Of(post.Role)).ToFrozenSet() };
 
     /// <summary>The same person in each of his <see cref="Posts"/> by itself, this one first.</summary>
     public IEnumerable<Caller> InEachPost() =>
@@ -84,29 +84,29 @@ public sealed record Caller(
     public Caller InPostThat(Func<Caller, bool> holds) => InEachPost().FirstOrDefault(holds) ?? InEachPost().First();
 
     /// <summary>What the key of another system may do, in the place of the duties of a role; null for people.</summary>
-    public FrozenSet<Duty>? Granted { get; init; }
+    public FrozenSet<Permission>? Granted { get; init; }
 
     /// <summary>Duties of the post in force.</summary>
-    public FrozenSet<Duty> Duties =>
+    public FrozenSet<Permission> Duties =>
         (Granted ?? OfAllPosts) is { } given ? given
         : Together.Count > 0 ? Together.SelectMany(each => each.Duties).ToFrozenSet()
-        : Role is { } role ? Access.Duties.Of(role)
+        : Role is { } role ? Access.Permissions.Of(role)
         : None;
 
     /// <summary>A post of another authority or of a third party, which sees no more than the bureau hands to it.</summary>
     public bool IsOutside => Role is Access.Role.Police or Access.Role.Prosecutor or Access.Role.ThirdParty or Access.Role.GuestOfficer;
 
     /// <summary>He dispatches or approves visits, and so knows those that are planned in his area.</summary>
-    public bool HeadsVisits => May(Duty.DispatchTasks) || May(Duty.ApproveFiling);
+    public bool HeadsVisits => May(Permission.DispatchTasks) || May(Permission.ApproveFiling);
 
     /// <summary>Of clues and tasks he reads only his own, as a grid worker does.</summary>
-    public bool OnlyReports => May(Duty.ReadOwnReports) && !May(Duty.ReadClues);
+    public bool OnlyReports => May(Permission.ReadOwnReports) && !May(Permission.ReadClues);
 
     /// <summary>He may read the numbers by which faulty data are detected and visits are aimed.</summary>
-    public bool KnowsThresholds => May(Duty.ReadSettings);
+    public bool KnowsThresholds => May(Permission.ReadSettings);
 
     /// <summary>Whether what he states counts at once: officials speak for themselves, for enterprises only who may sign.</summary>
-    public bool Signs => Together.Count > 0 ? Together.All(each => each.Signs) : EnterpriseId is null || May(Duty.SignStatements);
+    public bool Signs => Together.Count > 0 ? Together.All(each => each.Signs) : EnterpriseId is null || May(Permission.SignStatements);
 
     /// <summary>Whether something of an enterprise, or of none, is his to see; where it lies is asked besides.</summary>
     public bool Sees(string? enterpriseId) => EnterpriseId is null || EnterpriseId == enterpriseId || Together.Any(each => each.EnterpriseId == enterpriseId);
@@ -130,7 +130,7 @@ public sealed record Caller(
     }
 
     /// <summary>Whether the post holds a duty. The system holds all.</summary>
-    public bool May(Duty duty) => this == System || Duties.Contains(duty);
+    public bool May(Permission permission) => this == System || Duties.Contains(permission);
 }
 
 /// <summary>One of several posts that a person holds in one area and works in at once.</summary>

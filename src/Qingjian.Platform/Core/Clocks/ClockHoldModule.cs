@@ -23,8 +23,8 @@ public static class ClockHoldModule
     internal static void MapClockHold(this IEndpointRouteBuilder app)
     {
         var clock = app.MapGroup("/api/server-clock").WithTags("running");
-        clock.MapGet("/", Read).Requires(Duty.SignedIn).WithSummary("服务器的日期是否有待确认");
-        clock.MapPost("/confirm", Confirm).Requires(Duty.ManageSettings).ForWholeInstallation().WithSummary("确认服务器的日期");
+        clock.MapGet("/", Read).Requires(Permission.SignedIn).WithSummary("服务器的日期是否有待确认");
+        clock.MapPost("/confirm", Confirm).Requires(Permission.ManageSettings).ForWholeInstallation().WithSummary("确认服务器的日期");
     }
 
     /// <summary>Compares the clock with the stored time, before anything acts on it.</summary>

@@ -12,7 +12,7 @@ internal sealed class JumpInbox(PlatformDb db, CallerContext caller) : IInboxSou
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !caller.Current.May(Duty.ManageSettings))
+        if (box != InboxBox.Todo || !caller.Current.May(Permission.ManageSettings))
             return InboxSlice.Empty;
         var jump = await db
             .Audit.Where(row => row.ObjectId == ClockJumps.Subject && row.ObjectType == ClockJumps.Subject && row.Kind == "clock.jump")

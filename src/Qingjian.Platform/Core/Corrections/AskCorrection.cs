@@ -53,7 +53,7 @@ internal sealed class AskCorrection(
 
     internal sealed record Asked(string Id, CorrectionState State);
 
-    private sealed record Approval(string? Why, IReadOnlyList<Duty> Duties, IReadOnlyList<string> Names);
+    private sealed record Approval(string? Why, IReadOnlyList<Permission> Duties, IReadOnlyList<string> Names);
 
     public static Task<Results<Ok<Previewed>, ProblemHttpResult>> Preview(Request request, AskCorrection ask, CancellationToken ct) =>
         ask.Run<Previewed>(
@@ -120,7 +120,7 @@ internal sealed class AskCorrection(
             AskedById = db.Caller.PersonId,
             AskedBy = db.Caller.Name,
             AskedAt = db.Now,
-            Approver = waits ? approval.Duties[0] : Duty.ApproveFiling,
+            Approver = waits ? approval.Duties[0] : Permission.ApproveFiling,
             OtherApprover = approval.Duties.Count > 1 ? approval.Duties[1] : null,
             ApprovalWhy = approval.Why,
             DecidedAt = waits ? null : db.Now,
@@ -176,13 +176,13 @@ internal sealed class AskCorrection(
         if (tried.Secret || tried.Run.Reliances.Count == 0 || options.Value.Approver == CorrectionApprover.Nobody)
             return new(null, [], []);
         var division = Level(tried, caller);
-        foreach (var duties in CorrectionSettings.Ladder(options.Value.Approver))
+        foreach (var permissions in CorrectionSettings.Ladder(options.Value.Approver))
         {
             var names = new List<string>();
-            foreach (var duty in duties)
-                names.AddRange(await lookups.Others(duty, division, ct));
+            foreach (var permission in permissions)
+                names.AddRange(await lookups.Others(permission, division, ct));
             if (names.Count > 0)
-                return new(tried.Run.Reliances[0], duties, [.. names.Distinct()]);
+                return new(tried.Run.Reliances[0], permissions, [.. names.Distinct()]);
         }
         return new($"{tried.Run.Reliances[0]}；本单位没有第二个可以批准的人", [], []);
     }

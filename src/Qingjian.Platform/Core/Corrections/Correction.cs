@@ -115,8 +115,8 @@ internal sealed class Correction : ILiving<CorrectionState>
     public DateTimeOffset AskedAt { get; init; }
 
     /// <summary>Whoever holds one of these may approve, except who asked.</summary>
-    public Duty Approver { get; init; }
-    public Duty? OtherApprover { get; init; }
+    public Permission Approver { get; init; }
+    public Permission? OtherApprover { get; init; }
 
     /// <summary>Why a second person has to agree; null where nobody relies on the thing yet.</summary>
     public string? ApprovalWhy { get; init; }
@@ -138,9 +138,9 @@ internal sealed class Correction : ILiving<CorrectionState>
             State.InChinese(),
             $"/corrections/{Id}",
             State == CorrectionState.Waiting
-                ? [.. Approvers().Select(duty => new Turn($"批准{Purpose.InChinese()}", AskedAt) { Of = duty, Except = [AskedById] })]
+                ? [.. Approvers().Select(permission => new Turn($"批准{Purpose.InChinese()}", AskedAt) { Permission = permission, Except = [AskedById] })]
                 : []
         );
 
-    private Duty[] Approvers() => OtherApprover is { } other ? [Approver, other] : [Approver];
+    private Permission[] Approvers() => OtherApprover is { } other ? [Approver, other] : [Approver];
 }

@@ -74,7 +74,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
     public ILife? Life => life;
     public CorrectionRules<T> Rules => rules.Value;
 
-    public bool Suits(Caller caller) => caller is { EnterpriseId: null, IsOutside: false } && Rules.Duties.Exists(caller.May);
+    public bool Suits(Caller caller) => caller is { EnterpriseId: null, IsOutside: false } && Rules.Permissions.Exists(caller.May);
 
     public bool Quotes(string key) => life is not null && KeptLines.Types.Contains(life.Type) && Rules.Fields.Exists(each => each.Key == key && each.Guarded);
 
@@ -92,7 +92,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         var kept = suits && bar is null ? Kept(entity) : null;
         var offer = new CorrectionOffer(withdrawn, open.Count > 0, suits && Rules.CanWithdraw && bar is null && kept is null)
         {
-            Advice = withdrawn || !db.Caller.May(Duty.ReadCases) ? [] : [.. new[] { bar, kept }.Concat(Advice()).OfType<string>()],
+            Advice = withdrawn || !db.Caller.May(Permission.ReadCases) ? [] : [.. new[] { bar, kept }.Concat(Advice()).OfType<string>()],
         };
         if (!withFields || !suits)
             return offer;

@@ -11,9 +11,9 @@ internal static class CorrectionLife
 {
     public static readonly Life<Correction, CorrectionState> Table = new Life<Correction, CorrectionState>("correction", "更正申请")
         // Its route takes it on the context of the thing.
-        .House<ApproveCorrection, Plain>("approve", "批准", Way.From(Waiting).To(Done), Duty.ReadCases)
-        .Act<RefuseCorrection, Reasoned>("refuse", "不予批准", Duty.ReadCases, Way.From(Waiting).To(Refused))
-        .Act<Plain>("take-back", "取消申请", Duty.SignedIn, Way.From(Waiting).To(TakenBack), (request, caller) =>
+        .House<ApproveCorrection, Plain>("approve", "批准", Way.From(Waiting).To(Done), Permission.ReadCases)
+        .Act<RefuseCorrection, Reasoned>("refuse", "不予批准", Permission.ReadCases, Way.From(Waiting).To(Refused))
+        .Act<Plain>("take-back", "取消申请", Permission.SignedIn, Way.From(Waiting).To(TakenBack), (request, caller) =>
             request.IsAskedBy(caller) ? null : Refusal.OfCaller("correction-asker", "申请由申请人取消；不同意的请选不予批准。")
         );
 

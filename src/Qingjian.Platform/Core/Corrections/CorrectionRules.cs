@@ -17,7 +17,7 @@ public sealed class CorrectionRules<T>
 {
     internal CorrectionRules() { }
 
-    internal List<Duty> Duties { get; } = [];
+    internal List<Permission> Permissions { get; } = [];
     internal List<CorrectedField<T>> Fields { get; } = [];
     internal List<Func<IServiceProvider, T, CancellationToken, Task<IEnumerable<CorrectedPart>>>> PartSources { get; } = [];
     internal List<Func<T, Caller, string?>> Bars { get; } = [];
@@ -33,7 +33,7 @@ public sealed class CorrectionRules<T>
     internal string? WhyNotWithdrawn { get; private set; }
 
     /// <summary>Whoever holds one of these may correct and withdraw, or ask for it.</summary>
-    public CorrectionRules<T> By(params Duty[] duties) => With(() => Duties.AddRange(duties));
+    public CorrectionRules<T> By(params Permission[] permissions) => With(() => Permissions.AddRange(permissions));
 
     /// <summary>A field that is typed in on entry.</summary>
     /// <param name="property">A text, number, day, instant, flag or enumeration. It may be init-only.</param>
@@ -86,7 +86,7 @@ public sealed class CorrectionRules<T>
     public CorrectionRules<T> While(Func<T, bool> holds) => With(() => Fields[^1].Conditions.Add((entity, _) => holds(entity)));
 
     /// <summary>The field before this is for those with a further duty.</summary>
-    public CorrectionRules<T> Only(Duty duty) => With(() => Fields[^1].Conditions.Add((_, caller) => caller.May(duty)));
+    public CorrectionRules<T> Only(Permission permission) => With(() => Fields[^1].Conditions.Add((_, caller) => caller.May(permission)));
 
     /// <summary>The text of the field before this may lead to an informant: audit trail and evidence log get its digest alone.</summary>
     public CorrectionRules<T> Guarded() => With(() => Fields[^1].Guarded = true);

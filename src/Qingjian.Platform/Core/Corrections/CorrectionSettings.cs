@@ -36,7 +36,7 @@ public sealed class CorrectionOptions
 internal static class CorrectionSettings
 {
     public const string Section = "Corrections";
-    public const Duty Colleague = Duty.HandleTasks;
+    public const Permission Colleague = Permission.HandleTasks;
     public static readonly SettingGroup Group = new("corrections", "更正和撤回", Section);
 
     internal sealed record View(SettingState State, CorrectionApprover Approver);
@@ -44,20 +44,20 @@ internal static class CorrectionSettings
     internal sealed record Choice(long Version, CorrectionApprover Approver);
 
     /// <summary>The duties that approve; each further line counts where nobody but the asker holds one of the line before.</summary>
-    public static IEnumerable<Duty[]> Ladder(CorrectionApprover approver)
+    public static IEnumerable<Permission[]> Ladder(CorrectionApprover approver)
     {
         if (approver == CorrectionApprover.Leader)
-            yield return [Duty.ApproveFiling];
+            yield return [Permission.ApproveFiling];
         if (approver != CorrectionApprover.Colleague)
-            yield return [Duty.DispatchTasks, Duty.ApproveFiling];
-        yield return [Colleague, Duty.ApproveFiling];
+            yield return [Permission.DispatchTasks, Permission.ApproveFiling];
+        yield return [Colleague, Permission.ApproveFiling];
     }
 
     public static void Map(IEndpointRouteBuilder app)
     {
         var settings = app.SettingRoutes();
-        settings.MapGet("/corrections", Show).Requires(Duty.ManageSettings).WithSummary("查看更正和撤回由谁批准");
-        settings.MapPut("/corrections", Set).Requires(Duty.ManageSettings).WithSummary("设置更正和撤回由谁批准");
+        settings.MapGet("/corrections", Show).Requires(Permission.ManageSettings).WithSummary("查看更正和撤回由谁批准");
+        settings.MapPut("/corrections", Set).Requires(Permission.ManageSettings).WithSummary("设置更正和撤回由谁批准");
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<CorrectionOptions> options, CancellationToken ct) =>

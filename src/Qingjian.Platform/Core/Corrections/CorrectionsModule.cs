@@ -44,7 +44,7 @@ public static class CorrectionsModule
         services
             .AddSetting<CorrectionOptions>(CorrectionSettings.Group)
             .AddLife<PlatformDb, Correction>(CorrectionLife.Table)
-            .AddAttachments<PlatformDb, Correction>(nameof(Correction.FileIds), Duty.ReadCases)
+            .AddAttachments<PlatformDb, Correction>(nameof(Correction.FileIds), Permission.ReadCases)
             .AddScoped<CorrectionKinds>()
             .AddScoped<AskCorrection>()
             .Corrects<Correction>(it => it.NotCorrected("更正记录本身不改。改错了的，在原事项上再更正一次。").WithdrawnBy("take-back"))
@@ -56,12 +56,12 @@ public static class CorrectionsModule
     {
         var corrections = app.MapGroup("/api/corrections").WithTags("更正和撤回");
         corrections.MapRegister(CorrectionLife.Table, ListCorrections.Register);
-        corrections.MapGet("/of/{id}", CorrectionOffer.Read).Requires(Duty.SignedIn).WithSummary("一个事项能否更正、撤回，以及它的更正记录");
-        corrections.MapGet("/{id}", ListCorrections.One).Requires(Duty.SignedIn).WithSummary("更正申请：详情、办理记录和可办的事");
-        corrections.MapPost("/", AskCorrection.Handle).Requires(Duty.SignedIn).WithSummary("更正或撤回一个事项，或者申请批准");
-        corrections.MapPost("/preview", AskCorrection.Preview).Requires(Duty.SignedIn).WithSummary("预览更正或撤回会牵动什么");
-        corrections.MapPost("/{id}/approve", ApproveCorrection.Handle).Requires(Duty.ReadCases).WithSummary("更正申请：批准");
-        corrections.MapPost("/doubles", DoubleEntries.Handle).Requires(Duty.SignedIn).WithSummary("登记前查找可能重复的事项");
+        corrections.MapGet("/of/{id}", CorrectionOffer.Read).Requires(Permission.SignedIn).WithSummary("一个事项能否更正、撤回，以及它的更正记录");
+        corrections.MapGet("/{id}", ListCorrections.One).Requires(Permission.SignedIn).WithSummary("更正申请：详情、办理记录和可办的事");
+        corrections.MapPost("/", AskCorrection.Handle).Requires(Permission.SignedIn).WithSummary("更正或撤回一个事项，或者申请批准");
+        corrections.MapPost("/preview", AskCorrection.Preview).Requires(Permission.SignedIn).WithSummary("预览更正或撤回会牵动什么");
+        corrections.MapPost("/{id}/approve", ApproveCorrection.Handle).Requires(Permission.ReadCases).WithSummary("更正申请：批准");
+        corrections.MapPost("/doubles", DoubleEntries.Handle).Requires(Permission.SignedIn).WithSummary("登记前查找可能重复的事项");
         corrections.MapLife(CorrectionLife.Table);
         CorrectionSettings.Map(app);
     }

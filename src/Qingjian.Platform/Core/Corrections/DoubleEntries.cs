@@ -22,7 +22,7 @@ public sealed record LikelyDouble(string Number, string State, string Path, Date
 /// <param name="Type">Kind of the thing, as in its steps.</param>
 /// <param name="Reads">Duty of whoever may be shown them.</param>
 /// <param name="Near">Those that are open or recent, at the same enterprise or in the same county.</param>
-public sealed record DoubleSource(string Type, Duty Reads, Func<IServiceProvider, EnteredMatter, CancellationToken, Task<List<LikelyDouble>>> Near)
+public sealed record DoubleSource(string Type, Permission Reads, Func<IServiceProvider, EnteredMatter, CancellationToken, Task<List<LikelyDouble>>> Near)
 {
     /// <summary>Any of them at the same enterprise is a double, whatever its text.</summary>
     public bool FirmSuffices { get; init; }

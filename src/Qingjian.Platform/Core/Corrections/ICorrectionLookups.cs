@@ -19,5 +19,5 @@ public interface ICorrectionLookups
     string? County(string code);
 
     /// <summary>Names of those besides the caller who hold a duty in a division, the nearest posts first.</summary>
-    Task<IReadOnlyList<string>> Others(Duty duty, string division, CancellationToken ct);
+    Task<IReadOnlyList<string>> Others(Permission permission, string division, CancellationToken ct);
 }

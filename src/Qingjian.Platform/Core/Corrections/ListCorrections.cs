@@ -35,7 +35,7 @@ internal static class ListCorrections
         string? ApprovalWhy
     );
 
-    public static readonly Register<Correction, Row> Register = new("更正和撤回记录", Duty.ReadCases, each => each.AskedAt)
+    public static readonly Register<Correction, Row> Register = new("更正和撤回记录", Permission.ReadCases, each => each.AskedAt)
     {
         From = Rows,
         ["summary"] = new("事项", 24),
@@ -55,7 +55,7 @@ internal static class ListCorrections
         var (rows, caller) = (db.Set<Correction>().AsNoTracking(), db.Caller);
         if (caller.HeadsVisits)
             return rows;
-        var (person, reads) = (caller.PersonId, caller.May(Duty.ReadCases));
+        var (person, reads) = (caller.PersonId, caller.May(Permission.ReadCases));
         var types = reads ? kinds.Own() : [];
         var seconds = reads && caller.May(CorrectionSettings.Colleague);
         return rows.Where(each => each.AskedById == person || types.Contains(each.ObjectType) || (seconds && each.Approver == CorrectionSettings.Colleague));
@@ -73,7 +73,7 @@ internal static class ListCorrections
             return Problems.NotFound();
         var row = new Row(one.Id, one.Division, one.Summary, one.Kind, one.Title, one.Cause, one.Reason, one.State, one.AskedBy, one.AskedAt, one.DecidedBy);
         // A correction may have removed a name that the mask had missed. While it waits, the old words still stand on the page of the thing.
-        var kind = one.State == CorrectionState.Waiting || db.Caller.May(Duty.TriageClues) ? null : kinds.Of(one.ObjectType);
+        var kind = one.State == CorrectionState.Waiting || db.Caller.May(Permission.TriageClues) ? null : kinds.Of(one.ObjectType);
         var changes = one.Changes.Select(each => kind?.Quotes(each.Key) == true ? new CorrectedValue(each.Key, each.Label, Sealed, Sealed) : each).ToList();
         var view = new View(row, one.Purpose, one.Path, changes, one.Consequences, one.FileIds, one.ApprovalWhy);
         // What follows for a planned visit says how far it has come.

@@ -36,7 +36,7 @@ public interface IStoredDataset : IDataset
 /// <param name="Title">E.g. 现场检查.</param>
 /// <param name="DayWord">Which day of a row counts, e.g. 反馈日期; null where the rows say how things stand, and have no day.</param>
 /// <param name="Needs">Duty without which it is not offered.</param>
-public sealed record DatasetModel(string Key, string Title, string? DayWord, Duty Needs)
+public sealed record DatasetModel(string Key, string Title, string? DayWord, Permission Needs)
 {
     /// <summary>Its own. Area, periods, enterprise, industry and officer follow from the rows.</summary>
     public IReadOnlyList<Dimension> Dimensions { get; init; } = [];

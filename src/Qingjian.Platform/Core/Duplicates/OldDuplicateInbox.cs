@@ -23,7 +23,7 @@ internal sealed class OldDuplicateInbox(PlatformDb db, HouseStore house) : IInbo
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.DispatchTasks))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.DispatchTasks))
             return InboxSlice.Empty;
         var lines = await house.Rows(Sql, ReadItem, ct, $"{db.Caller.Division}%", (db.Now - Shown).ToUnixTimeMilliseconds());
         return new([.. lines.Take(most)], lines.Count);

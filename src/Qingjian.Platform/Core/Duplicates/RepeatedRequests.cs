@@ -21,7 +21,7 @@ public static class RepeatedRequests
         if (!HttpMethods.IsPost(http.Request.Method) || http.Request.Headers[Header] is not [{ } key, ..] || InnerCalls.IsInner(http))
             return next(http);
         var caller = http.RequestServices.GetRequiredService<CallerContext>().Current;
-        var isRefused = caller.Role is null && http.GetEndpoint()?.Metadata.GetMetadata<AccessRule>() is not { Duty: null };
+        var isRefused = caller.Role is null && http.GetEndpoint()?.Metadata.GetMetadata<AccessRule>() is not { Permission: null };
         // Signing in answers with a cookie, which cannot be given a second time.
         if (isRefused || http.Request.Path.StartsWithSegments("/api/session"))
             return next(http);

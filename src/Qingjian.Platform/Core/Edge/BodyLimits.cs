@@ -23,7 +23,7 @@ public static class BodyLimits
 
     /// <summary>Whether the small limit holds for strangers. What is no route of ours, such as the answer of an identity service, is open too.</summary>
     internal static bool IsSmall(Endpoint? endpoint) =>
-        endpoint?.Metadata.GetMetadata<AccessRule>()?.Duty is null && endpoint?.Metadata.GetMetadata<IRequestSizeLimitMetadata>() is null;
+        endpoint?.Metadata.GetMetadata<AccessRule>()?.Permission is null && endpoint?.Metadata.GetMetadata<IRequestSizeLimitMetadata>() is null;
 
     /// <summary>The refusal, which names the limit.</summary>
     /// <param name="most">The limit, where it is not the one that the server keeps for this request.</param>

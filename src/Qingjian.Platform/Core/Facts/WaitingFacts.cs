@@ -18,7 +18,7 @@ internal static class WaitingFacts
     /// <param name="Fault">What went wrong the last time.</param>
     internal sealed record Row(long Id, string Undone, string Fact, DateTimeOffset Since, int Attempts, DateTimeOffset? NextAt, string? Fault);
 
-    private static readonly Register<OutboxRow, Row> Register = new("未完成的后台处理", Duty.ManageSettings, ("fact.export", "list", "facts"), Rows)
+    private static readonly Register<OutboxRow, Row> Register = new("未完成的后台处理", Permission.ManageSettings, ("fact.export", "list", "facts"), Rows)
     {
         Show = ShowAll,
         Topic = "facts",
@@ -44,7 +44,7 @@ internal static class WaitingFacts
     {
         var facts = app.MapGroup("/api/facts").WithTags("facts");
         Register.Map(facts);
-        facts.MapPost("/{id:long}/retry", Retry).Requires(Duty.ManageSettings).WithSummary("立即重试一项后台处理");
+        facts.MapPost("/{id:long}/retry", Retry).Requires(Permission.ManageSettings).WithSummary("立即重试一项后台处理");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Retry(

@@ -91,10 +91,10 @@ public sealed partial class Register<T, TRow>
             );
     }
 
-    private List<Duty>? ManyDuties(IServiceProvider services)
+    private List<Permission>? ManyDuties(IServiceProvider services)
     {
         var acts = services.GetServices<ActsOnRows>().FirstOrDefault(each => each.Thing == (RowsOf ?? typeof(T)));
-        return RowId is not null && acts?.Duties.Distinct().ToList() is [_, ..] duties ? duties : null;
+        return RowId is not null && acts?.Duties.Distinct().ToList() is [_, ..] permissions ? permissions : null;
     }
 
     private ShownList Described(Type filter, Tabs<T> tabs, string? topic)

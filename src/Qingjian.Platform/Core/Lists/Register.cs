@@ -28,7 +28,7 @@ public sealed partial class Register<T, TRow>
     /// <param name="reads">Duty of whoever may look.</param>
     /// <param name="at">Instant that the days of the filter are about; the latest stands first.</param>
     /// <param name="view">Makes the row within the query. Without it or <see cref="Show"/>, each field is the thing's of the same name.</param>
-    public Register(string title, Duty reads, Expression<Func<T, DateTimeOffset?>>? at, Expression<Func<T, TRow>>? view = null)
+    public Register(string title, Permission reads, Expression<Func<T, DateTimeOffset?>>? at, Expression<Func<T, TRow>>? view = null)
     {
         (Title, Reads, At) = (title, reads, at);
         this.view = new(() => view ?? ByNames());
@@ -41,7 +41,7 @@ public sealed partial class Register<T, TRow>
     /// <param name="exported">Kind, object type and object id under which the audit trail notes an export.</param>
     /// <param name="from">See <see cref="From"/>.</param>
     /// <param name="view">Makes the row within the query. Without it or <see cref="Show"/>, each field is the thing's of the same name.</param>
-    public Register(string title, Duty reads, (string Kind, string Type, string Id) exported, Delegate from, Expression<Func<T, TRow>>? view = null)
+    public Register(string title, Permission reads, (string Kind, string Type, string Id) exported, Delegate from, Expression<Func<T, TRow>>? view = null)
         : this(title, reads, null, view) => (Exported, From) = (exported, from);
 
     /// <summary>
@@ -110,7 +110,7 @@ public sealed partial class Register<T, TRow>
     public SheetColumns<TRow> Sheet => columns.ForSheet();
 
     internal string Title { get; }
-    internal Duty Reads { get; }
+    internal Permission Reads { get; }
     private (string Kind, string Type, string Id) Exported { get; }
 
     /// <summary>A column.</summary>

@@ -20,11 +20,11 @@ public sealed record ShownList(
 )
 {
     /// <summary>Its rows have a life, and whoever holds one of these duties can take an act on many of them; null for other lists.</summary>
-    public IReadOnlyList<Duty>? Many { get; init; }
+    public IReadOnlyList<Permission>? Many { get; init; }
 }
 
 /// <summary>The duties with which acts are taken on many things of a type.</summary>
-internal sealed record ActsOnRows(Type Thing, IEnumerable<Duty> Duties);
+internal sealed record ActsOnRows(Type Thing, IEnumerable<Permission> Duties);
 
 /// <summary>A <see cref="ListColumn{TRow}"/> as the pages get it.</summary>
 /// <param name="Key">Its name in an export's <c>columns</c>.</param>

@@ -9,20 +9,20 @@ namespace Qingjian.Platform.Lives;
 /// <param name="act">Class of the act.</param>
 /// <param name="name">Name in the trail, behind the type.</param>
 /// <param name="word">Chinese word.</param>
-/// <param name="duty">Duty of whoever may do it; null for the house itself.</param>
-internal abstract class ActRow<T>(Type act, string name, string word, Duty? duty)
+/// <param name="permission">Duty of whoever may do it; null for the house itself.</param>
+internal abstract class ActRow<T>(Type act, string name, string word, Permission? permission)
     where T : class, ILiving
 {
     public Type Act => act;
     public string Name => name;
     public string Word => word;
-    public Duty? Duty => duty;
+    public Permission? Permission => permission;
 
     /// <summary>Code of the refusal in a state that does not allow it, where it is not that of the life.</summary>
     public string? Refusal { get; init; }
 
     /// <summary>A further duty that may do it too, at an address of its own.</summary>
-    public Duty? Also { get; init; }
+    public Permission? Also { get; init; }
 
     /// <summary>It is done to a part of the thing and offered beside that part.</summary>
     public bool OfPart { get; init; }
@@ -30,8 +30,8 @@ internal abstract class ActRow<T>(Type act, string name, string word, Duty? duty
     /// <summary>Guests of a shared thing may do it too.</summary>
     public bool ForGuests { get; set; }
 
-    /// <summary>Its route bears <see cref="AskAgain.ByPolicy"/>.</summary>
-    public bool AsksAgain { get; set; }
+    /// <summary>Its route bears <see cref="Reauthentication.ByPolicy"/>.</summary>
+    public bool RequiresReauthentication { get; set; }
 
     /// <summary>The articles that give it its place among the other acts, as people read them; null where no law does.</summary>
     public string? Article { get; set; }
@@ -64,7 +64,7 @@ internal abstract class ActRow<T>(Type act, string name, string word, Duty? duty
     public abstract AskKind Asks { get; }
 
     /// <summary>Whether the caller's post may do it.</summary>
-    public bool Suits(Caller caller) => (Duty is { } duty && caller.May(duty)) || (Also is { } also && caller.May(also));
+    public bool Suits(Caller caller) => (Permission is { } permission && caller.May(permission)) || (Also is { } also && caller.May(also));
 
     /// <summary>The states that allow it.</summary>
     public abstract IEnumerable<object> Starts { get; }
@@ -93,13 +93,13 @@ internal abstract class ActRow<T>(Type act, string name, string word, Duty? duty
 
     public abstract void Register(IServiceCollection services);
 
-    /// <summary>The route of an act for people, who need <paramref name="duty"/>; <paramref name="answer"/> makes what it answers, null answers
+    /// <summary>The route of an act for people, who need <paramref name="permission"/>; <paramref name="answer"/> makes what it answers, null answers
     /// nothing.</summary>
-    public virtual void Map<TAnswer>(RouteGroupBuilder group, Duty? duty, Func<T, Work, Task<TAnswer>>? answer) { }
+    public virtual void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, Work, Task<TAnswer>>? answer) { }
 }
 
 /// <summary>An act that the house takes by itself, or that has a route of its own.</summary>
-internal class ActRow<T, TState, TAct, TAsk>(string name, string word, Duty? duty, Way<TState> way) : ActRow<T>(typeof(TAct), name, word, duty)
+internal class ActRow<T, TState, TAct, TAsk>(string name, string word, Permission? permission, Way<TState> way) : ActRow<T>(typeof(TAct), name, word, permission)
     where T : class, ILiving<TState>
     where TState : struct, Enum
     where TAct : ActOn<T, TAsk>
@@ -152,8 +152,8 @@ internal class ActRow<T, TState, TAct, TAsk>(string name, string word, Duty? dut
 }
 
 /// <summary>An act for people, with its route.</summary>
-internal class AskedRow<T, TState, TAct, TAsk>(Life<T> life, string name, string word, Duty duty, Way<TState> way, string path)
-    : ActRow<T, TState, TAct, TAsk>(name, word, duty, way)
+internal class AskedRow<T, TState, TAct, TAsk>(Life<T> life, string name, string word, Permission permission, Way<TState> way, string path)
+    : ActRow<T, TState, TAct, TAsk>(name, word, permission, way)
     where T : class, ILiving<TState>
     where TState : struct, Enum
     where TAct : ActOn<T, TAsk>
@@ -163,9 +163,9 @@ internal class AskedRow<T, TState, TAct, TAsk>(Life<T> life, string name, string
 
     public override bool Previews => Act.IsDefined(typeof(IssuesAttribute), inherit: false);
 
-    public override void Map<TAnswer>(RouteGroupBuilder group, Duty? duty, Func<T, Work, Task<TAnswer>>? answer) => Route(group, duty!.Value, answer);
+    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, Work, Task<TAnswer>>? answer) => Route(group, permission!.Value, answer);
 
-    protected void Route<TAnswer>(RouteGroupBuilder group, Duty duty, Func<T, Work, Task<TAnswer>>? answer)
+    protected void Route<TAnswer>(RouteGroupBuilder group, Permission permission, Func<T, Work, Task<TAnswer>>? answer)
     {
         // An act without a path of its own edits the thing itself.
         var (method, pattern) = path.Length == 0 ? (HttpMethods.Put, "/{id}") : (HttpMethods.Post, $"/{{id}}/{path}");
@@ -184,11 +184,11 @@ internal class AskedRow<T, TState, TAct, TAsk>(Life<T> life, string name, string
                         ? TypedResults.Ok(await answer(done.Thing, done.Work))
                         : problem
             );
-        route.Requires(duty).WithMetadata(new DeclaredAct($"{life.Trail}.{Name}", Act)).WithSummary($"{life.Word}：{Word}");
+        route.Requires(permission).WithMetadata(new DeclaredAct($"{life.Trail}.{Name}", Act)).WithSummary($"{life.Word}：{Word}");
         if (IsPosted)
             route.WithMetadata(new RouteOfRow(this));
-        if (AsksAgain)
-            route.WithMetadata(AskAgain.ByPolicy);
+        if (RequiresReauthentication)
+            route.WithMetadata(Reauthentication.ByPolicy);
     }
 }
 
@@ -197,11 +197,11 @@ internal sealed class AnsweringRow<T, TState, TAct, TAsk, TOwn>(
     Life<T> life,
     string name,
     string word,
-    Duty duty,
+    Permission permission,
     Way<TState> way,
     string path,
     Func<T, Work, Task<TOwn>> own
-) : AskedRow<T, TState, TAct, TAsk>(life, name, word, duty, way, path)
+) : AskedRow<T, TState, TAct, TAsk>(life, name, word, permission, way, path)
     where T : class, ILiving<TState>
     where TState : struct, Enum
     where TAct : ActOn<T, TAsk>
@@ -210,7 +210,7 @@ internal sealed class AnsweringRow<T, TState, TAct, TAsk, TOwn>(
     // Among many its answer would be lost.
     public override bool IsPosted => false;
 
-    public override void Map<TAnswer>(RouteGroupBuilder group, Duty? duty, Func<T, Work, Task<TAnswer>>? answer) => Route(group, duty!.Value, own);
+    public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, Work, Task<TAnswer>>? answer) => Route(group, permission!.Value, own);
 }
 
 /// <summary>On the endpoint of an act, by which an act on many finds it.</summary>

@@ -34,10 +34,10 @@ public sealed class Way<TState>
 /// <param name="Kind">As the history names it, e.g. <c>order.accept</c>.</param>
 /// <param name="Word">Chinese word.</param>
 /// <param name="Class">Its class, which the services make.</param>
-/// <param name="Duty">Of whoever may take it; null for the program itself.</param>
+/// <param name="Permission">Of whoever may take it; null for the program itself.</param>
 /// <param name="From">The states that allow it.</param>
 /// <param name="Also">A further duty that may take it.</param>
-public sealed record LifeAct(string Kind, string Word, Type Class, Duty? Duty, IReadOnlyList<Enum> From, Duty? Also);
+public sealed record LifeAct(string Kind, string Word, Type Class, Permission? Permission, IReadOnlyList<Enum> From, Permission? Also);
 
 /// <summary>A state machine of any entity type, for code that goes through all of them.</summary>
 public interface ILife
@@ -82,7 +82,7 @@ public abstract class Life<T> : ILife
 
     /// <summary>Its acts in the order of their declaration, for code that describes them.</summary>
     public IEnumerable<LifeAct> Declared =>
-        Acts.Select(row => new LifeAct($"{Trail}.{row.Name}", row.Word, row.Act, row.Duty, [.. row.Starts.Cast<Enum>()], row.Also));
+        Acts.Select(row => new LifeAct($"{Trail}.{row.Name}", row.Word, row.Act, row.Permission, [.. row.Starts.Cast<Enum>()], row.Also));
 
     // Acts that are one act on many, and why all acts are taken singly (ManyRules).
     internal List<(string Name, string Word, List<ActRow<T>> Rows)> Chains { get; } = [];
@@ -144,29 +144,29 @@ public sealed class Life<T, TState> : Life<T>
     /// <summary>An act for people: a route, a button, a duty.</summary>
     /// <param name="name">Name in addresses and in the trail, e.g. <c>send-back</c>.</param>
     /// <param name="word">Chinese word, e.g. 退回.</param>
-    /// <param name="duty">Duty of whoever may do it.</param>
+    /// <param name="permission">Duty of whoever may do it.</param>
     /// <param name="way">From where to where.</param>
     /// <param name="path">Last part of the route, where it is not the name; empty for <c>PUT /{id}</c>, which edits the thing itself.</param>
     /// <param name="closed">Code of the refusal in other states, where it is not that of the life.</param>
     /// <param name="also">A further duty that may do it too, at the address where <see cref="LivesModule"/> maps it for that duty.</param>
-    public Life<T, TState> Act<TAct, TAsk>(string name, string word, Duty duty, Way<TState> way, string? path = null, string? closed = null, Duty? also = null)
+    public Life<T, TState> Act<TAct, TAsk>(string name, string word, Permission permission, Way<TState> way, string? path = null, string? closed = null, Permission? also = null)
         where TAct : ActOn<T, TAsk>
         where TAsk : IAsk
     {
-        Acts.Add(new AskedRow<T, TState, TAct, TAsk>(this, name, word, duty, way, path ?? name) { Refusal = closed, Also = also });
+        Acts.Add(new AskedRow<T, TState, TAct, TAsk>(this, name, word, permission, way, path ?? name) { Refusal = closed, Also = also });
         return this;
     }
 
     /// <summary>An act for people that does no more than move the thing.</summary>
     /// <param name="name">Name in addresses and in the trail.</param>
     /// <param name="word">Chinese word.</param>
-    /// <param name="duty">Duty of whoever may do it.</param>
+    /// <param name="permission">Duty of whoever may do it.</param>
     /// <param name="way">From where to where.</param>
     /// <param name="not">Why this caller cannot do it now; null when he can.</param>
-    public Life<T, TState> Act<TAsk>(string name, string word, Duty duty, Way<TState> way, Func<T, Caller, Refusal?>? not = null)
+    public Life<T, TState> Act<TAsk>(string name, string word, Permission permission, Way<TState> way, Func<T, Caller, Refusal?>? not = null)
         where TAsk : IAsk
     {
-        Acts.Add(new AskedRow<T, TState, Moves<T, TAsk>, TAsk>(this, name, word, duty, way, name) { Blocks = not });
+        Acts.Add(new AskedRow<T, TState, Moves<T, TAsk>, TAsk>(this, name, word, permission, way, name) { Blocks = not });
         return this;
     }
 
@@ -174,7 +174,7 @@ public sealed class Life<T, TState> : Life<T>
     public Life<T, TState> Act<TAct, TAsk, TAnswer>(
         string name,
         string word,
-        Duty duty,
+        Permission permission,
         Way<TState> way,
         Func<T, Work, Task<TAnswer>> answer,
         string? path = null
@@ -182,17 +182,17 @@ public sealed class Life<T, TState> : Life<T>
         where TAct : ActOn<T, TAsk>
         where TAsk : IAsk
     {
-        Acts.Add(new AnsweringRow<T, TState, TAct, TAsk, TAnswer>(this, name, word, duty, way, path ?? name, answer));
+        Acts.Add(new AnsweringRow<T, TState, TAct, TAsk, TAnswer>(this, name, word, permission, way, path ?? name, answer));
         return this;
     }
 
     /// <summary>An act for people on a part of the thing, e.g. a paper of a case. A route made by hand finds the part and takes the act through
     /// <see cref="Desk{T}"/>; it is offered beside the part.</summary>
-    public Life<T, TState> OnPart<TAct, TAsk>(string name, string word, Duty duty, Way<TState> way)
+    public Life<T, TState> OnPart<TAct, TAsk>(string name, string word, Permission permission, Way<TState> way)
         where TAct : ActOn<T, TAsk>
         where TAsk : IAsk
     {
-        Acts.Add(new ActRow<T, TState, TAct, TAsk>(name, word, duty, way) { OfPart = true });
+        Acts.Add(new ActRow<T, TState, TAct, TAsk>(name, word, permission, way) { OfPart = true });
         return this;
     }
 
@@ -200,11 +200,11 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="name">Name in the trail.</param>
     /// <param name="word">Chinese word.</param>
     /// <param name="way">From where to where.</param>
-    /// <param name="duty">For an act of people whose route is made by hand and takes it through <see cref="Desk{T}"/>: whom to offer it.</param>
-    public Life<T, TState> House<TAct, TAsk>(string name, string word, Way<TState> way, Duty? duty = null)
+    /// <param name="permission">For an act of people whose route is made by hand and takes it through <see cref="Desk{T}"/>: whom to offer it.</param>
+    public Life<T, TState> House<TAct, TAsk>(string name, string word, Way<TState> way, Permission? permission = null)
         where TAct : ActOn<T, TAsk>
     {
-        Acts.Add(new ActRow<T, TState, TAct, TAsk>(name, word, duty, way));
+        Acts.Add(new ActRow<T, TState, TAct, TAsk>(name, word, permission, way));
         return this;
     }
 
@@ -216,9 +216,9 @@ public sealed class Life<T, TState> : Life<T>
     }
 
     /// <summary>The act before this is as good as a signature: where the policy says so, password or code are asked again.</summary>
-    public Life<T, TState> AsksAgain()
+    public Life<T, TState> RequiresReauthentication()
     {
-        Acts[^1].AsksAgain = true;
+        Acts[^1].RequiresReauthentication = true;
         return this;
     }
 

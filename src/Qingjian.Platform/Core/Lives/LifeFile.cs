@@ -15,7 +15,7 @@ public sealed record LifeFile<TRow>(TRow Thing, long Version, IReadOnlyList<Step
     /// <summary>Its deadline is running: as its list says, or where that shows none, while a step with a deadline waits.</summary>
     public bool Running { get; init; }
 
-    internal static void Map<T>(RouteGroupBuilder group, Duty reads, Func<T, TRow> view, Func<T, bool?>? runs)
+    internal static void Map<T>(RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? runs)
         where T : class, ILiving =>
         group
             .MapGet(

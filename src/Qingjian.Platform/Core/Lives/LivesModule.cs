@@ -51,14 +51,14 @@ public static class LivesModule
     {
         ArgumentNullException.ThrowIfNull(life);
         foreach (var row in life.Acts)
-            row.Map(group, row.Duty, answer);
+            row.Map(group, row.Permission, answer);
     }
 
     /// <summary>Maps <c>POST /{id}/preview/{act}</c>: the papers that an act would issue with this body. It changes nothing.</summary>
     /// <param name="group">Address of the things.</param>
     /// <param name="life">Their life.</param>
     /// <param name="reads">Duty of whoever may look at the thing; the act's own duty is asked besides.</param>
-    public static void MapPreview<T>(this RouteGroupBuilder group, Life<T> life, Duty reads)
+    public static void MapPreview<T>(this RouteGroupBuilder group, Life<T> life, Permission reads)
         where T : class, ILiving =>
         group
             .MapPost("/{id}/preview/{act}", (string id, string act, JsonElement body, Desk<T> desk, IOptions<JsonOptions> json, CancellationToken ct) =>
@@ -100,11 +100,11 @@ public static class LivesModule
     /// <param name="reads">Duty of whoever may look.</param>
     /// <param name="view">What the page shows of the thing.</param>
     /// <param name="runs">Whether its deadline is running, where its list says so. Without it the steps that wait tell.</param>
-    public static void MapFile<T, TRow>(this RouteGroupBuilder group, Duty reads, Func<T, TRow> view, Func<T, bool?>? runs = null)
+    public static void MapFile<T, TRow>(this RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? runs = null)
         where T : class, ILiving => LifeFile<TRow>.Map(group, reads, view, runs);
 
     /// <summary>Maps the acts that a further duty may do too, at an address of its own: the party on its own cases.</summary>
-    public static void MapLife<T, TAnswer>(this RouteGroupBuilder group, Life<T> life, Duty also, Func<T, Work, Task<TAnswer>> answer)
+    public static void MapLife<T, TAnswer>(this RouteGroupBuilder group, Life<T> life, Permission also, Func<T, Work, Task<TAnswer>> answer)
         where T : class, ILiving
     {
         ArgumentNullException.ThrowIfNull(life);
@@ -118,6 +118,6 @@ public static class LivesModule
     {
         ArgumentNullException.ThrowIfNull(life);
         foreach (var row in life.Acts)
-            row.Map<object>(group, row.Duty, null);
+            row.Map<object>(group, row.Permission, null);
     }
 }

@@ -109,8 +109,8 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     public ILife Life => life;
 
     /// <summary>Whoever holds one of these can take some act on many.</summary>
-    public IEnumerable<Duty> Duties =>
-        life.Acts.Where(row => !row.OfPart && (row.Singly is not null || Always(row) is null)).SelectMany(row => new[] { row.Duty, row.Also }).OfType<Duty>();
+    public IEnumerable<Permission> Duties =>
+        life.Acts.Where(row => !row.OfPart && (row.Singly is not null || Always(row) is null)).SelectMany(row => new[] { row.Permission, row.Also }).OfType<Permission>();
 
     public bool? Suits(string act, Caller caller) => All().Find(each => each.Name == act).Rows?.Exists(row => row.Suits(caller));
 
@@ -175,7 +175,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
         [
             .. life.Chains.Select(chain => (Desk<T>.Camel(chain.Name), chain.Word, chain.Rows, true)),
             .. life
-                .Acts.Where(row => row is { OfPart: false, Duty: not null })
+                .Acts.Where(row => row is { OfPart: false, Permission: not null })
                 .GroupBy(row => Desk<T>.Camel(row.Name))
                 .Select(rows => (rows.Key, rows.First().Word, rows.ToList(), false)),
         ];
@@ -190,7 +190,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
     private string? Always(ActRow<T> row) =>
         life.Singly
         ?? (
-            row.AsksAgain ? $"“{row.Word}”等同于签字，须逐件办理。"
+            row.RequiresReauthentication ? $"“{row.Word}”等同于签字，须逐件办理。"
             : row.Previews ? $"“{row.Word}”要出具文书，须逐件阅读后办理。"
             : !row.IsPosted ? $"“{row.Word}”须打开后逐件办理。"
             : RecordsFacts(row) ? $"“{row.Word}”的内容各不相同，须逐件填写。"

@@ -42,7 +42,7 @@ public sealed record Turn(string Step, DateTimeOffset Since, WorkGroup? Group = 
     public InboxBox Box { get; init; } = InboxBox.Todo;
 
     /// <summary>Posts with this duty; null where only <see cref="People"/> decide.</summary>
-    public Duty? Of { get; init; }
+    public Permission? Permission { get; init; }
 
     /// <summary>Ids of the only persons, as in <see cref="Caller.PersonId"/>; empty for everybody who holds the duty.</summary>
     public IReadOnlyList<string> People { get; init; } = [];
@@ -78,7 +78,7 @@ public sealed record Turn(string Step, DateTimeOffset Since, WorkGroup? Group = 
     public bool IsFor(Caller caller, DateTimeOffset at)
     {
         ArgumentNullException.ThrowIfNull(caller);
-        return (Of is not { } duty || caller.May(duty))
+        return (Permission is not { } permission || caller.May(permission))
             && (People.Count == 0 || caller.IsAmong(People))
             && !caller.IsAmong(Except)
             && caller
@@ -116,7 +116,7 @@ internal sealed class TurnRow : ITellsOfTask
     public WorkGroup WorkGroup { get; set; }
     public required string Step { get; set; }
     public DateTimeOffset Since { get; set; }
-    public Duty? Duty { get; set; }
+    public Permission? Duty { get; set; }
 
     /// <summary>Ids between bars, <c>|a|b|</c>; empty for everybody.</summary>
     public required string People { get; set; }
@@ -165,7 +165,7 @@ internal sealed class TurnRow : ITellsOfTask
                 WorkGroup = turn.Box == InboxBox.Done ? WorkGroup.Other : turn.Group ?? standing.Group,
                 Step = turn.Step,
                 Since = turn.Since,
-                Duty = turn.Of,
+                Duty = turn.Permission,
                 People = NameList.Of(turn.People),
                 NotPeople = NameList.Of(turn.Except),
                 Roles = NameList.Of(turn.Roles.Select(role => $"{role}")),
@@ -178,18 +178,18 @@ internal sealed class TurnRow : ITellsOfTask
 
     /// <summary>What is wrong, as far as he may read it: people from outside read it only of what was given to them to do.</summary>
     public string? MatterFor(Caller caller) =>
-        Matter is { Length: > 0 } && ((caller.EnterpriseId is null && !caller.IsOutside) || (Duty is { } duty && caller.May(duty))) ? Matter : null;
+        Matter is { Length: > 0 } && ((caller.EnterpriseId is null && !caller.IsOutside) || (Duty is { } permission && caller.May(permission))) ? Matter : null;
 
     /// <summary>Whether it is the turn of this caller, as the inbox asks it.</summary>
     public bool IsFor(Caller caller) =>
-        (Duty is not { } duty || caller.May(duty))
+        (Duty is not { } permission || caller.May(permission))
         && (People.Length == 0 || caller.IsAmong(NameList.In(People)))
         && !caller.IsAmong(NameList.In(NotPeople))
         && ((Roles.Length == 0 && OrganisationId is null) || caller.InEachPost().Any(NamesPost));
 
     /// <summary>Its section of the workbench. What only a head may do is an approval, unless the turn says more.</summary>
     public WorkGroup Section() =>
-        Duty is not (Access.Duty.ApproveFiling or Access.Duty.DecideCases or Access.Duty.ManageSeals or Access.Duty.ApproveReports) ? WorkGroup
+        Duty is not (Access.Permission.ApproveFiling or Access.Permission.DecideCases or Access.Permission.ManageSeals or Access.Permission.ApproveReports) ? WorkGroup
         : WorkGroup is WorkGroup.Depart or WorkGroup.Approve or WorkGroup.Seal or WorkGroup.Watch ? WorkGroup
         : WorkGroup == WorkGroup.Cases ? WorkGroup.Approve
         : WorkGroup.Consent;

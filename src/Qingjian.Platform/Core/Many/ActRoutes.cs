@@ -20,7 +20,7 @@ internal sealed class ActRoutes(EndpointDataSource endpoints)
     public string? Of(object row, Caller caller) =>
         routes
             .Value[row]
-            .OrderByDescending(endpoint => endpoint.Metadata.GetMetadata<AccessRule>()?.Duty is { } duty && caller.May(duty))
+            .OrderByDescending(endpoint => endpoint.Metadata.GetMetadata<AccessRule>()?.Permission is { } permission && caller.May(permission))
             .FirstOrDefault()
             ?.RoutePattern.RawText;
 }

@@ -32,15 +32,15 @@ internal static class ManyModule
     public static void MapMany(this IEndpointRouteBuilder app)
     {
         var many = app.MapGroup("/api/many").WithTags("inbox");
-        many.MapPost("/check", CheckMany.Handle).Requires(Duty.SignedIn).WithSummary("批量办理：查看所选事项各能办什么、为什么不能");
-        many.MapPost("/take", TakeMany.Handle).Requires(Duty.SignedIn).WithSummary("批量办理：对所选事项逐件办理同一个步骤");
+        many.MapPost("/check", CheckMany.Handle).Requires(Permission.SignedIn).WithSummary("批量办理：查看所选事项各能办什么、为什么不能");
+        many.MapPost("/take", TakeMany.Handle).Requires(Permission.SignedIn).WithSummary("批量办理：对所选事项逐件办理同一个步骤");
         many.MapPost("/sign", TakeMany.Handle)
-            .Requires(Duty.ReadCases)
-            .WithMetadata(AskAgain.Always)
+            .Requires(Permission.ReadCases)
+            .WithMetadata(Reauthentication.Always)
             .WithSummary("一次签批：验证口令后，对所选事项逐件办理同一个步骤");
         var settings = app.SettingRoutes();
-        settings.MapGet("/many-acts", Show).Requires(Duty.ManageSettings).WithSummary("查看批量审核时抽看的件数");
-        settings.MapPut("/many-acts", Set).Requires(Duty.ManageSettings).WithSummary("设置批量审核时抽看的件数");
+        settings.MapGet("/many-acts", Show).Requires(Permission.ManageSettings).WithSummary("查看批量审核时抽看的件数");
+        settings.MapPut("/many-acts", Set).Requires(Permission.ManageSettings).WithSummary("设置批量审核时抽看的件数");
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<ManyOptions> options, CancellationToken ct) =>

@@ -34,7 +34,7 @@ internal static class TakeMany
         if (kind?.Suits(request.Act, caller.Current) is not { } suits)
             return Refusal.OfField("act-unknown", "act", "这类事项没有这个步骤，请刷新页面后再试。").ToProblem();
         if (!suits)
-            return await Requiring.Deny(http, caller.Current, $"无权批量办理 {request.Type}.{request.Act}");
+            return await AccessRules.Deny(http, caller.Current, $"无权批量办理 {request.Type}.{request.Act}");
         var answer = new Answer([], [], [], []);
         var warned = await http.RequestServices.Warned(request.Type, [.. request.Things.Select(each => each.Id)], ct);
         foreach (var entity in request.Things.DistinctBy(each => each.Id))

@@ -29,7 +29,7 @@ internal sealed class Favourites
 internal sealed record MenuChoices(
     IReadOnlyList<string> Favourites,
     IReadOnlyList<Part> Off,
-    IReadOnlyList<DutiesOfRole> Roles,
+    IReadOnlyList<PermissionsOfRole> Roles,
     bool CoversInstallation,
     bool Assistant,
     bool AssistantLog,
@@ -38,7 +38,7 @@ internal sealed record MenuChoices(
     DateOnly FirstDay
 );
 
-internal sealed record DutiesOfRole(Role Role, IReadOnlyList<Duty> Duties);
+internal sealed record PermissionsOfRole(Role Role, IReadOnlyList<Permission> Duties);
 
 /// <summary>What the server keeps about the menu. The functions themselves are declared in the pages.</summary>
 internal static class MenuModule
@@ -60,10 +60,10 @@ internal static class MenuModule
     public static void Map(IEndpointRouteBuilder app)
     {
         var menu = app.MapGroup("/api/menu").WithTags("菜单");
-        menu.MapGet("/", Show).Requires(Duty.SignedIn).WithSummary("本人的常用功能和本局停用的功能");
-        menu.MapPut("/favourites", Keep).Requires(Duty.SignedIn).WithSummary("保存本人的常用功能");
-        app.SettingRoutes().MapGet("/parts", ShowParts).Requires(Duty.ManageSettings).WithSummary("查看停用的功能");
-        app.SettingRoutes().MapPut("/parts", SetParts).Requires(Duty.ManageSettings).WithSummary("停用或者启用功能");
+        menu.MapGet("/", Show).Requires(Permission.SignedIn).WithSummary("本人的常用功能和本局停用的功能");
+        menu.MapPut("/favourites", Keep).Requires(Permission.SignedIn).WithSummary("保存本人的常用功能");
+        app.SettingRoutes().MapGet("/parts", ShowParts).Requires(Permission.ManageSettings).WithSummary("查看停用的功能");
+        app.SettingRoutes().MapPut("/parts", SetParts).Requires(Permission.ManageSettings).WithSummary("停用或者启用功能");
     }
 
     private static List<Part> Off(IConfiguration now)
@@ -81,17 +81,17 @@ internal static class MenuModule
         CancellationToken ct
     )
     {
-        var (person, administers) = (db.Caller.PersonId, db.Caller.May(Duty.ReadSettings));
+        var (person, administers) = (db.Caller.PersonId, db.Caller.May(Permission.ReadSettings));
         var kept = await db.Set<Favourites>().AsNoTracking().FirstOrDefaultAsync(row => row.Id == person, ct);
         var noLoggers = await office.HasNoLoggers(ct);
         return TypedResults.Ok(
             new MenuChoices(
                 kept?.Paths ?? [],
                 [.. Off(now).Union(noLoggers ? OfLoggers : [])],
-                [.. Enum.GetValues<Role>().Select(role => new DutiesOfRole(role, [.. Duties.Of(role).Order()]))],
+                [.. Enum.GetValues<Role>().Select(role => new PermissionsOfRole(role, [.. Permissions.Of(role).Order()]))],
                 administers && await area.NotCovered("", "", ct) is null,
                 assistant.Value.IsOn(),
-                assistant.Value.IsOn() || (db.Caller.May(Duty.ReadAudit) && await db.Set<ModelCall>().AnyAsync(ct)),
+                assistant.Value.IsOn() || (db.Caller.May(Permission.ReadAudit) && await db.Set<ModelCall>().AnyAsync(ct)),
                 noLoggers,
                 administers && await office.IsSmall(ct),
                 await db.FirstDay(ct) ?? db.Today

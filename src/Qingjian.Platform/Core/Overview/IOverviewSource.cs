@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Overview;
 /// <param name="Definition">What is counted.</param>
 /// <param name="Path">Console address of the rows.</param>
 /// <param name="Needs">Duty without which the card is not shown.</param>
-public sealed record OverviewCard(string Key, string Group, string Title, decimal? Value, string Unit, string Definition, string Path, Duty Needs)
+public sealed record OverviewCard(string Key, string Group, string Title, decimal? Value, string Unit, string Definition, string Path, Permission Needs)
     : Figure(Title, Value, Unit, Definition, Path)
 {
     /// <summary>A few words beneath the number.</summary>

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Overview;
 /// <param name="Days">Median days that it took from the step before; null for the first step, or when nothing came.</param>
 /// <param name="DaysBefore">The same in as many days before these; null likewise.</param>
 /// <param name="Needs">Duty without which it is not shown.</param>
-public sealed record Stage(int Order, Figure Reached, IReadOnlyList<Figure> Waiting, decimal? Days, decimal? DaysBefore, Duty Needs);
+public sealed record Stage(int Order, Figure Reached, IReadOnlyList<Figure> Waiting, decimal? Days, decimal? DaysBefore, Permission Needs);
 
 /// <summary>A module's steps on that way. Register with <c>AddScoped&lt;IStageSource, …&gt;()</c>.</summary>
 public interface IStageSource

@@ -196,7 +196,7 @@ internal sealed class MatterSearch(
         {
             Matter = Official ? entity.MatterFor(db.Caller) : null,
             DueAt = next?.DueAt,
-            EnterpriseId = Official && db.Caller.May(Duty.ReadSources) ? entity.EnterpriseId : null,
+            EnterpriseId = Official && db.Caller.May(Permission.ReadSources) ? entity.EnterpriseId : null,
             FilePath = kind.HasFile ? $"{kind.Path}/{row.Id}" : null,
         };
     }

@@ -92,7 +92,7 @@ public static class SearchModule
         app.MapGet("/api/search/matters", (string? q, int? most, MatterSearch search, CancellationToken ct) =>
                 search.Find(q, Math.Clamp(most ?? Usual, 1, Most), ct)
             )
-            .Requires(Duty.SignedIn)
+            .Requires(Permission.SignedIn)
             .WithTags("search")
             .WithSummary("按编号、编号的结尾或关键词搜索各类事项和文书");
 }

@@ -11,7 +11,7 @@ namespace Qingjian.Platform.Search;
 /// <param name="Reads">Duty of whoever may read it.</param>
 /// <param name="List">How it is asked.</param>
 /// <param name="HasFile">The same duty reads one thing below that route.</param>
-internal sealed record SearchedKind(LifeStore? Life, string Path, Duty Reads, SearchedList List, bool HasFile)
+internal sealed record SearchedKind(LifeStore? Life, string Path, Permission Reads, SearchedList List, bool HasFile)
 {
     /// <summary>It has no list that could be asked (<see cref="SearchedByTitle"/>).</summary>
     public bool ByTitle { get; init; }
@@ -32,7 +32,7 @@ internal sealed class SearchedKinds(EndpointDataSource endpoints, IEnumerable<Li
         var reads = (
             from endpoint in endpoints.Endpoints.OfType<RouteEndpoint>()
             where endpoint.Metadata.GetMetadata<IHttpMethodMetadata>()?.HttpMethods.Contains(HttpMethods.Get) == true
-            let duty = endpoint.Metadata.GetMetadata<AccessRule>()?.Duty
+            let duty = endpoint.Metadata.GetMetadata<AccessRule>()?.Permission
             where duty is not null
             select (Path: endpoint.RoutePattern.RawText!.TrimEnd('/'), Duty: duty.Value, endpoint.Metadata)
         ).ToList();

@@ -67,12 +67,12 @@ internal sealed class Change
     private static bool LooksLikeId(string value) => value.Length == IdLength && value.All(char.IsAsciiHexDigitLower);
 
     /// <summary>The conditions of a turn that say to whom it is shown.</summary>
-    internal sealed record Addressee(string Division, string? EnterpriseId, Duty? Duty, string People, string Roles, string? OrganisationId)
+    internal sealed record Addressee(string Division, string? EnterpriseId, Permission? Duty, string People, string Roles, string? OrganisationId)
     {
         public bool Fits(Caller post) =>
             (Division.Length == 0 || Division.StartsWith(post.Division, StringComparison.Ordinal))
             && post.Sees(EnterpriseId)
-            && (Duty is not { } duty || post.May(duty))
+            && (Duty is not { } permission || post.May(permission))
             && (People.Length == 0 || post.IsAmong(NameList.In(People)))
             && (Roles.Length == 0 || Roles.Contains($"|{post.Role}|", StringComparison.Ordinal))
             && (OrganisationId is null || OrganisationId == post.OrganisationId);

@@ -16,7 +16,7 @@ public abstract partial class ModuleDb
     internal string? VisitReader => caller.Current.Role is null ? null : ScopePerson;
     internal string VisitRole => $"\"{caller.Current.Role}\"".ToLowerInvariant();
     internal bool HeadsVisits => caller.Current.HeadsVisits;
-    internal bool TriagesVisits => caller.Current.May(Duty.TriageClues);
+    internal bool TriagesVisits => caller.Current.May(Permission.TriageClues);
 
     /// <summary>All planned visits, whoever may know of them.</summary>
     public DbSet<ComingVisit> ComingVisits => Set<ComingVisit>();

@@ -57,39 +57,39 @@ internal static class OfficialSealsModule
             .MapPost("/", (RegisterOfficialSeal.Request request, RegisterOfficialSeal register, Desk<OfficialSeal> desk, CancellationToken ct) =>
                 register.Handle(request, desk, ct)
             )
-            .Requires(Duty.ManageSeals)
+            .Requires(Permission.ManageSeals)
             .WithSummary("登记电子印章");
         seals
             .MapGet("/choices", (RegisterOfficialSeal register, CancellationToken ct) => register.Choices(ct))
-            .Requires(Duty.ManageSeals)
+            .Requires(Permission.ManageSeals)
             .WithSummary("可以登记印章的机关及其人员");
-        seals.MapGet("/{id}/condition", ReadOfficialSeals.ConditionOf).Requires(Duty.ReadCases).WithSummary("印章的证书、图样和须处理的问题");
-        seals.MapGet("/{id}/sample", ReadOfficialSeals.Sample).Requires(Duty.ReadCases).WithSummary("下载试盖的样张");
+        seals.MapGet("/{id}/condition", ReadOfficialSeals.ConditionOf).Requires(Permission.ReadCases).WithSummary("印章的证书、图样和须处理的问题");
+        seals.MapGet("/{id}/sample", ReadOfficialSeals.Sample).Requires(Permission.ReadCases).WithSummary("下载试盖的样张");
 
         var requests = app.MapGroup("/api/stamp-requests").WithTags("电子印章");
         requests.MapRegister(StampRequestLife.Table, ReadStampRequests.Register);
-        requests.MapFile<StampRequest, ReadStampRequests.Row>(Duty.ReadCases, ReadStampRequests.View);
+        requests.MapFile<StampRequest, ReadStampRequests.Row>(Permission.ReadCases, ReadStampRequests.View);
         requests.MapLife(StampRequestLife.Table);
         requests
             .MapPost("/", (AskForStamp.Request request, AskForStamp ask, CancellationToken ct) => ask.Handle(request, ct))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("为一份文书申请用印");
-        requests.MapGet("/of-papers", ReadStampRequests.OfPapers).Requires(Duty.ReadCases).WithSummary("一批文书的用印进展");
+        requests.MapGet("/of-papers", ReadStampRequests.OfPapers).Requires(Permission.ReadCases).WithSummary("一批文书的用印进展");
 
         var signatures = app.MapGroup("/api/countersignatures").WithTags("文书签名");
         signatures.MapLife(CountersignatureLife.Table, ReadCountersignatures.Register);
         signatures
             .MapPost("/", (AskToCountersign.Request request, AskToCountersign ask, CancellationToken ct) => ask.Handle(request, ct))
-            .Requires(Duty.ReadCases)
+            .Requires(Permission.ReadCases)
             .WithSummary("请同事在文书上签名");
 
         var own = app.MapGroup("/api/my/signature").WithTags("文书签名");
-        own.MapGet("/", OwnSignature.Read).Requires(Duty.ReadCases).WithSummary("本人的手写签名");
-        own.MapPut("/", OwnSignature.Save).Requires(Duty.ReadCases).WithMetadata(AskAgain.ByPolicy).WithSummary("保存本人的手写签名");
-        own.MapDelete("/", OwnSignature.Remove).Requires(Duty.ReadCases).WithSummary("删除本人的手写签名");
+        own.MapGet("/", OwnSignature.Read).Requires(Permission.ReadCases).WithSummary("本人的手写签名");
+        own.MapPut("/", OwnSignature.Save).Requires(Permission.ReadCases).WithMetadata(Reauthentication.ByPolicy).WithSummary("保存本人的手写签名");
+        own.MapDelete("/", OwnSignature.Remove).Requires(Permission.ReadCases).WithSummary("删除本人的手写签名");
 
         var papers = app.MapGroup("/api/papers").WithTags("papers");
-        papers.MapGet("/{id}/readers", ReadStampRequests.Readers).Requires(Duty.ReadCases).WithSummary("可以为文书签名或者代为盖章的人员");
-        papers.MapGet("/{id}/signatures", ReadCountersignatures.Sheet).Requires(Duty.ReadCases).WithSummary("文书的签名页");
+        papers.MapGet("/{id}/readers", ReadStampRequests.Readers).Requires(Permission.ReadCases).WithSummary("可以为文书签名或者代为盖章的人员");
+        papers.MapGet("/{id}/signatures", ReadCountersignatures.Sheet).Requires(Permission.ReadCases).WithSummary("文书的签名页");
     }
 }

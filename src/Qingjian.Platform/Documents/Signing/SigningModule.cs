@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Signing;
 /// <summary>Signing keys and their certificates.</summary>
 internal static class SigningModule
 {
-    public const Duty Manages = Duty.ManageSeals;
+    public const Permission Manages = Permission.ManageSeals;
 
     public static IServiceCollection AddSigning(this IServiceCollection services, IConfiguration configuration)
     {

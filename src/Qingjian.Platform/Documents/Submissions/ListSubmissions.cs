@@ -19,7 +19,7 @@ internal static class ListSubmissions
         string AboutId
     );
 
-    public static readonly Register<Submission, Row> Register = new("报送件", Duty.AnswerOrders, s => s.FilledAt)
+    public static readonly Register<Submission, Row> Register = new("报送件", Permission.AnswerOrders, s => s.FilledAt)
     {
         ["title"] = new("事项", 43),
         ["state"] = new("状态"),

@@ -71,7 +71,7 @@ internal sealed class Submission : ILiving<SubmissionState>, IOfEnterprise
                 [
                     new Turn("签署", FilledAt)
                     {
-                        Of = Duty.SignStatements,
+                        Permission = Permission.SignStatements,
                         Due = DueAt,
                         Urges = true,
                     },

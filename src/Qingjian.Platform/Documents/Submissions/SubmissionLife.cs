@@ -8,10 +8,10 @@ internal static class SubmissionLife
 {
     public static readonly Life<Submission, SubmissionState> Table = new Life<Submission, SubmissionState>("submission", "报送件")
         // Its route takes the request that was kept (TakeStatements).
-        .House<Moves<Submission, Plain>, Plain>("sign", "签署", Way.From(Waiting).To(Signed), Duty.SignStatements)
-        .Act<SendBack, Reasoned>("send-back", "退回", Duty.SignStatements, Way.From(Waiting).To(SentBack))
+        .House<Moves<Submission, Plain>, Plain>("sign", "签署", Way.From(Waiting).To(Signed), Permission.SignStatements)
+        .Act<SendBack, Reasoned>("send-back", "退回", Permission.SignStatements, Way.From(Waiting).To(SentBack))
         // To take it back states nothing: it needs no signature itself.
-        .Act<Plain>("withdraw", "撤回", Duty.SignedIn, Way.From(Waiting).To(Withdrawn), (submission, caller) =>
+        .Act<Plain>("withdraw", "撤回", Permission.SignedIn, Way.From(Waiting).To(Withdrawn), (submission, caller) =>
             caller.Is(submission.FilledById) ? null : Refusal.OfCaller("submission-filler", "报送件由填报人撤回；不同意的请退回。")
         );
 

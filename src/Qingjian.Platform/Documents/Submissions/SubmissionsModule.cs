@@ -20,7 +20,7 @@ internal static class SubmissionsModule
         submissions.MapLife(SubmissionLife.Table, ListSubmissions.Register);
         submissions
             .MapPost("/{id}/sign", Results<NoContent, ProblemHttpResult> (string id, Plain request) => Problems.NotFound())
-            .Requires(Duty.SignStatements)
+            .Requires(Permission.SignStatements)
             .WithMetadata(new TakeStatements.SignsSubmission())
             .WithSummary("签署报送件");
     }

@@ -28,7 +28,7 @@ internal static class TakeStatements
             await next(http);
             return;
         }
-        if (endpoint.Metadata.GetMetadata<SignsSubmission>() is not null && context.Current.May(Duty.SignStatements))
+        if (endpoint.Metadata.GetMetadata<SignsSubmission>() is not null && context.Current.May(Permission.SignStatements))
         {
             if (await Recall(http, context) is { } problem)
                 await problem.ExecuteAsync(http);
@@ -39,7 +39,7 @@ internal static class TakeStatements
             }
             return;
         }
-        if (endpoint.Metadata.GetMetadata<AccessRule>() is not { Duty: { } duty } || !Duties.IsStating(duty))
+        if (endpoint.Metadata.GetMetadata<AccessRule>() is not { Permission: { } permission } || !Permissions.IsStating(permission))
         {
             await next(http);
             return;

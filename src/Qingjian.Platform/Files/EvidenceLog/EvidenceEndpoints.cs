@@ -48,19 +48,19 @@ internal static class EvidenceEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var evidence = app.MapGroup("/api/evidence").WithTags("evidence");
-        evidence.MapGet("/", List).Requires(Duty.ReadEvidence).WithSummary("列出存证条目");
-        evidence.MapGet("/export", ExportEvidence.Handle).Requires(Duty.ReadEvidence);
-        evidence.MapGet("/status", Status).Requires(Duty.ReadEvidence).WithSummary("存证日志的状态");
+        evidence.MapGet("/", List).Requires(Permission.ReadEvidence).WithSummary("列出存证条目");
+        evidence.MapGet("/export", ExportEvidence.Handle).Requires(Permission.ReadEvidence);
+        evidence.MapGet("/status", Status).Requires(Permission.ReadEvidence).WithSummary("存证日志的状态");
         evidence
             .MapGet("/{objectType}/{objectId}/bundle", Bundle)
-            .Requires(Duty.ReadEvidence)
+            .Requires(Permission.ReadEvidence)
             .Produces<string>(StatusCodes.Status200OK, "application/zip")
             .WithSummary("下载一个事项的证据包");
         evidence
             .MapPost("/keys", ChangeKey)
-            .Requires(Duty.ManageSettings)
+            .Requires(Permission.ManageSettings)
             .ForWholeInstallation()
-            .WithMetadata(AskAgain.ByPolicy)
+            .WithMetadata(Reauthentication.ByPolicy)
             .WithSummary("更换存证日志的签名密钥");
         AskHouseCheck.Map(evidence);
     }
@@ -203,7 +203,7 @@ internal static class EvidenceEndpoints
     )
     {
         // The auditor gets the entries with their proofs, and no papers or files. A key that reads evidence was given it for whole bundles.
-        if ((caller.May(Duty.ReadCases) || caller.Granted is not null) && sources.FirstOrDefault(s => s.ObjectType == objectType) is { } source)
+        if ((caller.May(Permission.ReadCases) || caller.Granted is not null) && sources.FirstOrDefault(s => s.ObjectType == objectType) is { } source)
             return await source.Gather(objectId, ct);
         var seen = await db.Evidence.AsNoTracking().Where(Seen(caller)).AnyAsync(r => r.ObjectType == objectType && r.ObjectId == objectId, ct);
         var opens = objectType == "file" && await files.Find(objectId, ct) is not null;

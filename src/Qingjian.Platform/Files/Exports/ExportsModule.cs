@@ -26,9 +26,9 @@ internal static class ExportsModule
     public static void MapExports(this IEndpointRouteBuilder app)
     {
         var exports = app.MapGroup(Root).WithTags("files");
-        exports.MapGet("/", List).Requires(Duty.SignedIn).WithSummary("本人在当前岗位的后台导出及其进度");
-        exports.MapGet("/{id}/file", Fetch).Requires(Duty.SignedIn).WithSummary("下载后台导出的文件");
-        exports.MapDelete("/{id}", Delete).Requires(Duty.SignedIn).WithSummary("取消后台导出，或者删除它的文件");
+        exports.MapGet("/", List).Requires(Permission.SignedIn).WithSummary("本人在当前岗位的后台导出及其进度");
+        exports.MapGet("/{id}/file", Fetch).Requires(Permission.SignedIn).WithSummary("下载后台导出的文件");
+        exports.MapDelete("/{id}", Delete).Requires(Permission.SignedIn).WithSummary("取消后台导出，或者删除它的文件");
     }
 
     /// <summary>Those that the caller began in his present post, and whose time is not over.</summary>

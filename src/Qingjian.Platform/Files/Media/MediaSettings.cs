@@ -21,8 +21,8 @@ internal static class MediaSettings
 
     public static void Map(RouteGroupBuilder settings)
     {
-        settings.MapGet("/media", Show).Requires(Duty.ManageSettings).WithSummary("查看视频服务的设置");
-        settings.MapPut("/media", Set).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("设置视频服务");
+        settings.MapGet("/media", Show).Requires(Permission.ManageSettings).WithSummary("查看视频服务的设置");
+        settings.MapPut("/media", Set).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置视频服务");
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<MediaOptions> options, MediaHealth health, Node node, CancellationToken ct)

@@ -42,8 +42,8 @@ internal static class StrangerSettings
     public static void Map(IEndpointRouteBuilder app)
     {
         var settings = app.SettingRoutes();
-        settings.MapGet("/public-uploads", Show).Requires(Duty.ManageSettings).WithSummary("查看公众上传的额度和保留期限");
-        settings.MapPut("/public-uploads", Set).Requires(Duty.ManageSettings).WithSummary("设置公众上传的额度和保留期限");
+        settings.MapGet("/public-uploads", Show).Requires(Permission.ManageSettings).WithSummary("查看公众上传的额度和保留期限");
+        settings.MapPut("/public-uploads", Set).Requires(Permission.ManageSettings).WithSummary("设置公众上传的额度和保留期限");
     }
 
     private static async Task<Ok<View>> Show(

@@ -22,7 +22,7 @@ internal static class UploadRoom
             await next(http);
             return;
         }
-        var stranger = http.GetEndpoint()!.Metadata.GetMetadata<AccessRule>()?.Duty is null;
+        var stranger = http.GetEndpoint()!.Metadata.GetMetadata<AccessRule>()?.Permission is null;
         var (length, reserves) = (http.Request.ContentLength ?? 0, stranger ? DiskReserve.TimesForStrangers : 1);
         // The form waits among the temporary files until it is stored.
         var room =

@@ -34,9 +34,9 @@ internal static class AssistantSettings
 
     public static void Map(RouteGroupBuilder settings)
     {
-        settings.MapGet("/assistant", Show).Requires(Duty.ManageSettings).WithSummary("查看智能助手的设置");
-        settings.MapPut("/assistant", Set).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("设置智能助手");
-        settings.MapPost("/assistant/test", Test).Requires(Duty.ManageSettings).WithSummary("测试与模型服务的连接，不保存设置");
+        settings.MapGet("/assistant", Show).Requires(Permission.ManageSettings).WithSummary("查看智能助手的设置");
+        settings.MapPut("/assistant", Set).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置智能助手");
+        settings.MapPost("/assistant/test", Test).Requires(Permission.ManageSettings).WithSummary("测试与模型服务的连接，不保存设置");
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<AssistantOptions> options, CancellationToken ct)

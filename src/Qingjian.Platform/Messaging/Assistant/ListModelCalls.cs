@@ -28,7 +28,7 @@ internal static class ListModelCalls
 
     private static readonly Register<ModelCall, Row> Register = new(
         "智能助手调用记录",
-        Duty.ReadSettings,
+        Permission.ReadSettings,
         ("assistant.export", "list", "assistant-calls"),
         Rows
     )
@@ -58,13 +58,13 @@ internal static class ListModelCalls
     public static void Map(RouteGroupBuilder calls)
     {
         Register.Map(calls);
-        calls.MapGet("/{id}/texts", Read).Requires(Duty.ReadCases).WithSummary("一次调用发出和收到的内容");
+        calls.MapGet("/{id}/texts", Read).Requires(Permission.ReadCases).WithSummary("一次调用发出和收到的内容");
     }
 
     private static IQueryable<ModelCall> Rows(PlatformDb db)
     {
         var (calls, person) = (db.Set<ModelCall>().AsNoTracking(), db.Caller.PersonId);
-        return db.Caller.HeadsVisits || db.Caller.May(Duty.ManageSettings) || db.Caller.May(Duty.ReadAudit)
+        return db.Caller.HeadsVisits || db.Caller.May(Permission.ManageSettings) || db.Caller.May(Permission.ReadAudit)
             ? calls
             : calls.Where(call => call.PersonId == person);
     }

@@ -13,14 +13,14 @@ internal static class InboxEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var inbox = app.MapGroup("/api/inbox").WithTags("inbox");
-        inbox.MapGet("/", List).Requires(Duty.SignedIn).WithSummary("列出待办、已办和督办");
-        inbox.MapGet("/counts", Counts).Requires(Duty.SignedIn).WithSummary("待办各栏的数量");
-        inbox.MapGet("/open", Open).Requires(Duty.SignedIn).WithSummary("还没有办完的各栏的数量");
-        inbox.MapGet("/kinds", Kinds).Requires(Duty.SignedIn).WithSummary("待办一栏中各类事项的数量");
+        inbox.MapGet("/", List).Requires(Permission.SignedIn).WithSummary("列出待办、已办和督办");
+        inbox.MapGet("/counts", Counts).Requires(Permission.SignedIn).WithSummary("待办各栏的数量");
+        inbox.MapGet("/open", Open).Requires(Permission.SignedIn).WithSummary("还没有办完的各栏的数量");
+        inbox.MapGet("/kinds", Kinds).Requires(Permission.SignedIn).WithSummary("待办一栏中各类事项的数量");
         var workbench = app.MapGroup("/api/workbench").WithTags("工作台");
-        workbench.MapGet("/box", Box).Requires(Duty.SignedIn).WithSummary("工作台上的一栏，不分页");
-        workbench.MapGet("/signing", ListSigning.Handle).Requires(Duty.ReadCases).WithSummary("等本人签批的事项，各附一段据以决定的摘要");
-        workbench.MapGet("/team", Team).Requires(Duty.ReadCases).WithSummary("辖区内在办的信访、线索、任务、问题和案件");
+        workbench.MapGet("/box", Box).Requires(Permission.SignedIn).WithSummary("工作台上的一栏，不分页");
+        workbench.MapGet("/signing", ListSigning.Handle).Requires(Permission.ReadCases).WithSummary("等本人签批的事项，各附一段据以决定的摘要");
+        workbench.MapGet("/team", Team).Requires(Permission.ReadCases).WithSummary("辖区内在办的信访、线索、任务、问题和案件");
     }
 
     private static async Task<Ok<Page<InboxItem>>> List(

@@ -20,19 +20,19 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
         && row.Roles == ""
         && row.Duty != null
         && (
-            (!dispatches && (row.Duty == Duty.TriageClues || row.Duty == Duty.CheckOrders) && Teamwork.Contains(row.ObjectType))
-            || ((row.Duty == Duty.KeepEquipment || row.Duty == Duty.KeepStaffFiles) && (!dispatches || (row.Division != area && row.Division != "")))
+            (!dispatches && (row.Duty == Permission.TriageClues || row.Duty == Permission.CheckOrders) && Teamwork.Contains(row.ObjectType))
+            || ((row.Duty == Permission.KeepEquipment || row.Duty == Permission.KeepStaffFiles) && (!dispatches || (row.Division != area && row.Division != "")))
         );
     private static readonly Func<TurnRow, bool, string, bool> IsOfAnotherPost = OfAnotherPost.Compile();
     private HashSet<string>? handled;
 
-    private bool MayActForOthers => db.Caller.May(Duty.TriageClues) || db.Caller.May(Duty.CheckOrders);
+    private bool MayActForOthers => db.Caller.May(Permission.TriageClues) || db.Caller.May(Permission.CheckOrders);
 
-    private bool IsOfOthers(TurnRow row) => IsOfAnotherPost(row, db.Caller.May(Duty.DispatchTasks), db.Caller.DivisionCode);
+    private bool IsOfOthers(TurnRow row) => IsOfAnotherPost(row, db.Caller.May(Permission.DispatchTasks), db.Caller.DivisionCode);
 
     private Expression<Func<TurnRow, bool>> OfOthers()
     {
-        var (dispatches, area) = (db.Caller.May(Duty.DispatchTasks), db.Caller.DivisionCode);
+        var (dispatches, area) = (db.Caller.May(Permission.DispatchTasks), db.Caller.DivisionCode);
         Expression<Func<Tuple<bool, string>>> values = () => new(dispatches, area);
         var given = new ReplacingExpressionVisitor([.. OfAnotherPost.Parameters.Skip(1)], ((NewExpression)values.Body).Arguments);
         return Expression.Lambda<Func<TurnRow, bool>>(given.Visit(OfAnotherPost.Body), OfAnotherPost.Parameters[0]);
@@ -85,7 +85,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
         List<string> types = string.IsNullOrEmpty(step) ? [.. Teamwork] : [.. Teamwork, "site-order"];
         var open = db.Set<TurnRow>()
             .AsNoTracking()
-            .Where(row => row.Box == InboxBox.Todo && row.Division.StartsWith(area) && types.Contains(row.ObjectType) && row.Duty != Duty.StateDefence);
+            .Where(row => row.Box == InboxBox.Todo && row.Division.StartsWith(area) && types.Contains(row.ObjectType) && row.Duty != Permission.StateDefence);
         var rows = Once(
             string.IsNullOrEmpty(step)
                 ? open.Where(row => row.ShowsFrom == null || row.ShowsFrom <= now)
@@ -96,7 +96,7 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
         return new(some.ConvertAll(row => ItemOf(row, InboxBox.Todo)), await rows.CountAsync(ct));
 
         bool Waits(TurnRow row) =>
-            row is { Box: InboxBox.Todo, Duty: not Duty.StateDefence }
+            row is { Box: InboxBox.Todo, Duty: not Permission.StateDefence }
             && row.Division.StartsWith(area, StringComparison.Ordinal)
             && Teamwork.Contains(row.ObjectType);
     }
@@ -256,14 +256,14 @@ internal sealed class TurnInbox(PlatformDb db, KeptInbox kept)
     private IQueryable<TurnRow> Seen()
     {
         var me = db.Caller;
-        var (area, duties) = (me.Division, me.Duties.ToList());
+        var (area, permissions) = (me.Division, me.Duties.ToList());
         var rows = db.Set<TurnRow>()
             .AsNoTracking()
-            .Where(row => (row.Division == "" || row.Division.StartsWith(area)) && (row.Duty == null || duties.Contains(row.Duty.Value)));
+            .Where(row => (row.Division == "" || row.Division.StartsWith(area)) && (row.Duty == null || permissions.Contains(row.Duty.Value)));
         if (me.EnterpriseId is null)
             return rows;
         // Of several enterprises he signs only for some.
         var (own, unsigned) = (db.ScopeEnterprises, me.Together.Where(each => !each.Signs).Select(each => each.EnterpriseId).ToList());
-        return rows.Where(row => own.Contains(row.EnterpriseId!) && (row.Duty != Duty.SignStatements || !unsigned.Contains(row.EnterpriseId)));
+        return rows.Where(row => own.Contains(row.EnterpriseId!) && (row.Duty != Permission.SignStatements || !unsigned.Contains(row.EnterpriseId)));
     }
 }

@@ -31,7 +31,7 @@ internal sealed class TurnPiles
     private readonly Dictionary<Address, Pile> piles = [];
     private readonly Dictionary<string, HashSet<Pile>> ofPerson = [];
 
-    private sealed record Address(InboxBox Box, string Type, string Kind, string Division, Duty? Duty, string People, string Not, string Roles, string? Unit);
+    private sealed record Address(InboxBox Box, string Type, string Kind, string Division, Permission? Duty, string People, string Not, string Roles, string? Unit);
 
     /// <summary>The times stand beside the row, so that counting need not fetch it from memory.</summary>
     /// <param name="Earlier">The earlier turns of its thing in the same box; null for none.</param>

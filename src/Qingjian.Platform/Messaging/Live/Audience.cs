@@ -18,14 +18,14 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
     private static readonly string[] Local = [.. OfFirm, .. OfOffice, "cases", "problems"];
 
     // Those to whom an IInboxSource shows lines that follow from other people's things of the local topics.
-    private static readonly Duty[] Overseeing = [Duty.DispatchTasks, Duty.TriageClues, Duty.DecideCases, Duty.ConfirmRules, Duty.ReviewData];
+    private static readonly Permission[] Overseeing = [Permission.DispatchTasks, Permission.TriageClues, Permission.DecideCases, Permission.ConfirmRules, Permission.ReviewData];
 
-    private static readonly (string Topic, string Type, Duty Reads)[] Named =
+    private static readonly (string Topic, string Type, Permission Reads)[] Named =
     [
-        ("clues", "clue", Duty.ReadClues),
-        ("tasks", "task", Duty.ReadClues),
-        ("cases", "case", Duty.ReadCases),
-        ("orders", "order", Duty.ReadOrders),
+        ("clues", "clue", Permission.ReadClues),
+        ("tasks", "task", Permission.ReadClues),
+        ("cases", "case", Permission.ReadCases),
+        ("orders", "order", Permission.ReadOrders),
     ];
 
     private readonly string[] about = [.. topics.Except([LiveTopics.Inbox, LiveTopics.Turns])];
@@ -58,7 +58,7 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
             ? named.SelectMany(entity => new[] { entity.Id, entity.EnterpriseId }).OfType<string>()
             : null;
 
-    private static bool IsOfficial(Caller post) => post is { EnterpriseId: null, IsOutside: false, Granted: null } && post.May(Duty.ReadClues);
+    private static bool IsOfficial(Caller post) => post is { EnterpriseId: null, IsOutside: false, Granted: null } && post.May(Permission.ReadClues);
 
     // A signal that came only when the matter is about him would tell a firm of a clue or a case. So he hears all of a topic, or none of it.
     private bool HearsOutside(Caller post, string topic)
@@ -66,7 +66,7 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
         var own = post.EnterpriseId is null || change.Ids.Any(post.Sees);
         return topic switch
         {
-            LiveTopics.Turns => post.May(Duty.ReadCases),
+            LiveTopics.Turns => post.May(Permission.ReadCases),
             LiveTopics.Inbox => post.Granted is not null || !IsOnlyAbout([.. OfFirm, .. OfOffice]) || (own && about.Any(each => OfFirm.Contains(each))),
             _ => own || !OfFirm.Contains(topic),
         };

@@ -48,7 +48,7 @@ internal sealed class LiveLine(Caller reader, string? session)
     {
         lock (gate)
         {
-            foreach (var (topic, ids) in looks.Where(look => reader.May(Duty.ReadClues) || !Planning.Contains(look.Topic)))
+            foreach (var (topic, ids) in looks.Where(look => reader.May(Permission.ReadClues) || !Planning.Contains(look.Topic)))
             {
                 var all = ids is null ? null : untold.GetValueOrDefault(topic, []);
                 all?.UnionWith(ids!);

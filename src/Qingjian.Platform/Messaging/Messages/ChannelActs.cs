@@ -75,10 +75,10 @@ internal static class ChannelActs
 
     public static void Map(RouteGroupBuilder channels)
     {
-        channels.MapGet("/", List).Requires(Duty.ManageSettings).WithSummary("列出消息通道");
-        channels.MapPost("/", Create).Requires(Duty.ManageSettings).WithSummary("新增消息通道");
-        channels.MapPut("/{id}", Edit).Requires(Duty.ManageSettings).WithSummary("修改消息通道；地址改变而没有重填的密钥会被清除");
-        channels.MapPost("/{id}/resend", Resend).Requires(Duty.ManageSettings).WithSummary("重发通道最近一天失败的消息");
+        channels.MapGet("/", List).Requires(Permission.ManageSettings).WithSummary("列出消息通道");
+        channels.MapPost("/", Create).Requires(Permission.ManageSettings).WithSummary("新增消息通道");
+        channels.MapPut("/{id}", Edit).Requires(Permission.ManageSettings).WithSummary("修改消息通道；地址改变而没有重填的密钥会被清除");
+        channels.MapPost("/{id}/resend", Resend).Requires(Permission.ManageSettings).WithSummary("重发通道最近一天失败的消息");
     }
 
     private static async Task<Ok<List<View>>> List(

@@ -36,7 +36,7 @@ internal static class MessageRecords
         DateTimeOffset? DeliveredAt
     );
 
-    private static readonly Register<OutsideMessage, Row> Register = new("外发消息发送记录", Duty.ManageSettings, ("message.export", "list", "messages"), Rows)
+    private static readonly Register<OutsideMessage, Row> Register = new("外发消息发送记录", Permission.ManageSettings, ("message.export", "list", "messages"), Rows)
     {
         Show = Show,
         Topic = "messages",
@@ -72,7 +72,7 @@ internal static class MessageRecords
     public static void Map(RouteGroupBuilder records)
     {
         Register.Map<Filter>(records);
-        records.MapPost("/{id}/resend", Resend).Requires(Duty.ManageSettings).WithSummary("重发一条消息");
+        records.MapPost("/{id}/resend", Resend).Requires(Permission.ManageSettings).WithSummary("重发一条消息");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Resend(

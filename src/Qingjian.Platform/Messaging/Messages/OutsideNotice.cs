@@ -34,7 +34,7 @@ public sealed record OutsideNotice(string Kind, string Level, string Number, str
 public sealed record MessageKind(string Code, string Name)
 {
     /// <summary>The duty of those who may choose it; null for everybody.</summary>
-    internal Duty? Only { get; init; }
+    internal Permission? Only { get; init; }
 
     /// <summary>Its name in at most <see cref="MessageText.Short"/> characters, for text services that allow a variable no more.</summary>
     internal string ShortName { get; init; } = Name[..Math.Min(Name.Length, MessageText.Short)];
@@ -52,7 +52,7 @@ public sealed record MessageKind(string Code, string Name)
 
     internal static MessageKind Among(IEnumerable<MessageKind> kinds, string code) => kinds.FirstOrDefault(kind => kind.Code == code) ?? new(code, "提醒");
 
-    internal bool IsFor(Caller caller) => Only is not { } duty || caller.May(duty);
+    internal bool IsFor(Caller caller) => Only is not { } permission || caller.May(permission);
 }
 
 /// <summary>Registration of kinds, in the module that tells them.</summary>

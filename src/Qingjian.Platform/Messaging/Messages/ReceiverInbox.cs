@@ -12,7 +12,7 @@ internal sealed class ReceiverInbox(PlatformDb db, Certificates certificates, Ti
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ManageSettings))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ManageSettings))
             return InboxSlice.Empty;
         var lines = (await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToListAsync(ct))
             .Select(channel => (Channel: channel, Warning: certificates.WarningOf(channel.Host)))

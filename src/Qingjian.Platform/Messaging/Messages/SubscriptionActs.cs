@@ -46,9 +46,9 @@ internal static partial class SubscriptionActs
 
     public static void Map(RouteGroupBuilder subscriptions)
     {
-        subscriptions.MapGet("/", List).Requires(Duty.SignedIn).WithSummary("消息订阅及可选的通道和种类");
-        subscriptions.MapPost("/", Create).Requires(Duty.SignedIn).WithSummary("订阅消息");
-        subscriptions.MapDelete("/{id}", Remove).Requires(Duty.SignedIn).WithSummary("取消消息订阅");
+        subscriptions.MapGet("/", List).Requires(Permission.SignedIn).WithSummary("消息订阅及可选的通道和种类");
+        subscriptions.MapPost("/", Create).Requires(Permission.SignedIn).WithSummary("订阅消息");
+        subscriptions.MapDelete("/{id}", Remove).Requires(Permission.SignedIn).WithSummary("取消消息订阅");
     }
 
     private static async Task<Ok<Choices>> List(PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
@@ -109,7 +109,7 @@ internal static partial class SubscriptionActs
             return Refusal
                 .OfField("robot-needs-group", "channelId", "群机器人的消息整个群都看得到，由系统管理员为工作群订阅；个人请选择邮件或者短信。")
                 .ToProblem();
-        if (group is not null && !caller.May(Duty.ManageSettings))
+        if (group is not null && !caller.May(Permission.ManageSettings))
             return Refusal.OfField("group-by-administrator", "group", "工作群由系统管理员订阅。").ToProblem();
         var area = group is null ? caller.Division : DivisionScope.Prefix(request.Division ?? "");
         if (!area.StartsWith(caller.Division, StringComparison.Ordinal))
@@ -182,7 +182,7 @@ internal static partial class SubscriptionActs
     private static bool Mine(MessageSubscription subscription, Caller caller) =>
         subscription.PostId is { Length: > 0 } post && post == caller.PostId && caller.Is(subscription.PersonId);
 
-    private static bool Visible(MessageSubscription subscription, Caller caller) => Mine(subscription, caller) || caller.May(Duty.ManageSettings);
+    private static bool Visible(MessageSubscription subscription, Caller caller) => Mine(subscription, caller) || caller.May(Permission.ManageSettings);
 
     [GeneratedRegex(@"^\+?[0-9]{6,20}$")]
     private static partial Regex Phone();

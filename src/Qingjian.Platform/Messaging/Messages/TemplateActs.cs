@@ -15,8 +15,8 @@ internal static class TemplateActs
 
     public static void Map(RouteGroupBuilder templates)
     {
-        templates.MapGet("/", List).Requires(Duty.ManageSettings).WithSummary("列出消息模板");
-        templates.MapPut("/{kind}", Edit).Requires(Duty.ManageSettings).WithSummary("修改消息模板");
+        templates.MapGet("/", List).Requires(Permission.ManageSettings).WithSummary("列出消息模板");
+        templates.MapPut("/{kind}", Edit).Requires(Permission.ManageSettings).WithSummary("修改消息模板");
     }
 
     private static async Task<Ok<List<View>>> List(PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)

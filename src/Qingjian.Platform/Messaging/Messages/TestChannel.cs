@@ -19,7 +19,7 @@ internal static class TestChannel
     /// <param name="Text">What was said.</param>
     internal sealed record Result(bool Sent, string? Fault, string Text);
 
-    public static void Map(RouteGroupBuilder channels) => channels.MapPost("/{id}/test", Handle).Requires(Duty.ManageSettings).WithSummary("测试消息通道");
+    public static void Map(RouteGroupBuilder channels) => channels.MapPost("/{id}/test", Handle).Requires(Permission.ManageSettings).WithSummary("测试消息通道");
 
     private static async Task<Results<Ok<Result>, ProblemHttpResult>> Handle(
         string id,

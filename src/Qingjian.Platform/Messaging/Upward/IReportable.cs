@@ -29,7 +29,7 @@ public interface IReportable
 /// <param name="Path">Its page in the console.</param>
 /// <param name="Mends">Duty of whoever can mend it.</param>
 /// <param name="People">Ids of the only persons who can; empty for all who hold the duty.</param>
-public sealed record ReportedMatter(string Id, string Division, string Title, string Path, Duty Mends, IReadOnlyList<string> People)
+public sealed record ReportedMatter(string Id, string Division, string Title, string Path, Permission Mends, IReadOnlyList<string> People)
 {
     /// <summary>What goes along in a parcel for a partner; null for every other row.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

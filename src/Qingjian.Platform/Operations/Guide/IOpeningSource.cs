@@ -70,7 +70,7 @@ public enum TrialStage
 /// <param name="Action">Word of the button that leads to its form, e.g. 导入人员名单.</param>
 /// <param name="Path">Console address of that form.</param>
 /// <param name="Duty">What a person must hold to mend it.</param>
-public sealed record OpeningLack(string Title, string Detail, string Action, string Path, Duty Duty)
+public sealed record OpeningLack(string Title, string Detail, string Action, string Path, Permission Duty)
 {
     /// <summary>The stage at which the first case would stop because of it; null where a case gets through all the same.</summary>
     public TrialStage? Stops { get; init; }
@@ -92,7 +92,7 @@ public sealed record OpeningLack(string Title, string Detail, string Action, str
 /// <param name="Path">Console address of the page on which the step is done.</param>
 /// <param name="Duty">What a person must hold to do it.</param>
 /// <param name="Lacks">What is missing, the weightiest first; empty when the step is done.</param>
-public sealed record OpeningPart(OpeningStep Step, int Ready, int Of, string Unit, string Summary, string Path, Duty Duty, IReadOnlyList<OpeningLack> Lacks);
+public sealed record OpeningPart(OpeningStep Step, int Ready, int Of, string Unit, string Summary, string Path, Permission Duty, IReadOnlyList<OpeningLack> Lacks);
 
 /// <summary>A room's share of the opening guide, worked out from its data. Register with <c>AddScoped&lt;IOpeningSource, …&gt;()</c>.</summary>
 public interface IOpeningSource

@@ -16,7 +16,7 @@ internal sealed class NumberCheckInbox(PlatformDb db, IOfficials officials) : II
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ManagePeople))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ManagePeople))
             return InboxSlice.Empty;
         var open = await db.Set<NumberCheck>().AsNoTracking().ToListAsync(ct);
         if (open.Count == 0)

@@ -41,7 +41,7 @@ internal static class JobEndpoints
         string? Machine
     );
 
-    private static readonly Register<Row, Row> Register = new Register<Row, Row>("定时任务", Duty.ManageSettings, ("job.export", "list", "jobs"), Found)
+    private static readonly Register<Row, Row> Register = new Register<Row, Row>("定时任务", Permission.ManageSettings, ("job.export", "list", "jobs"), Found)
     {
         Tabs = new Tabs<Row, JobState>(row => row.State),
         OnlyOwnOrders = true,
@@ -61,7 +61,7 @@ internal static class JobEndpoints
     {
         var jobs = app.MapGroup("/api/jobs").WithTags("running").ForWholeInstallation();
         Register.Map(jobs);
-        jobs.MapPost("/{key}/run", Run).Requires(Duty.ManageSettings).WithSummary("立即运行定时任务");
+        jobs.MapPost("/{key}/run", Run).Requires(Permission.ManageSettings).WithSummary("立即运行定时任务");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Run(string key, Jobs jobs, PlatformDb db, CancellationToken ct)

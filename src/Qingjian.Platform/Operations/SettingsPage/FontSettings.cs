@@ -31,17 +31,17 @@ internal static class FontSettings
 
     public static void Map(RouteGroupBuilder settings)
     {
-        settings.MapGet("/fonts", Show).Requires(Duty.ManageSettings).WithSummary("查看文书字体");
-        settings.MapPut("/fonts", Choose).Requires(Duty.ManageSettings).WithSummary("选择文书字体，移除上传的字体");
+        settings.MapGet("/fonts", Show).Requires(Permission.ManageSettings).WithSummary("查看文书字体");
+        settings.MapPut("/fonts", Choose).Requires(Permission.ManageSettings).WithSummary("选择文书字体，移除上传的字体");
         settings
             .MapPost("/fonts/files", Upload)
-            .Requires(Duty.ManageSettings)
+            .Requires(Permission.ManageSettings)
             .DisableAntiforgery()
             .WithMetadata(new FileSizeLimit(LargestFont, Margin: FileKinds.Most - LargestFont))
             .WithSummary("上传字体文件");
         settings
             .MapGet("/fonts/sample", Sample)
-            .Requires(Duty.ManageSettings)
+            .Requires(Permission.ManageSettings)
             .Produces(StatusCodes.Status200OK, contentType: "application/pdf")
             .WithSummary("下载字体样张");
     }

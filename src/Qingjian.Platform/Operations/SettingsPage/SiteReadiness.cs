@@ -37,5 +37,5 @@ public sealed class SiteReadiness(SettingsDesk desk, IConfiguration now, IServic
 
     /// <param name="form">The form of the page that mends it.</param>
     public static OpeningLack Lack(string title, string detail, string action, string form) =>
-        new(title, detail, action, $"/settings?open={form}", Duty.ManageSettings);
+        new(title, detail, action, $"/settings?open={form}", Permission.ManageSettings);
 }

@@ -30,10 +30,10 @@ internal static class SiteSettings
 
     public static void Map(RouteGroupBuilder settings)
     {
-        settings.MapGet("/public-address", ShowAddress).Requires(Duty.ManageSettings).WithSummary("查看对外地址");
-        settings.MapPut("/public-address", SetAddress).Requires(Duty.ManageSettings).WithMetadata(AskAgain.ByPolicy).WithSummary("设置对外地址");
-        settings.MapGet("/messages", ShowMessages).Requires(Duty.ManageSettings).WithSummary("查看是否使用消息通道");
-        settings.MapPut("/messages", SetMessages).Requires(Duty.ManageSettings).WithSummary("登记暂不使用消息通道");
+        settings.MapGet("/public-address", ShowAddress).Requires(Permission.ManageSettings).WithSummary("查看对外地址");
+        settings.MapPut("/public-address", SetAddress).Requires(Permission.ManageSettings).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置对外地址");
+        settings.MapGet("/messages", ShowMessages).Requires(Permission.ManageSettings).WithSummary("查看是否使用消息通道");
+        settings.MapPut("/messages", SetMessages).Requires(Permission.ManageSettings).WithSummary("登记暂不使用消息通道");
     }
 
     public static async Task<MessagesView> Messages(SettingsDesk desk, PlatformDb db, IConfiguration now, CancellationToken ct) =>

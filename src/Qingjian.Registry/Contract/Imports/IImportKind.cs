@@ -111,7 +111,7 @@ public interface IImportKind
     bool NeedsLoggers => false;
 
     /// <summary>What a person must hold to import it.</summary>
-    Duty Duty { get; }
+    Permission Duty { get; }
 
     /// <summary>Whether somebody may import it, where people of several duties may.</summary>
     bool IsFor(Caller caller) => caller.May(Duty);

@@ -38,15 +38,15 @@ internal static class ManyFiles
     {
         imports
             .MapPost("/{kind}/files", Add)
-            .Requires(Duty.SignedIn)
+            .Requires(Permission.SignedIn)
             .DisableAntiforgery()
             .WithMetadata(new FileSizeLimit(FileKinds.Most))
             .WithSummary("把一个文件或者压缩包加进一批");
-        imports.MapGet("/batches/{id}/files", Show).Requires(Duty.SignedIn).WithSummary("一批文件的进度和检查结果");
-        imports.MapGet("/batches/{id}/files/{number:int}", Download).Requires(Duty.SignedIn).WithSummary("下载导入的原表");
-        imports.MapPost("/batches/{id}/files/check", Check).Requires(Duty.SignedIn).WithSummary("回答一批文件的问题并检查");
-        imports.MapPost("/batches/{id}/files/{number:int}/leave", Leave).Requires(Duty.SignedIn).WithSummary("一个文件其余的行不再导入");
-        imports.MapPost("/batches/{id}/files/take", Take).Requires(Duty.SignedIn).WithSummary("导入一批文件");
+        imports.MapGet("/batches/{id}/files", Show).Requires(Permission.SignedIn).WithSummary("一批文件的进度和检查结果");
+        imports.MapGet("/batches/{id}/files/{number:int}", Download).Requires(Permission.SignedIn).WithSummary("下载导入的原表");
+        imports.MapPost("/batches/{id}/files/check", Check).Requires(Permission.SignedIn).WithSummary("回答一批文件的问题并检查");
+        imports.MapPost("/batches/{id}/files/{number:int}/leave", Leave).Requires(Permission.SignedIn).WithSummary("一个文件其余的行不再导入");
+        imports.MapPost("/batches/{id}/files/take", Take).Requires(Permission.SignedIn).WithSummary("导入一批文件");
     }
 
     /// <param name="batchId">Missing for the first file, which begins the batch.</param>

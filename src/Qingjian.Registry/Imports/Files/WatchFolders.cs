@@ -114,7 +114,7 @@ internal sealed class WaitingFilesInbox(RegistryDb db, IServiceProvider services
         var own = db.Caller.DivisionCode;
         if (
             box != InboxBox.Todo
-            || !db.Caller.May(Duty.EditSources)
+            || !db.Caller.May(Permission.EditSources)
             || await db.Set<WatchedFolder>().AsNoTracking().FirstOrDefaultAsync(each => each.Division == own, ct) is not { } folder
         )
             return InboxSlice.Empty;

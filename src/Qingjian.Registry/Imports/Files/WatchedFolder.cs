@@ -54,8 +54,8 @@ internal sealed class WatchedFolder : IScoped, IVersioned
 
     public static void Map(RouteGroupBuilder imports)
     {
-        imports.MapGet("/{kind}/folder", Show).Requires(Duty.SignedIn).WithSummary("自动导入的文件夹");
-        imports.MapPost("/{kind}/folder", Set).Requires(Duty.SignedIn).WithSummary("开始或者停止自动导入");
+        imports.MapGet("/{kind}/folder", Show).Requires(Permission.SignedIn).WithSummary("自动导入的文件夹");
+        imports.MapPost("/{kind}/folder", Set).Requires(Permission.SignedIn).WithSummary("开始或者停止自动导入");
     }
 
     private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(

@@ -68,7 +68,7 @@ internal static class AccountEndpoints
 
     internal sealed record NewPassword(string Password);
 
-    private static readonly Register<Account, AccountView> Register = new("账号与岗位", Duty.ManagePeople, ("account.export", "list", "accounts"), Found)
+    private static readonly Register<Account, AccountView> Register = new("账号与岗位", Permission.ManagePeople, ("account.export", "list", "accounts"), Found)
     {
         Show = Rows,
         Head = () => new ExportHead("账号与岗位", null),
@@ -108,17 +108,17 @@ internal static class AccountEndpoints
     {
         var accounts = app.MapGroup("/api/accounts").WithTags("accounts");
         Register.Map(accounts);
-        accounts.MapPost("/", Create).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("新建账号");
-        accounts.MapPost("/{id}/posts", Give).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("给账号增加岗位");
-        accounts.MapPost("/{id}/posts/{postId}/end", EndPost).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("结束账号的一个岗位");
-        accounts.MapPost("/{id}/disabled", Disable).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("停用或启用账号");
-        accounts.MapPost("/{id}/password", SetPassword).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("重设账号的口令");
+        accounts.MapPost("/", Create).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("新建账号");
+        accounts.MapPost("/{id}/posts", Give).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("给账号增加岗位");
+        accounts.MapPost("/{id}/posts/{postId}/end", EndPost).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("结束账号的一个岗位");
+        accounts.MapPost("/{id}/disabled", Disable).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("停用或启用账号");
+        accounts.MapPost("/{id}/password", SetPassword).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("重设账号的口令");
         RestoreAccess.Map(accounts);
         BindIdentity.Map(app, accounts);
         var policy = app.MapGroup("/api/sign-in-policy").WithTags("accounts");
-        policy.MapGet("/", ShowPolicy.Handle).Requires(Duty.ManagePeople).WithSummary("登录策略及其与等保三级的差距");
-        policy.MapPut("/", ChangePolicy.Handle).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("修改登录策略");
-        app.MapGet("/api/roles", RoleMatrix.Handle).Requires(Duty.ReadSettings).WithTags("accounts").WithSummary("角色与职责对照表");
+        policy.MapGet("/", ShowPolicy.Handle).Requires(Permission.ManagePeople).WithSummary("登录策略及其与等保三级的差距");
+        policy.MapPut("/", ChangePolicy.Handle).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("修改登录策略");
+        app.MapGet("/api/roles", RoleMatrix.Handle).Requires(Permission.ReadSettings).WithTags("accounts").WithSummary("角色与职责对照表");
     }
 
     // An administrator of a city sees and gives only posts within the city; accounts with any post outside are not his to change.

@@ -45,7 +45,7 @@ internal static class IdentifyCaller
     private static ProblemHttpResult? Owed(HttpContext http, Session session, Account account, Caller caller, SignInPolicy policy, DateTimeOffset now)
     {
         var endpoint = http.GetEndpoint()?.Metadata;
-        if (endpoint?.GetMetadata<AccessRule>() is not { Duty: { } duty })
+        if (endpoint?.GetMetadata<AccessRule>() is not { Permission: { } permission })
             return null;
         // All tabs of a browser share one session. A page names the post that it shows, so that it never acts as somebody else.
         if (http.Request.Headers["X-Post"] is [{ } shown] && shown != caller.PostId && caller.Together.All(each => each.PostId != shown))
@@ -63,9 +63,9 @@ internal static class IdentifyCaller
         if (!own && session.FactorDue(account, policy, caller))
             return Refusal.Of("factor-due", "按登录策略，您须先设置动态码才能继续。请刷新页面，按提示设置。").ToProblem(StatusCodes.Status403Forbidden);
         // A token was made without the second factor, perhaps before there was one.
-        if (session.Kind != Sessions.Browser && caller.May(duty) && endpoint.GetMetadata<AskAgain>() == AskAgain.Always)
+        if (session.Kind != Sessions.Browser && caller.May(permission) && endpoint.GetMetadata<Reauthentication>() == Reauthentication.Always)
             return Refusal.Of("browser-only", "这一步不能用令牌办理，请登录后在页面上办理。").ToProblem(StatusCodes.Status403Forbidden);
-        return !HttpMethods.IsGet(http.Request.Method) && caller.May(duty) && endpoint.GetMetadata<AskAgain>()?.Stops(session, policy, now) == true
+        return !HttpMethods.IsGet(http.Request.Method) && caller.May(permission) && endpoint.GetMetadata<Reauthentication>()?.Stops(session, policy, now) == true
             ? ConfirmIdentity.Wanted()
             : null;
     }

@@ -4,12 +4,12 @@ namespace Qingjian.Registry.People.SignIn;
 
 internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
 {
-    public async Task<IReadOnlyDictionary<string, string>> Holding(Duty duty, CancellationToken ct) =>
-        (await Posts(duty, ct)).DistinctBy(post => post.PersonId).ToDictionary(post => post.PersonId, post => post.Division);
+    public async Task<IReadOnlyDictionary<string, string>> Holding(Permission permission, CancellationToken ct) =>
+        (await Posts(permission, ct)).DistinctBy(post => post.PersonId).ToDictionary(post => post.PersonId, post => post.Division);
 
-    public async Task<IReadOnlyList<string>> Names(Duty duty, CancellationToken ct)
+    public async Task<IReadOnlyList<string>> Names(Permission permission, CancellationToken ct)
     {
-        var people = (await Posts(duty, ct)).OrderBy(post => DivisionScope.Prefix(post.Division).Length).Select(post => post.PersonId).Distinct().ToList();
+        var people = (await Posts(permission, ct)).OrderBy(post => DivisionScope.Prefix(post.Division).Length).Select(post => post.PersonId).Distinct().ToList();
         var accounts = await db
             .Accounts.Where(each => people.Contains(each.PersonId))
             .Select(each => new { each.PersonId, each.DisplayName })
@@ -17,8 +17,8 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
         return [.. accounts.DistinctBy(each => each.PersonId).OrderBy(each => people.IndexOf(each.PersonId)).Select(each => each.DisplayName)];
     }
 
-    public async Task<IReadOnlySet<string>> Staffed(Duty duty, CancellationToken ct) =>
-        (await Posts(duty, ct)).Select(post => post.OrganisationId).OfType<string>().ToHashSet();
+    public async Task<IReadOnlySet<string>> Staffed(Permission permission, CancellationToken ct) =>
+        (await Posts(permission, ct)).Select(post => post.OrganisationId).OfType<string>().ToHashSet();
 
     public async Task<IReadOnlyDictionary<string, (string PersonId, string Name)>> Joined(CancellationToken ct) =>
         await db
@@ -49,8 +49,8 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
             ? Sessions.CallerOf(account, post, null)
             : null;
 
-    public async Task<IReadOnlySet<string>> HoldingIn(Duty duty, string division, CancellationToken ct) =>
-        (await Posts(duty, ct))
+    public async Task<IReadOnlySet<string>> HoldingIn(Permission permission, string division, CancellationToken ct) =>
+        (await Posts(permission, ct))
             .Where(post => division.StartsWith(DivisionScope.Prefix(post.Division), StringComparison.Ordinal))
             .Select(post => post.PersonId)
             .ToHashSet();
@@ -61,9 +61,9 @@ internal sealed class PostHolders(SignInDb db) : IPostHolders, IEndedPosts
         return await db.Posts.Where(post => postIds.Contains(post.Id) && !serving.Any(held => held.Id == post.Id)).Select(post => post.Id).ToHashSetAsync(ct);
     }
 
-    private Task<List<Post>> Posts(Duty duty, CancellationToken ct)
+    private Task<List<Post>> Posts(Permission permission, CancellationToken ct)
     {
-        var roles = Enum.GetValues<Role>().Where(role => Duties.Of(role).Contains(duty)).ToList();
+        var roles = Enum.GetValues<Role>().Where(role => Permissions.Of(role).Contains(permission)).ToList();
         return db.Serving().Where(post => roles.Contains(post.Role)).OrderBy(post => post.Since).ToListAsync(ct);
     }
 }

@@ -19,7 +19,7 @@ internal static class RoleMatrix
     public static async Task<Ok<View>> Handle(SignInDb db, CancellationToken ct)
     {
         var (today, scope, roles) = (db.Today, db.ScopeOfCaller, Enum.GetValues<Role>());
-        var knows = db.Caller.May(Duty.ManagePeople) || db.Caller.May(Duty.ReadAudit);
+        var knows = db.Caller.May(Permission.ManagePeople) || db.Caller.May(Permission.ReadAudit);
         var held =
             from post in db.HeldOn(today)
             join account in db.Accounts on post.PersonId equals account.PersonId
@@ -33,7 +33,7 @@ internal static class RoleMatrix
             var named = own.Select(each => new Holder(each.DisplayName, each.post.Title, each.post.OrganisationName, each.post.DivisionName, each.post.Until));
             columns.Add(knows ? new(role, await own.CountAsync(ct), await named.Take(MostNamed).ToListAsync(ct)) : new(role, null, []));
         }
-        var lines = DutyWords.All.Select(each => new Line(each.Group, each.Words, [.. roles.Where(role => Duties.Of(role).Contains(each.Duty))]));
+        var lines = PermissionLabels.All.Select(each => new Line(each.Group, each.Words, [.. roles.Where(role => Permissions.Of(role).Contains(each.Duty))]));
         return TypedResults.Ok(new View(columns, [.. lines]));
     }
 }

@@ -11,8 +11,8 @@ internal static class RotateDataKey
     public static void Map(IEndpointRouteBuilder app)
     {
         var keys = app.MapGroup("/api/data-keys").WithTags("accounts");
-        keys.MapGet("/", Show).Requires(Duty.ManagePeople).WithSummary("查看数据密钥和加密进度");
-        keys.MapPost("/", Handle).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("生成新的数据密钥");
+        keys.MapGet("/", Show).Requires(Permission.ManagePeople).WithSummary("查看数据密钥和加密进度");
+        keys.MapPost("/", Handle).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("生成新的数据密钥");
     }
 
     private static async Task<Ok<KeyRotation.View>> Show(KeyRotation rotation, CancellationToken ct) => TypedResults.Ok(await rotation.Show(ct));

@@ -25,9 +25,9 @@ internal static class ScreenKey
     public static void Map(IEndpointRouteBuilder app)
     {
         var screen = app.MapGroup(Address).WithTags("screen");
-        screen.MapGet("/area", Read).Requires(Duty.ReadDuty).WithSummary("驾驶舱：所显示的地区");
-        screen.MapPost("/key", Hang).Requires(Duty.WatchCrews).WithMetadata(AskAgain.ByPolicy).WithSummary("为本浏览器签发驾驶舱的挂屏密钥");
-        screen.MapDelete("/key", TakeDown).Requires(Duty.ReadDuty).WithSummary("撤销驾驶舱的挂屏密钥");
+        screen.MapGet("/area", Read).Requires(Permission.ReadDuty).WithSummary("驾驶舱：所显示的地区");
+        screen.MapPost("/key", Hang).Requires(Permission.WatchCrews).WithMetadata(Reauthentication.ByPolicy).WithSummary("为本浏览器签发驾驶舱的挂屏密钥");
+        screen.MapDelete("/key", TakeDown).Requires(Permission.ReadDuty).WithSummary("撤销驾驶舱的挂屏密钥");
     }
 
     public static bool Opens(HttpRequest request) => HttpMethods.IsGet(request.Method) && request.Path.StartsWithSegments(Address);

@@ -34,17 +34,17 @@ internal static class SessionEndpoints
     {
         var session = app.MapGroup("/api/session").WithTags("session");
         session.MapPost("/", OpenSession.Handle).Open().WithSummary("登录");
-        session.MapGet("/", Get).Requires(Duty.SignedIn).WithSummary("当前会话：本人、岗位和职责");
-        session.MapDelete("/", Close).Requires(Duty.SignedIn).WithSummary("退出登录");
-        session.MapPost("/post", Switch).Requires(Duty.SignedIn).WithSummary("切换岗位");
-        session.MapGet("/waiting", Waiting).Requires(Duty.SignedIn).WithSummary("本人其他岗位的待办数量");
-        session.MapPost("/password", ChangePassword.Handle).Requires(Duty.SignedIn).WithSummary("修改本人的口令");
-        session.MapPost("/confirm", ConfirmIdentity.Handle).Requires(Duty.SignedIn).WithSummary("再次验证身份");
+        session.MapGet("/", Get).Requires(Permission.SignedIn).WithSummary("当前会话：本人、岗位和职责");
+        session.MapDelete("/", Close).Requires(Permission.SignedIn).WithSummary("退出登录");
+        session.MapPost("/post", Switch).Requires(Permission.SignedIn).WithSummary("切换岗位");
+        session.MapGet("/waiting", Waiting).Requires(Permission.SignedIn).WithSummary("本人其他岗位的待办数量");
+        session.MapPost("/password", ChangePassword.Handle).Requires(Permission.SignedIn).WithSummary("修改本人的口令");
+        session.MapPost("/confirm", ConfirmIdentity.Handle).Requires(Permission.SignedIn).WithSummary("再次验证身份");
         KeepOwnFactor.Map(session);
         var tokens = app.MapGroup("/api/tokens").WithTags("session");
-        tokens.MapGet("/", List).Requires(Duty.SignedIn).WithSummary("列出本人的会话和令牌");
-        tokens.MapPost("/", Make).Requires(Duty.SignedIn).WithMetadata(AskAgain.ByPolicy).WithSummary("新建个人令牌");
-        tokens.MapDelete("/{id}", End).Requires(Duty.SignedIn).WithSummary("撤销本人的会话或令牌");
+        tokens.MapGet("/", List).Requires(Permission.SignedIn).WithSummary("列出本人的会话和令牌");
+        tokens.MapPost("/", Make).Requires(Permission.SignedIn).WithMetadata(Reauthentication.ByPolicy).WithSummary("新建个人令牌");
+        tokens.MapDelete("/{id}", End).Requires(Permission.SignedIn).WithSummary("撤销本人的会话或令牌");
     }
 
     private static async Task<Results<Ok<SessionView>, ProblemHttpResult>> Get(SignInDb db, RegistryDb registry, Sessions sessions, CancellationToken ct)

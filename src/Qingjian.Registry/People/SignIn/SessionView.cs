@@ -7,7 +7,7 @@ internal sealed record SessionView(
     string Name,
     IReadOnlyList<SessionView.PostView> Posts,
     SessionView.PostView Post,
-    [property: PagesOnly] IReadOnlyList<Duty> Duties,
+    [property: PagesOnly] IReadOnlyList<Permission> Duties,
     [property: PagesOnly] bool Demo,
     bool PasswordDue
 )

@@ -21,9 +21,9 @@ internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
 
     public static void Map(RouteGroupBuilder session, RouteGroupBuilder accounts)
     {
-        session.MapGet("/wecom", Show).Requires(Duty.SignedIn).WithSummary("本人的企业微信");
-        session.MapPost("/wecom", Enter).Requires(Duty.SignedIn).WithSummary("登记本人的企业微信");
-        accounts.MapPost("/{id}/wecom", EnterFor).Requires(Duty.ManagePeople).WithSummary("登记账号的企业微信");
+        session.MapGet("/wecom", Show).Requires(Permission.SignedIn).WithSummary("本人的企业微信");
+        session.MapPost("/wecom", Enter).Requires(Permission.SignedIn).WithSummary("登记本人的企业微信");
+        accounts.MapPost("/{id}/wecom", EnterFor).Requires(Permission.ManagePeople).WithSummary("登记账号的企业微信");
     }
 
     public async Task<IReadOnlyList<EnterpriseContact>> Of(string enterpriseId, CancellationToken ct)

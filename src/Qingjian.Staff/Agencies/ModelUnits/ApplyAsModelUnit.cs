@@ -36,7 +36,7 @@ internal static class ApplyAsModelUnit
         if (!ModelUnitMark.For(sheet.Body.Items, request.Marks, explained: false).Try(out var marks, out why))
             return why.ToProblem();
         if (
-            !(await holders.Holding(Duty.KeepStaffFiles, ct)).Values.Any(post => Above(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal))
+            !(await holders.Holding(Permission.KeepStaffFiles, ct)).Values.Any(post => Above(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal))
         )
             return Refusal.Of("model-unit-no-reviewer", "上一级机关在本系统里没有可以评审的岗位，请先请安全管理员为其设置岗位。").ToProblem();
         var review = new ModelUnitReview

@@ -17,7 +17,7 @@ internal static class ListModelUnits
         DateOnly? WithdrawnOn
     );
 
-    public static readonly Register<ModelUnitReview, Row> Register = new("示范单位", Duty.ReadPeople, r => r.AppliedAt)
+    public static readonly Register<ModelUnitReview, Row> Register = new("示范单位", Permission.ReadPeople, r => r.AppliedAt)
     {
         ["organisationName"] = new("单位", 26),
         ["state"] = new("状态"),

@@ -72,7 +72,7 @@ internal sealed class ModelUnitReview : ILiving<ModelUnitState>
             [
                 new("评审", ActedAt)
                 {
-                    Of = Duty.KeepStaffFiles,
+                    Permission = Permission.KeepStaffFiles,
                     In = ReviewedIn,
                     Except = [ApplicantId],
                 },
@@ -81,7 +81,7 @@ internal sealed class ModelUnitReview : ILiving<ModelUnitState>
             [
                 new("认定", ActedAt)
                 {
-                    Of = Duty.DecideCases,
+                    Permission = Permission.DecideCases,
                     In = ReviewedIn,
                     Except = [ApplicantId],
                 },

@@ -69,8 +69,8 @@ internal sealed class Exemption : ILiving<ExemptionState>
             $"/exemptions/{Id}",
             State switch
             {
-                ExemptionState.Applied => [new Turn("核查", AppliedAt) { Of = Duty.LegalReview, Except = [PersonId] }],
-                ExemptionState.Reviewed => [new Turn("认定", ReviewedAt ?? AppliedAt) { Of = Duty.DecideCases, Except = [PersonId, ReviewerId ?? PersonId] }],
+                ExemptionState.Applied => [new Turn("核查", AppliedAt) { Permission = Permission.LegalReview, Except = [PersonId] }],
+                ExemptionState.Reviewed => [new Turn("认定", ReviewedAt ?? AppliedAt) { Permission = Permission.DecideCases, Except = [PersonId, ReviewerId ?? PersonId] }],
                 _ => [],
             }
         );

@@ -15,7 +15,7 @@ internal static class ListMentorings
         string? Review
     );
 
-    public static readonly Register<Mentoring, Row> Register = new("老带新结对", Duty.ReadPeople, m => m.BegunAt)
+    public static readonly Register<Mentoring, Row> Register = new("老带新结对", Permission.ReadPeople, m => m.BegunAt)
     {
         ["learner"] = new("徒弟", 17),
         ["mentor"] = new("师傅", 17),

@@ -57,13 +57,13 @@ internal sealed class Mentoring : ILiving<MentoringState>
                 [
                     new Turn("提交总结", BegunAt)
                     {
-                        Of = Duty.ReadPeople,
+                        Permission = Permission.ReadPeople,
                         People = [MentorId],
                         Due = DueAt,
                         Urges = true,
                     },
                 ],
-                MentoringState.Summed => [new Turn("考核合格", SummedAt ?? BegunAt) { Of = Duty.KeepStaffFiles, Except = [MentorId, LearnerId] }],
+                MentoringState.Summed => [new Turn("考核合格", SummedAt ?? BegunAt) { Permission = Permission.KeepStaffFiles, Except = [MentorId, LearnerId] }],
                 _ => [],
             }
         );

@@ -25,7 +25,7 @@ internal static class ListUniforms
 
     private static readonly Register<Computed<Row>, Row> Register = new Register<Computed<Row>, Row>(
         "制式服装",
-        Duty.ReadPeople,
+        Permission.ReadPeople,
         ("uniforms.export", "list", "uniforms"),
         Rows,
         one => one.Row

@@ -11,7 +11,7 @@ internal static class ListGaps
 
     private static readonly Register<Computed<GapLine>, GapLine> Register = new(
         "装备配备对照表",
-        Duty.ReadPeople,
+        Permission.ReadPeople,
         ("equipment-gap.export", Type, "list"),
         Found,
         one => one.Row

@@ -13,7 +13,7 @@ internal sealed class NeedSet(CountGaps gaps) : IDataset
             null
         );
 
-    private static readonly DatasetModel Described = new("equipment-needs", "标配装备", null, Duty.ReadPeople)
+    private static readonly DatasetModel Described = new("equipment-needs", "标配装备", null, Permission.ReadPeople)
     {
         Dimensions =
         [

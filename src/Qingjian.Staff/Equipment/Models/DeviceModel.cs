@@ -42,7 +42,7 @@ internal sealed class DeviceModel : IOfHouse, IVersioned
     }
 
     public bool IsKeptBy(Caller caller) =>
-        caller.May(Duty.KeepEquipment) && (KeptBy.Length == 0 || KeptBy.StartsWith(caller.Division, StringComparison.Ordinal));
+        caller.May(Permission.KeepEquipment) && (KeptBy.Length == 0 || KeptBy.StartsWith(caller.Division, StringComparison.Ordinal));
 
     public ModelGuide Guide() => new(Maker, Parameters, Troubleshooting, Videos, Manuals);
 

@@ -10,8 +10,8 @@ internal static class ReadModel
 
     public static void Map(RouteGroupBuilder models)
     {
-        models.MapGet("/{id}", Handle).Requires(Duty.ReadPeople).WithSummary("装备型号详情");
-        models.MapGet("/{id}/files/{fileId}", File).Requires(Duty.ReadPeople).WithSummary("下载装备型号的文件");
+        models.MapGet("/{id}", Handle).Requires(Permission.ReadPeople).WithSummary("装备型号详情");
+        models.MapGet("/{id}/files/{fileId}", File).Requires(Permission.ReadPeople).WithSummary("下载装备型号的文件");
     }
 
     public static Task<DeviceModel?> Find(StaffDb db, string id, CancellationToken ct) =>

@@ -39,7 +39,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
 
     public string Key => "exam-questions";
     public string Name => "试题";
-    public Duty Duty => Duty.RunTraining;
+    public Permission Duty => Permission.RunTraining;
     public int Order => 95;
     public ModuleDb Db => db;
 

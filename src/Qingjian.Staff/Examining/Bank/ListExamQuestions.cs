@@ -20,7 +20,7 @@ internal static class ListExamQuestions
     // Under the headings of the import, so that a bank can be taken to another house.
     private static readonly Register<ExamQuestion, Row> Register = new(
         "题库",
-        Duty.RunTraining,
+        Permission.RunTraining,
         ($"{KeepQuestions.Type}.export", KeepQuestions.Type, "list"),
         Found
     )

@@ -10,7 +10,7 @@ internal sealed class ExamInbox(StaffDb db, Candidacy candidacy) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ReadPeople))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ReadPeople))
             return InboxSlice.Empty;
         var waiting = (await candidacy.Facing(ct)).Where(each => !each.Begun).Select(each => each.Exam).ToList();
         return new(

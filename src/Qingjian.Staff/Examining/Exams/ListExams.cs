@@ -18,7 +18,7 @@ internal static class ListExams
         ExamState State
     );
 
-    public static readonly Register<Exam, Row> Register = new("考试", Duty.ReadPeople, e => e.OpensAt)
+    public static readonly Register<Exam, Row> Register = new("考试", Permission.ReadPeople, e => e.OpensAt)
     {
         ["title"] = new("考试", 40),
         ["state"] = new("状态"),

@@ -59,7 +59,7 @@ internal static class ShowOwnTraining
     {
         if (await personnel.Find(id, ct) is null)
             return Problems.NotFound();
-        var shown = db.Caller.Is(id) || db.Caller.May(Duty.KeepStaffFiles) || db.Caller.May(Duty.RunTraining);
+        var shown = db.Caller.Is(id) || db.Caller.May(Permission.KeepStaffFiles) || db.Caller.May(Permission.RunTraining);
         var sittings = db.Sittings.IgnoreQueryFilters().Where(s => s.PersonId == id).OrderByDescending(s => s.BegunAt);
         return TypedResults.Ok(new Record(shown ? await sittings.Select(AsResult).ToListAsync(ct) : null));
     }

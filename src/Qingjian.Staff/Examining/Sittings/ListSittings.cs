@@ -22,7 +22,7 @@ internal static class ListSittings
     /// <param name="Tenth">Of the full score, from 0 to 9.</param>
     internal sealed record Filter(string? ExamId = null, string? CourseId = null, int? Tenth = null);
 
-    private static readonly Register<Sitting, Row> Register = new("考试成绩", Duty.RunTraining, ("sitting.export", "sitting", "list"), Found)
+    private static readonly Register<Sitting, Row> Register = new("考试成绩", Permission.RunTraining, ("sitting.export", "sitting", "list"), Found)
     {
         Topic = "sittings",
         Numbers = [s => s.Number],

@@ -100,7 +100,7 @@ internal sealed class Sitting : ILiving<SittingState>
                 [
                     new Turn("阅卷", HandedAt ?? BegunAt)
                     {
-                        Of = Duty.RunTraining,
+                        Permission = Permission.RunTraining,
                         Except = [PersonId],
                         In = CentreDivision,
                         Path = $"/sittings/{Id}",

@@ -63,7 +63,7 @@ internal sealed class ExpertInvitation : ILiving<InvitationState>, IShared, IHol
 
     /// <summary>The head of enforcement stands in for an inviter who is away.</summary>
     public Refusal? NotInviter(Caller caller) =>
-        caller.Is(InviterId) || (caller.May(Duty.DispatchTasks) && Division.StartsWith(caller.Division, StringComparison.Ordinal))
+        caller.Is(InviterId) || (caller.May(Permission.DispatchTasks) && Division.StartsWith(caller.Division, StringComparison.Ordinal))
             ? null
             : Refusal.OfCaller("invitation-inviter", "这一步由邀请人或者执法负责人办理。");
 
@@ -76,7 +76,7 @@ internal sealed class ExpertInvitation : ILiving<InvitationState>, IShared, IHol
     {
         var turn = new Turn(State == InvitationState.Invited ? "接受邀请" : "出具意见", InvitedAt)
         {
-            Of = Duty.ReadCases,
+            Permission = Permission.ReadCases,
             People = [PersonId ?? InviterId],
             In = PersonDivision,
             Due = DueAt,

@@ -6,13 +6,13 @@ internal static class InvitationLife
         Accepted = InvitationState.Accepted;
 
     public static readonly Life<ExpertInvitation, InvitationState> Table = new Life<ExpertInvitation, InvitationState>("expert-invitation", "专家咨询")
-        .Act<AcceptInvitation, AcceptInvitation.Request>("accept", "接受邀请", Duty.ReadCases, Way.From(Invited).To(Accepted))
+        .Act<AcceptInvitation, AcceptInvitation.Request>("accept", "接受邀请", Permission.ReadCases, Way.From(Invited).To(Accepted))
         .ForGuests()
-        .Act<GiveOpinion, GiveOpinion.Request>("opine", "出具意见", Duty.ReadCases, Way.From(Accepted).To(InvitationState.Given))
+        .Act<GiveOpinion, GiveOpinion.Request>("opine", "出具意见", Permission.ReadCases, Way.From(Accepted).To(InvitationState.Given))
         .ForGuests()
-        .Act<DeclineInvitation, Reasoned>("decline", "谢绝", Duty.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Declined))
+        .Act<DeclineInvitation, Reasoned>("decline", "谢绝", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Declined))
         .ForGuests()
-        .Act<DeclareConflict, Reasoned>("recuse", "申明回避", Duty.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Recused))
+        .Act<DeclareConflict, Reasoned>("recuse", "申明回避", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Recused))
         .ForGuests()
-        .Act<WithdrawInvitation, Reasoned>("withdraw", "撤回邀请", Duty.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Withdrawn));
+        .Act<WithdrawInvitation, Reasoned>("withdraw", "撤回邀请", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Withdrawn));
 }

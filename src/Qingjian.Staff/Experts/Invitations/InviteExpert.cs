@@ -31,7 +31,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
     public Refusal? Not(AdvisedMatter matter)
     {
         var caller = db.Caller;
-        var leads = caller.May(Duty.DispatchTasks) || caller.May(Duty.DecideCases) || caller.May(Duty.LegalReview);
+        var leads = caller.May(Permission.DispatchTasks) || caller.May(Permission.DecideCases) || caller.May(Permission.LegalReview);
         return !matter.Division.StartsWith(caller.Division, StringComparison.Ordinal) || !(leads || caller.IsAmong(matter.Handlers))
                 ? Refusal.Of("invitation-who", "专家由承办人、法制审核人员或者负责人邀请。")
             : matter.Open ? null

@@ -19,7 +19,7 @@ internal static class ListInvitations
 
     private static readonly Register<ExpertInvitation, Row> Register = new(
         "专家咨询",
-        Duty.ReadCases,
+        Permission.ReadCases,
         ("expert-invitation.export", "expert-invitation", "list"),
         Found
     )

@@ -6,7 +6,7 @@ internal static class BaseLife
         Closed = TrainingBaseState.Closed;
 
     public static readonly Life<TrainingBase, TrainingBaseState> Table = new Life<TrainingBase, TrainingBaseState>("training-base", "实训基地")
-        .Act<AmendBase, AmendBase.Request>("amend", "修改", Duty.RunTraining, Way.From(Open))
-        .Act<CloseBase, Reasoned>("close", "停用", Duty.RunTraining, Way.From(Open).To(Closed))
-        .Act<Plain>("reopen", "重新开放", Duty.RunTraining, Way.From(Closed).To(Open));
+        .Act<AmendBase, AmendBase.Request>("amend", "修改", Permission.RunTraining, Way.From(Open))
+        .Act<CloseBase, Reasoned>("close", "停用", Permission.RunTraining, Way.From(Open).To(Closed))
+        .Act<Plain>("reopen", "重新开放", Permission.RunTraining, Way.From(Closed).To(Open));
 }

@@ -5,5 +5,5 @@ internal static class BookingLife
     public static readonly Life<BaseBooking, BaseBookingState> Table = new Life<BaseBooking, BaseBookingState>("base-booking", "基地预约").Act<
         CancelBooking,
         Reasoned
-    >("cancel", "取消预约", Duty.KeepStaffFiles, Way.From(BaseBookingState.Booked).To(BaseBookingState.Cancelled));
+    >("cancel", "取消预约", Permission.KeepStaffFiles, Way.From(BaseBookingState.Booked).To(BaseBookingState.Cancelled));
 }

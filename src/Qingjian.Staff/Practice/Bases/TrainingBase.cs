@@ -44,7 +44,7 @@ internal sealed class TrainingBase : ILiving<TrainingBaseState>, IShared
 
     public static Refusal? Unfit(int seats) => seats is < 1 or > MostSeats ? Refusal.OfField("base-seats", "seats", $"容量应在1到{MostSeats}人之间。") : null;
 
-    public bool IsBookedBy(Caller caller) => State == TrainingBaseState.Open && caller.May(Duty.KeepStaffFiles) && Centre.Serves(Division, caller);
+    public bool IsBookedBy(Caller caller) => State == TrainingBaseState.Open && caller.May(Permission.KeepStaffFiles) && Centre.Serves(Division, caller);
 
     public Standing Standing() => new("training-base", "实训基地", Name, Address, State.InChinese(), $"/training-bases/{Id}");
 }

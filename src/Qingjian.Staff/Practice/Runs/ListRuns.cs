@@ -25,7 +25,7 @@ internal static class ListRuns
 
     public static readonly Expression<Func<SceneRun, bool>> Counted = r => r.Counts && r.State == SceneRunState.Finished;
 
-    public static readonly Register<SceneRun, Row> Register = new("实训成绩", Duty.ReadPeople, ("scene-run.export", "scene-run", "list"), Found)
+    public static readonly Register<SceneRun, Row> Register = new("实训成绩", Permission.ReadPeople, ("scene-run.export", "scene-run", "list"), Found)
     {
         Texts = [r => r.Name, r => r.Unit, r => r.Title, r => r.BaseName],
         County = r => r.Division,
@@ -49,7 +49,7 @@ internal static class ListRuns
     public static void Map(RouteGroupBuilder runs) => Register.Map<Filter>(runs);
 
     public static IQueryable<SceneRun> Found(ListQuery query, Filter filter, StaffDb db) =>
-        (db.Caller.May(Duty.RunTraining) || db.Caller.May(Duty.KeepStaffFiles) ? db.Set<SceneRun>() : ShowRun.Own(db))
+        (db.Caller.May(Permission.RunTraining) || db.Caller.May(Permission.KeepStaffFiles) ? db.Set<SceneRun>() : ShowRun.Own(db))
             .Between(query, r => r.BegunAt)
             .Being(r => r.PersonId, filter.Person)
             .Being(r => r.BaseId, filter.Base)

@@ -72,7 +72,7 @@ internal sealed class TrainingOrder : ILiving<TrainingOrderState>
                 [
                     new Turn("安排培训", OrderedAt)
                     {
-                        Of = Duty.RunTraining,
+                        Permission = Permission.RunTraining,
                         In = CentreDivision,
                         Due = BeijingTime.EndOf(WishedBy),
                         Path = "/training-demand",

@@ -5,10 +5,10 @@ namespace Qingjian.Staff.Training.Orders;
 internal static class TrainingOrderLife
 {
     public static readonly Life<TrainingOrder, TrainingOrderState> Table = new Life<TrainingOrder, TrainingOrderState>("training-order", "培训点单")
-        .Act<Reasoned>("decline", "不予安排", Duty.RunTraining, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Declined), (order, caller) =>
+        .Act<Reasoned>("decline", "不予安排", Permission.RunTraining, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Declined), (order, caller) =>
             Centre.Only(order.CentreDivision, caller)
         )
-        .Act<Reasoned>("withdraw", "撤回", Duty.KeepStaffFiles, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Withdrawn), (order, caller) =>
+        .Act<Reasoned>("withdraw", "撤回", Permission.KeepStaffFiles, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Withdrawn), (order, caller) =>
             order.Division == caller.DivisionCode ? null : Refusal.OfCaller("training-order-own", "点单由提出的单位撤回。")
         )
         .House<ServeOrder, TrainingSession>("plan", "安排培训", Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Planned))

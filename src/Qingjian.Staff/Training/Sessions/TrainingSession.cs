@@ -78,9 +78,9 @@ internal sealed class TrainingSession : ILiving<TrainingSessionState>, IShared
                         Due = StartsAt,
                     },
                 ],
-                TrainingSessionState.Proposed => [new Turn("接受授课", InvitedAt) { Of = Duty.RunTraining, Due = StartsAt }],
-                TrainingSessionState.Declined => [new Turn("另请讲师", InvitedAt) { Of = Duty.RunTraining, Due = StartsAt }],
-                TrainingSessionState.Enrolling => [new Turn("登记出勤", StartsAt) { Of = Duty.RunTraining, ShowsFrom = StartsAt }],
+                TrainingSessionState.Proposed => [new Turn("接受授课", InvitedAt) { Permission = Permission.RunTraining, Due = StartsAt }],
+                TrainingSessionState.Declined => [new Turn("另请讲师", InvitedAt) { Permission = Permission.RunTraining, Due = StartsAt }],
+                TrainingSessionState.Enrolling => [new Turn("登记出勤", StartsAt) { Permission = Permission.RunTraining, ShowsFrom = StartsAt }],
                 _ => [],
             }
         );

@@ -86,7 +86,7 @@ public class CaseLifeTests
     public void A_case_that_has_not_ended_waits_in_somebodys_inbox()
     {
         foreach (var state in Enum.GetValues<CaseState>())
-            ((ILiving)In(state)).Standing().Turns.Any(turn => turn.Box == InboxBox.Todo && turn.Of is not null).ShouldBe(!Ended.Contains(state), $"{state}");
+            ((ILiving)In(state)).Standing().Turns.Any(turn => turn.Box == InboxBox.Todo && turn.Permission is not null).ShouldBe(!Ended.Contains(state), $"{state}");
     }
 
     [Fact]
@@ -98,26 +98,26 @@ public class CaseLifeTests
         file.Report = report;
         file.Notice = new(Elsewhere.Id, penalty, true, "", default) { ReceivedOn = new DateOnly(2026, 10, 13) };
         file.HeardUntil = new DateOnly(2026, 10, 20);
-        var discussing = CaseTurns.Of(file).Single(each => each.Of == Duty.DecideCases);
+        var discussing = CaseTurns.Of(file).Single(each => each.Permission == Permission.DecideCases);
         (discussing.Step, discussing.ShowsFrom).ShouldBe(("期满后集体讨论", BeijingTime.StartOf(new DateOnly(2026, 10, 21))));
 
         file.State = CaseState.Collective;
         file.Discussion = new(default, "", [new("p3", "", "", true, "")], "", "", file.EvidenceVersion, "d", default);
         file.Report = report with { PaperId = Elsewhere.Id };
-        Only(Duty.ReadCases).Step.ShouldBe("登记原案卷的证据、依据和裁量");
+        Only(Permission.ReadCases).Step.ShouldBe("登记原案卷的证据、依据和裁量");
         file.Report = report with { Complex = true };
-        Only(Duty.ReadCases).Step.ShouldBe("提请法制审核");
+        Only(Permission.ReadCases).Step.ShouldBe("提请法制审核");
         file.Report = report;
         file.Defence = new() { HearingAskedAt = DateTimeOffset.UnixEpoch };
-        Only(Duty.ReadCases).Step.ShouldBe("通知听证");
+        Only(Permission.ReadCases).Step.ShouldBe("通知听证");
         file.Defence = null;
-        Only(Duty.DecideCases).Step.ShouldBe("作出决定");
-        Only(Duty.DecideCases).ShowsFrom.ShouldBe(BeijingTime.StartOf(new DateOnly(2026, 10, 21)));
+        Only(Permission.DecideCases).Step.ShouldBe("作出决定");
+        Only(Permission.DecideCases).ShowsFrom.ShouldBe(BeijingTime.StartOf(new DateOnly(2026, 10, 21)));
 
-        Turn Only(Duty duty)
+        Turn Only(Permission permission)
         {
-            var turn = CaseTurns.Of(file).Where(each => each.Of != Duty.StateDefence).ShouldHaveSingleItem();
-            turn.Of.ShouldBe(duty);
+            var turn = CaseTurns.Of(file).Where(each => each.Permission != Permission.StateDefence).ShouldHaveSingleItem();
+            turn.Permission.ShouldBe(permission);
             return turn;
         }
     }

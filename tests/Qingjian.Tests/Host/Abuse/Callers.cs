@@ -34,14 +34,14 @@ internal sealed class Callers : ILoggerProvider, ILogger
     }
 
     /// <summary>An official where one has the duty.</summary>
-    public static Role RoleOf(Duty duty) => Enum.GetValues<Role>().Where(role => Duties.Of(role).Contains(duty)).MinBy(role => role >= Role.Enterprise);
+    public static Role RoleOf(Permission permission) => Enum.GetValues<Role>().Where(role => Permissions.Of(role).Contains(permission)).MinBy(role => role >= Role.Enterprise);
 
-    /// <param name="duty">Null for somebody who is not signed in.</param>
+    /// <param name="permission">Null for somebody who is not signed in.</param>
     /// <param name="division">Area of the post.</param>
     /// <param name="firm">Whom he works for, where only enterprises have the duty.</param>
-    public async Task<HttpClient> Holding(Duty? duty, string division, string? firm = null)
+    public async Task<HttpClient> Holding(Permission? permission, string division, string? firm = null)
     {
-        Role? role = duty is { } held ? RoleOf(held) : null;
+        Role? role = permission is { } held ? RoleOf(held) : null;
         firm = role == Role.Enterprise ? firm ?? "another-firm" : null;
         if (!people.TryGetValue((role, division, firm), out var client))
             people[(role, division, firm)] = client = role is null ? host.Anonymous() : await host.As(role.Value, division, firm);

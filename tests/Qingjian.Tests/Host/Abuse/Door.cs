@@ -14,7 +14,7 @@ internal sealed partial record Door(string Method, RouteEndpoint Endpoint)
     public const string NoId = "00000000000000000000000000000000";
 
     public string Pattern => Endpoint.RoutePattern.RawText!.TrimEnd('/');
-    public Duty? Duty => Endpoint.Metadata.GetMetadata<AccessRule>()!.Duty;
+    public Permission? Duty => Endpoint.Metadata.GetMetadata<AccessRule>()!.Permission;
     public bool Writes => Method != "GET";
     public bool TakesFile => Accepts?.ContentTypes.Contains("multipart/form-data") == true;
 

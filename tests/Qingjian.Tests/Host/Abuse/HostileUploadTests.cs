@@ -64,7 +64,7 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
         var (code, sent, taken) = (await Complaint(), 0, 0);
         foreach (var door in doors)
         {
-            var who = door.Duty == Duty.SignedIn ? engineer : await callers.Holding(door.Duty, City);
+            var who = door.Duty == Permission.SignedIn ? engineer : await callers.Holding(door.Duty, City);
             var field = door.Endpoint.Metadata.GetMetadata<MethodInfo>()!.GetParameters().First(each => each.ParameterType == typeof(IFormFile)).Name!;
             // The store of files gets them all, and so does each reader in the next test.
             foreach (var file in files.Where(file => door.Pattern == "/api/files" || HasFormula(file) || Asks(door, file)))
@@ -100,7 +100,7 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
                 ["document"] = "通知",
                 ["file"] = Convert.ToBase64String(file.Bytes),
             };
-            Judged("calendar", file, await callers.Ask(await callers.Holding(Duty.ManageSettings, City), "POST", "/api/calendar", year));
+            Judged("calendar", file, await callers.Ask(await callers.Holding(Permission.ManageSettings, City), "POST", "/api/calendar", year));
         }
         output.WriteLine($"{files.Count} files, {doors.Count} doors with a form, {sent} requests, {taken} uploads taken");
         surprises.ShouldBeNone();
@@ -243,7 +243,7 @@ public sealed class HostileUploadTests(UploadHost host, ITestOutputHelper output
             ),
         ];
         foreach (var (path, body) in readers)
-            Judged(path, file, await callers.Ask(await callers.Holding(Duty.DispatchTasks, City), "POST", path, body));
+            Judged(path, file, await callers.Ask(await callers.Holding(Permission.DispatchTasks, City), "POST", path, body));
         return readers.Length + 1;
     }
 

@@ -82,18 +82,18 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
             var entity = entities[door.Shelf!];
             var version = door.Writes ? await holdings.VersionOf(entity) : 0;
             missing[door] = await Seen(door, await callers.Holding(door.Duty, Sibling), Door.NoId, version);
-            List<(string Who, Duty? Duty, string Division)> strangers = [("sibling", door.Duty, Sibling)];
+            List<(string Who, Permission? Duty, string Division)> strangers = [("sibling", door.Duty, Sibling)];
             // The same filter of areas keeps out the township, and AccessMatrixTests asks every endpoint as nobody.
             if (Campaign.Asks($"{door}"))
                 strangers.AddRange([("child", door.Duty, entity.Division + Township), ("nobody", null, "")]);
-            if (Duties.Of(Role.Enterprise).Contains(door.Duty!.Value))
-                strangers.Add(("another enterprise", Duty.SignStatements, entity.Division));
-            foreach (var (who, duty, division) in strangers)
+            if (Permissions.Of(Role.Enterprise).Contains(door.Duty!.Value))
+                strangers.Add(("another enterprise", Permission.SignStatements, entity.Division));
+            foreach (var (who, permission, division) in strangers)
             {
-                var stranger = await callers.Holding(duty, division);
+                var stranger = await callers.Holding(permission, division);
                 var seen = await Seen(door, stranger, entity.Id, version);
                 cells++;
-                if (duty is null ? seen.Status != 401 : seen != missing[door] && seen != await Seen(door, stranger, Door.NoId, version))
+                if (permission is null ? seen.Status != 401 : seen != missing[door] && seen != await Seen(door, stranger, Door.NoId, version))
                     if (!Across.ContainsKey($"{door}"))
                         surprises.Add($"{door} ({who}, {entity.Table}): {new Answer(seen.Status, seen.Text, null)}");
             }
@@ -141,18 +141,18 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
             .ToDictionary(row => row.Id, row => row.Table);
         var names = (await Holdings.Query(host, $"SELECT name FROM registry_enterprise WHERE division = '{Own}'")).ConvertAll(row => row[0]);
         var layers = await host.InScope(scope => Task.FromResult(scope.GetServices<IMapLayer>().Select(layer => (layer.Key, layer.Duty)).ToList()));
-        var sets = await (await callers.Holding(Duty.ReadReports, Parent)).GetStringAsync("/api/datasets");
-        List<(string Path, Duty? Duty)> questions =
+        var sets = await (await callers.Holding(Permission.ReadReports, Parent)).GetStringAsync("/api/datasets");
+        List<(string Path, Permission? Duty)> questions =
         [
             .. Door.All(host)
                 .Where(door => door is { Writes: false, Duty: not null, Shelf: null, Pattern: not "/api/live" } && Campaign.Asks(door.Pattern))
                 .Select(door => (door.Pattern, door.Duty)),
-            .. layers.Select(layer => ($"/api/sources/map/layers/{layer.Key}", (Duty?)layer.Duty)),
-            .. Keys(JsonElement.Parse(sets)).Where(Campaign.Asks).Select(key => ($"/api/datasets/{key}/rows", (Duty?)Duty.ReadReports)),
-            .. names.Select(name => ($"/api/search?q={Uri.EscapeDataString(name)}", (Duty?)Duty.ReadSources)),
+            .. layers.Select(layer => ($"/api/sources/map/layers/{layer.Key}", (Permission?)layer.Duty)),
+            .. Keys(JsonElement.Parse(sets)).Where(Campaign.Asks).Select(key => ($"/api/datasets/{key}/rows", (Permission?)Permission.ReadReports)),
+            .. names.Select(name => ($"/api/search?q={Uri.EscapeDataString(name)}", (Permission?)Permission.ReadSources)),
         ];
         var (surprises, telling) = (new List<string>(), 0);
-        foreach (var (path, duty) in questions)
+        foreach (var (path, permission) in questions)
         {
             var plain =
                 path
@@ -161,23 +161,23 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
                     : path.EndsWith("/export", StringComparison.Ordinal) ? "?format=csv"
                     : "?size=200"
                 );
-            if (await Told(plain, duty, Own) is not null)
+            if (await Told(plain, permission, Own) is not null)
                 telling++;
             foreach (
                 var (who, division, address) in new[] { ("sibling", Sibling, plain), ("sibling who names the county", Sibling, $"{plain}&division={Own}") }
             )
-                if (await Told(address, duty, division) is { } told && !Across.ContainsKey($"GET {path}"))
+                if (await Told(address, permission, division) is { } told && !Across.ContainsKey($"GET {path}"))
                     surprises.Add($"GET {path} ({who}): {told}");
-            if (await Told(plain, duty, Own + Township) is { } above && !Across.ContainsKey($"GET {path}"))
+            if (await Told(plain, permission, Own + Township) is { } above && !Across.ContainsKey($"GET {path}"))
                 surprises.Add($"GET {path} (child): {above}");
         }
         output.WriteLine($"{questions.Count} questions, four times each; {telling} tell the county's own people of its things");
         surprises.ShouldBeNone();
         telling.ShouldBeGreaterThan(20);
 
-        async Task<string?> Told(string address, Duty? duty, string division)
+        async Task<string?> Told(string address, Permission? permission, string division)
         {
-            var text = (await callers.Ask(await callers.Holding(duty, division), "GET", address)).Text;
+            var text = (await callers.Ask(await callers.Holding(permission, division), "GET", address)).Text;
             var allowed = NameUnits.Contains(address.Split('?')[0]) ? "registry_organisation" : null;
             return names.Find(name => text.Contains(name, StringComparison.Ordinal))
                 ?? Id().Matches(text).Select(id => foreign.GetValueOrDefault(id.Value)).FirstOrDefault(table => table is not null && table != allowed);
@@ -217,10 +217,10 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
     {
         using var late = new CancellationTokenSource(TimeSpan.FromMinutes(2));
         (await callers.Ask(await callers.Holding(null, ""), "GET", "/api/live")).Status.ShouldBe(401);
-        using var line = new StreamReader(await (await callers.Holding(Duty.Inspect, Own)).GetStreamAsync("/api/live", late.Token));
+        using var line = new StreamReader(await (await callers.Holding(Permission.Inspect, Own)).GetStreamAsync("/api/live", late.Token));
         (await line.ReadLineAsync(late.Token)).ShouldBe("""data: {"topic":"connected"}""");
         var firm = (await Holdings.Read(host)).Below("/api/sources")!.Id;
-        var lead = await callers.Holding(Duty.DispatchTasks, Own);
+        var lead = await callers.Holding(Permission.DispatchTasks, Own);
         await lead.PostAsJsonAsync(
                 "/api/tasks",
                 new
@@ -240,7 +240,7 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
     {
         var born = await host.Born;
         using var form = new MultipartFormDataContent { { new StringContent("附件"), "file", "附件.txt" } };
-        await (await callers.Holding(Duty.SignedIn, Own)).PostAsync("/api/files", form).Done();
+        await (await callers.Holding(Permission.SignedIn, Own)).PostAsync("/api/files", form).Done();
         var (holdings, entities) = (await Holdings.Read(host), new Dictionary<string, Held>());
         foreach (var shelf in Door.All(host).Where(door => door is { Duty: not null, Shelf: not null }).GroupBy(door => door.Shelf!))
         {

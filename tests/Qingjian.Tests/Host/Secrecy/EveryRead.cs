@@ -15,7 +15,7 @@ namespace Qingjian.Tests.Host.Secrecy;
 internal static partial class EveryRead
 {
     /// <param name="Duty">Null for an open route.</param>
-    internal sealed record Address(string Route, string Path, Duty? Duty);
+    internal sealed record Address(string Route, string Path, Permission? Duty);
 
     /// <param name="host">The program.</param>
     /// <param name="ids">Planted ids by a word of the routes that they belong to. The long campaign puts each id into every route.</param>
@@ -29,7 +29,7 @@ internal static partial class EveryRead
             where endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods.Contains("GET") != false
             from id in IdsFor(route, ids)
             from path in Filled(route, id, words)
-            select new Address(route.TrimEnd('/'), path + Query(endpoint, id, words), endpoint.Metadata.GetMetadata<AccessRule>()!.Duty),
+            select new Address(route.TrimEnd('/'), path + Query(endpoint, id, words), endpoint.Metadata.GetMetadata<AccessRule>()!.Permission),
         ];
 
     /// <summary>The body with all that is packed in it, and the name under which it is saved.</summary>

@@ -41,7 +41,7 @@ public sealed class MarkerTests(SqliteHost host) : IClassFixture<SqliteHost>
 
     private sealed record Reader(string Name, Role? Role, HttpClient Client)
     {
-        public bool Has(Duty? duty) => duty is not { } asked || (Role is { } role && Duties.Of(role).Contains(asked));
+        public bool Has(Permission? permission) => permission is not { } asked || (Role is { } role && Permissions.Of(role).Contains(asked));
     }
 
     [Fact]
@@ -145,11 +145,11 @@ public sealed class MarkerTests(SqliteHost host) : IClassFixture<SqliteHost>
         return
         [
             .. EveryRead.Of(host, all.ToLookup(each => each.Kind, each => each.Id), words.ToLookup(each => each.Name, each => each.Value)),
-            .. new[] { firm, "任务", "丹江" }.Select(text => new EveryRead.Address("/api/search", $"/api/search?q={text}", Duty.SignedIn)),
+            .. new[] { firm, "任务", "丹江" }.Select(text => new EveryRead.Address("/api/search", $"/api/search?q={text}", Permission.SignedIn)),
             .. "todo urged done started waiting copied overdue"
                 .Split(' ')
-                .Select(box => new EveryRead.Address("/api/inbox", $"/api/inbox?box={box}", Duty.SignedIn)),
-            new("/api/tasks/week", $"/api/tasks/week?on={Day}", Duty.ReadCases),
+                .Select(box => new EveryRead.Address("/api/inbox", $"/api/inbox?box={box}", Permission.SignedIn)),
+            new("/api/tasks/week", $"/api/tasks/week?on={Day}", Permission.ReadCases),
         ];
     }
 
@@ -245,7 +245,7 @@ public sealed class MarkerTests(SqliteHost host) : IClassFixture<SqliteHost>
         ids.Add(("clues", clue));
         markers.Add(Visit("the visit planned by hand", planned.Id(), planned.Text("number"), ByHand));
         markers.Add(Visit("the visit for a clue", verified.Text("taskId"), verified.Text("taskNumber"), ByClue));
-        markers.Add(new("his own report", ["烟囱冒黑烟"], (who, _) => who.Has(Duty.ReadOwnReports), ("GridWorker", "/api/clues/{id}")));
+        markers.Add(new("his own report", ["烟囱冒黑烟"], (who, _) => who.Has(Permission.ReadOwnReports), ("GridWorker", "/api/clues/{id}")));
     }
 
     private static Marker Visit(string what, params string[] words) =>
@@ -285,12 +285,12 @@ public sealed class MarkerTests(SqliteHost host) : IClassFixture<SqliteHost>
         var opened = (await lead.Take($"/api/complaints/{id}", "informant", new { reason = "联系举报人核实" }).Done()).ToString();
         opened.ShouldContain(Phone);
         markers.Add(new("the informant's name or telephone", [Name, Phone], (_, _) => false));
-        markers.Add(new("the informant's home", [Home], (who, _) => who.Has(Duty.ReadCases)));
+        markers.Add(new("the informant's home", [Home], (who, _) => who.Has(Permission.ReadCases)));
         markers.Add(
             new(
                 "the complaint",
                 [Matter, "刺鼻的氨味"],
-                (who, at) => who.Has(Duty.ReadCases) || Trail.Contains(at.Route),
+                (who, at) => who.Has(Permission.ReadCases) || Trail.Contains(at.Route),
                 ("EnforcementLead", "/api/complaints/{id}"),
                 ("MonitoringEngineer", "/api/clues/export")
             )

@@ -296,7 +296,7 @@ public abstract class InformantTests(HostFixture host)
         var open = host
             .Services.GetRequiredService<EndpointDataSource>()
             .Endpoints.OfType<RouteEndpoint>()
-            .Where(route => route.Metadata.GetMetadata<AccessRule>() is { Duty: null })
+            .Where(route => route.Metadata.GetMetadata<AccessRule>() is { Permission: null })
             .ToList();
         // The first has the daily budget; the second reads nothing before it has checked the key in its address; the third keeps nothing.
         open.Where(route => !BodyLimits.IsSmall(route))

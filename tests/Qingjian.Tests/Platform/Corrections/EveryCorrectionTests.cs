@@ -68,13 +68,13 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
     {
         if (RulesOf<T>() is not { } rules)
             return Task.FromResult<List<string>>([$"declare services.Corrects<{typeof(T).Name}>(…)"]);
-        var unknown = rules.CorrectingActs.Concat(rules.WithdrawingActs).Except(life.Acts.Where(row => row.Duty is not null).Select(row => row.Name));
+        var unknown = rules.CorrectingActs.Concat(rules.WithdrawingActs).Except(life.Acts.Where(row => row.Permission is not null).Select(row => row.Name));
         var values = rules.Fields.Count + rules.PartSources.Count;
         (bool Fails, string Fault)[] checks =
         [
             (values + rules.CorrectingActs.Count == 0 && rules.WhyNotCorrected is null, "no correction, and no reason why not"),
             (!rules.CanWithdraw && rules.WithdrawingActs.Count == 0 && rules.WhyNotWithdrawn is null, "no withdrawal, and no reason why not"),
-            ((values > 0 || rules.CanWithdraw) && rules.Duties.Count == 0, "nobody may"),
+            ((values > 0 || rules.CanWithdraw) && rules.Permissions.Count == 0, "nobody may"),
             (rules.CanWithdraw && !typeof(IWithdrawable).IsAssignableFrom(typeof(T)), "a withdrawn one would stay in lists: mark it IWithdrawable"),
             (rules.Fields.Exists(field => field.Key is "state" or "id" or "version"), "its state changes by acts alone"),
             (((T)BareThings.Filled(typeof(T))).Standing().ObjectType != life.Type, "its standing names another kind, so its rules are not found"),
@@ -86,9 +86,9 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
         where T : class, ILiving<TState>
         where TState : struct, Enum
     {
-        if (RulesOf<T>() is not { Duties: [var duty, ..] } rules || NotBare.Contains(life.Type) || !(Campaign.IsLong || Always.Contains(life.Type)))
+        if (RulesOf<T>() is not { Permissions: [var permission, ..] } rules || NotBare.Contains(life.Type) || !(Campaign.IsLong || Always.Contains(life.Type)))
             return [];
-        var role = Enum.GetValues<Role>().First(each => Duties.Of(each).Contains(duty));
+        var role = Enum.GetValues<Role>().First(each => Permissions.Of(each).Contains(permission));
         var who = people.GetValueOrDefault(role) ?? (people[role] = await host.As(role, BareThings.Place));
         var texts = rules.Fields.FindAll(field => field is { Input: "text" or "long", Property: not null, Asks.Picks: Picker.None });
         texts.RemoveAll(field => Formed.Contains(field.Key));

@@ -119,8 +119,8 @@ public sealed class JoinedPostsOnSqlite(SqliteHost host) : IClassFixture<SqliteH
     {
         using var officer = await host.InBrowser(await Holding(NewId.Make(), (Role.EnforcementOfficer, City), (apart, City)));
         using var other = await host.InBrowser(await Holding(NewId.Make(), (apart, City), (Role.EnforcementOfficer, City), (Role.CaseReviewer, City)));
-        (await DutiesOf(officer)).Count.ShouldBe(Duties.Of(Role.EnforcementOfficer).Count);
-        (await DutiesOf(other)).Count.ShouldBe(Duties.Of(apart).Count);
+        (await DutiesOf(officer)).Count.ShouldBe(Permissions.Of(Role.EnforcementOfficer).Count);
+        (await DutiesOf(other)).Count.ShouldBe(Permissions.Of(apart).Count);
     }
 
     [Fact]

@@ -162,7 +162,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
         ["publication Withdrawn"] = "stays withdrawn unless a corrected text is to be published",
     };
 
-    private sealed record Route(string Act, string Method, string Pattern, Duty Duty, Type Asks)
+    private sealed record Route(string Act, string Method, string Pattern, Permission Duty, Type Asks)
     {
         public bool NeedsReason => typeof(IReasoned).IsAssignableFrom(Asks);
     }
@@ -217,13 +217,13 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
             foreach (var (place, route) in routes.Index())
             {
                 // A guest whom nobody has invited finds no point, whatever its state.
-                if (route.Duty == Duty.JoinCampaigns)
+                if (route.Duty == Permission.JoinCampaigns)
                 {
                     await Expect(route, $"{state}, not invited", Place, entity.Id, entity.Version, "理由", (404, "not-found"));
                     continue;
                 }
                 var open = life
-                    .Acts.Where(row => $"{life.Trail}.{row.Name}" == route.Act && (row.Duty == route.Duty || row.Also == route.Duty))
+                    .Acts.Where(row => $"{life.Trail}.{row.Name}" == route.Act && (row.Permission == route.Duty || row.Also == route.Duty))
                     .Any(row => row.Opens(entity));
                 if (!open)
                 {
@@ -232,7 +232,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
                     if (closed[place]++ > 0 && !Campaign.IsLong && (place + turn) % 3 != 0)
                         continue;
                     // An officer who is not of its crew does not find a planned visit.
-                    (int, string?) refusal = route.Duty == Duty.Inspect && await IsPlannedVisit(entity.Id) ? (404, "not-found") : (422, null);
+                    (int, string?) refusal = route.Duty == Permission.Inspect && await IsPlannedVisit(entity.Id) ? (404, "not-found") : (422, null);
                     await Expect(route, $"{state}", Place, entity.Id, entity.Version, "理由", refusal);
                     if (closed[place] == 1 || Campaign.IsLong)
                         await Expect(route, $"{state}, older page", Place, entity.Id, entity.Version - 1, "理由", refusal);
@@ -285,7 +285,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
             var entity = (T)BareThings.Filled(typeof(T));
             entity.State = state;
             life.Entered?.Invoke(host.Services, entity, host.Clock.GetUtcNow());
-            var acts = life.Acts.Where(row => row.Duty is not null && row.Opens(entity)).Select(row => row.Name).ToList();
+            var acts = life.Acts.Where(row => row.Permission is not null && row.Opens(entity)).Select(row => row.Name).ToList();
             var somebody = Should
                 .NotThrow(entity.Standing, $"this {life.Type} is {state} with every nullable field empty, and Standing() has to bear that: LentAt ?? AskedAt")
                 .Turns.Any(turn => turn.Box is not (InboxBox.Done or InboxBox.Returned));
@@ -305,7 +305,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
                 act.Kind,
                 endpoint.Metadata.GetMetadata<HttpMethodMetadata>()!.HttpMethods[0],
                 endpoint.RoutePattern.RawText!,
-                endpoint.Metadata.GetMetadata<AccessRule>()!.Duty!.Value,
+                endpoint.Metadata.GetMetadata<AccessRule>()!.Permission!.Value,
                 endpoint.Metadata.GetMetadata<IAcceptsMetadata>()!.RequestType!
             ),
         ];
@@ -313,9 +313,9 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
     private Task<bool> IsPlannedVisit(string id) =>
         host.InScope(all => all.GetRequiredService<MattersDb>().ComingVisits.AnyAsync(visit => visit.ObjectId == id));
 
-    private async Task<HttpClient> Holding(Duty duty, string division)
+    private async Task<HttpClient> Holding(Permission permission, string division)
     {
-        var role = Enum.GetValues<Role>().First(role => Duties.Of(role).Contains(duty));
+        var role = Enum.GetValues<Role>().First(role => Permissions.Of(role).Contains(permission));
         if (!people.TryGetValue((role, division), out var client))
             people[(role, division)] = client = await host.As(
                 role,

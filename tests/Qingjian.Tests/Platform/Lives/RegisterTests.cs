@@ -36,7 +36,7 @@ public sealed class RegisterTests
     [Fact]
     public void Fields_are_taken_by_name_and_exported_in_words()
     {
-        var register = new Register<Pass, Row>("来访证", Duty.ReadClues, pass => pass.ReturnedAt)
+        var register = new Register<Pass, Row>("来访证", Permission.ReadClues, pass => pass.ReturnedAt)
         {
             ["visitor"] = new("来访人"),
             ["state"] = new("状态"),
@@ -54,6 +54,6 @@ public sealed class RegisterTests
     [Fact]
     public void A_field_that_the_thing_lacks_is_named() =>
         Should
-            .Throw<ArgumentException>(() => new Register<Pass, Misspelled>("来访证", Duty.ReadClues, pass => pass.ReturnedAt).View)
+            .Throw<ArgumentException>(() => new Register<Pass, Misspelled>("来访证", Permission.ReadClues, pass => pass.ReturnedAt).View)
             .Message.ShouldContain("Pass has no Guest");
 }

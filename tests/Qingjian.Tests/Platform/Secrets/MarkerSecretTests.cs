@@ -99,10 +99,10 @@ public sealed class MarkerSecretTests(MarkerSecretTests.Listened host) : IClassF
         var asked =
             from endpoint in host.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             let path = endpoint.RoutePattern.RawText!
-            let duty = endpoint.Metadata.GetMetadata<AccessRule>()!.Duty
+            let duty = endpoint.Metadata.GetMetadata<AccessRule>()!.Permission
             where endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods.Contains("GET") == true && endpoint.RoutePattern.Parameters.Count == 0
             where path.StartsWith("/api/", StringComparison.Ordinal) && (duty is null || path.EndsWith("/export", StringComparison.Ordinal))
-            select (path, duty is { } needed ? readers.FirstOrDefault(reader => Duties.Of(reader.Key).Contains(needed)).Value : visitor);
+            select (path, duty is { } needed ? readers.FirstOrDefault(reader => Permissions.Of(reader.Key).Contains(needed)).Value : visitor);
         foreach (var (path, reader) in asked.Where(each => each.Item2 is not null).ToList())
         {
             using var answer = await reader.GetAsync($"{path}?format=csv");

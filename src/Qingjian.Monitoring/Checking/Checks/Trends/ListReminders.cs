@@ -38,7 +38,7 @@ internal static class ListReminders
         bool Exceeded
     );
 
-    private static readonly Register<TrendReminder, Row> Register = new("苗头性问题提醒", Duty.ReadOrders, ("reminder.export", "list", "reminders"), Rows)
+    private static readonly Register<TrendReminder, Row> Register = new("苗头性问题提醒", Permission.ReadOrders, ("reminder.export", "list", "reminders"), Rows)
     {
         Topic = "reminders",
         Show = Views,
@@ -74,7 +74,7 @@ internal static class ListReminders
     public static void Map(RouteGroupBuilder reminders)
     {
         Register.Map<Filter>(reminders);
-        reminders.MapPost("/{id}/seen", See).Requires(Duty.AnswerOrders).WithSummary("企业确认已阅苗头提醒");
+        reminders.MapPost("/{id}/seen", See).Requires(Permission.AnswerOrders).WithSummary("企业确认已阅苗头提醒");
     }
 
     // The first look is the receipt.

@@ -9,7 +9,7 @@ internal sealed class ReminderInbox(MonitoringDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.AnswerOrders))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.AnswerOrders))
             return InboxSlice.Empty;
         var since = db.Now.AddDays(-1);
         var rows = db.Reminders.AsNoTracking().Where(reminder => reminder.SeenAt == null && reminder.At > since);

@@ -9,7 +9,7 @@ internal sealed class ControlInbox(MonitoringDb db) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (!db.Caller.May(Duty.AnswerOrders) || box is not (InboxBox.Todo or InboxBox.Done))
+        if (!db.Caller.May(Permission.AnswerOrders) || box is not (InboxBox.Todo or InboxBox.Done))
             return InboxSlice.Empty;
         var targets = db.Set<ControlTarget>().AsNoTracking().Where(target => box == InboxBox.Todo ? target.ReceivedAt == null : target.ReceivedAt != null);
         var rows = targets.Join(db.Set<ControlOrder>().AsNoTracking(), target => target.OrderId, order => order.Id, (target, order) => new { target, order });

@@ -36,10 +36,10 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (Request request, IssueControl act, CancellationToken ct) =>
                 (await act.Enter(request, ct)).ToAnswer()
             )
-            .Requires(Duty.CheckOrders)
+            .Requires(Permission.CheckOrders)
             .WithSummary("下达停限产指令");
-        controls.MapPost("/{id}/lift", Lift).Requires(Duty.CheckOrders).WithSummary("解除停限产指令");
-        controls.MapPost("/{id}/receive", Receive).Requires(Duty.AnswerOrders).WithSummary("企业签收停限产指令");
+        controls.MapPost("/{id}/lift", Lift).Requires(Permission.CheckOrders).WithSummary("解除停限产指令");
+        controls.MapPost("/{id}/receive", Receive).Requires(Permission.AnswerOrders).WithSummary("企业签收停限产指令");
     }
 
     private static Refusal? Fault(Request request, int? longestDays)

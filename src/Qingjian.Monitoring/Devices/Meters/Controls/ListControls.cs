@@ -43,7 +43,7 @@ internal static class ListControls
         long Version
     );
 
-    private static readonly Register<ControlOrder, Row> Register = new("停限产指令", Duty.ReadOrders, ("control.export", "control", "list"), WithTabs)
+    private static readonly Register<ControlOrder, Row> Register = new("停限产指令", Permission.ReadOrders, ("control.export", "control", "list"), WithTabs)
     {
         Numbers = [o => o.Number],
         Texts = [o => o.Basis],

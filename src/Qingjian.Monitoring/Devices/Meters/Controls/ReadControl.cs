@@ -58,9 +58,9 @@ internal static class ReadControl
 
     public static void Map(RouteGroupBuilder controls)
     {
-        controls.MapGet("/{id}", Read).Requires(Duty.ReadOrders).WithSummary("停限产指令详情");
-        controls.MapGet("/{id}/export", Export).Requires(Duty.ReadOrders);
-        controls.MapGet("/{id}/curve", OfCurve).Requires(Duty.ReadOrders).WithSummary("停限产指令期间的用电曲线");
+        controls.MapGet("/{id}", Read).Requires(Permission.ReadOrders).WithSummary("停限产指令详情");
+        controls.MapGet("/{id}/export", Export).Requires(Permission.ReadOrders);
+        controls.MapGet("/{id}/curve", OfCurve).Requires(Permission.ReadOrders).WithSummary("停限产指令期间的用电曲线");
     }
 
     private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, CancellationToken ct)

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 /// not uploaded as a sheet needs a trial, and its day must lie ahead.</summary>
 internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area) : ActOn<RuleDraft, Reasoned>
 {
-    public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/{id}/enact", Handle).Requires(Duty.ReadDrafts).WithSummary("使规则草案生效");
+    public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/{id}/enact", Handle).Requires(Permission.ReadDrafts).WithSummary("使规则草案生效");
 
     public override async Task<Refusal?> Not(RuleDraft entity, Work work)
     {

@@ -40,7 +40,7 @@ internal static class ListDifferences
         d.AfterSentence
     );
 
-    private static readonly Register<DraftDifference, Row> Register = new(Title, Duty.ReadDrafts, ("draft.export", "rule-draft", "list"), Found, View)
+    private static readonly Register<DraftDifference, Row> Register = new(Title, Permission.ReadDrafts, ("draft.export", "rule-draft", "list"), Found, View)
     {
         Head = (ListQuery query, Filter filter) => new ExportHead(Title, query.Scope, filter.Id),
         Sort = "startAt",

@@ -41,7 +41,7 @@ internal static class ListDrafts
         public bool Uploaded { get; init; }
     }
 
-    private static readonly Register<RuleDraft, Row> Register = new("规则草案", Duty.ReadDrafts, d => d.DraftedAt, d => View(d))
+    private static readonly Register<RuleDraft, Row> Register = new("规则草案", Permission.ReadDrafts, d => d.DraftedAt, d => View(d))
     {
         ["title"] = new("规则", 37),
         ["state"] = new("状态"),
@@ -58,7 +58,7 @@ internal static class ListDrafts
     public static void Map(RouteGroupBuilder drafts)
     {
         drafts.MapRegister(DraftLife.Table, Register);
-        drafts.MapGet("/{id}", Read).Requires(Duty.ReadDrafts).WithSummary("规则草案详情");
+        drafts.MapGet("/{id}", Read).Requires(Permission.ReadDrafts).WithSummary("规则草案详情");
     }
 
     private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(

@@ -16,7 +16,7 @@ internal static class ProposeDraft
 
     internal sealed record Proposed(string Id);
 
-    public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/", Handle).Requires(Duty.ConfirmRules).WithSummary("起草规则");
+    public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/", Handle).Requires(Permission.ConfirmRules).WithSummary("起草规则");
 
     private static async Task<Results<Ok<Proposed>, ProblemHttpResult>> Handle(
         Request request,

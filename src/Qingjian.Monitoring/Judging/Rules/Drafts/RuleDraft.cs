@@ -64,7 +64,7 @@ internal sealed class RuleDraft : ILiving<DraftState>, IOfHouse
         };
 
     /// <summary>The legal desk checks a draft, or a head of the bureau: a small one has no second legal reviewer.</summary>
-    public static bool MayEnact(Caller caller) => caller.May(Duty.ConfirmRules) || caller.May(Duty.DecideCases);
+    public static bool MayEnact(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.DecideCases);
 
     Standing ILiving.Standing() =>
         new("rule-draft", "规则草案", $"{Title}（自{InForceFrom:yyyy-MM-dd}）", DraftedByName, State.InChinese(), $"/rule-drafts/{Id}", [.. Turns()]);
@@ -77,10 +77,10 @@ internal sealed class RuleDraft : ILiving<DraftState>, IOfHouse
         {
             // It lies before the posts that cover the division for which it was brought in.
             var area = (string?)JsonNode.Parse(Text)![RuleArea.Field];
-            foreach (var duty in new[] { Duty.ConfirmRules, Duty.DecideCases })
+            foreach (var permission in new[] { Permission.ConfirmRules, Permission.DecideCases })
                 yield return new Turn("核对原文并施行", DraftedAt)
                 {
-                    Of = duty,
+                    Permission = permission,
                     In = area,
                     Except = [DraftedBy],
                 };
@@ -89,7 +89,7 @@ internal sealed class RuleDraft : ILiving<DraftState>, IOfHouse
             // One that the bureau wrote itself is of use only before its first day.
             yield return new Turn("试算、核对并施行", DraftedAt)
             {
-                Of = Duty.ConfirmRules,
+                Permission = Permission.ConfirmRules,
                 Except = [DraftedBy],
                 Due = BeijingTime.EndOf(InForceFrom.AddDays(-1)),
             };

@@ -13,7 +13,7 @@ internal sealed class TryDraft(MonitoringDb db) : ActOn<RuleDraft, TryDraft.Requ
     internal sealed record Asked(string TrialId);
 
     public static void Map(RouteGroupBuilder drafts) =>
-        drafts.MapPost("/{id}/trials", Handle).Requires(Duty.ConfirmRules).WithSummary("在历史数据上试算规则草案");
+        drafts.MapPost("/{id}/trials", Handle).Requires(Permission.ConfirmRules).WithSummary("在历史数据上试算规则草案");
 
     private static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(
         string id,

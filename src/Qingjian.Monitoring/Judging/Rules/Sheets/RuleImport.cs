@@ -27,12 +27,12 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
     public string Key => sheet.Kind.Key;
     public string Name => sheet.Kind.Name;
     public string Group => "本地法规和标准";
-    public Duty Duty => Duty.ConfirmRules;
+    public Permission Duty => Permission.ConfirmRules;
     public int Order => 900;
     public ModuleDb Db => db;
 
     // A small bureau has one legal reviewer, who cannot be both the first and the second person.
-    public bool IsFor(Caller caller) => caller.May(Duty.ConfirmRules) || caller.May(Duty.EditSources) || caller.May(Duty.DispatchTasks);
+    public bool IsFor(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.EditSources) || caller.May(Permission.DispatchTasks);
 
     public Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         Task.FromResult<IReadOnlyList<TemplateColumn>>([

@@ -12,8 +12,8 @@ internal static class ConfirmAddress
     public static void Map(IEndpointRouteBuilder app)
     {
         var links = app.MapGroup("/api/links").WithTags("monitors");
-        links.MapPost("/{id}/addresses", Confirm).Requires(Duty.ManageMonitors).WithSummary("确认数采仪的来源地址");
-        links.MapPost("/{id}/addresses/withdraw", Withdraw).Requires(Duty.ManageMonitors).WithSummary("撤回对来源地址的确认");
+        links.MapPost("/{id}/addresses", Confirm).Requires(Permission.ManageMonitors).WithSummary("确认数采仪的来源地址");
+        links.MapPost("/{id}/addresses/withdraw", Withdraw).Requires(Permission.ManageMonitors).WithSummary("撤回对来源地址的确认");
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Confirm(

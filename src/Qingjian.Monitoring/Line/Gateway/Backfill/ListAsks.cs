@@ -27,7 +27,7 @@ internal static class ListAsks
         public string EnterpriseName { get; init; } = "";
     }
 
-    private static readonly Register<BackfillAsk, AskRow> Register = new("自动补数记录", Duty.ReadReadings, ("backfill.export", "list", "backfill"), Rows)
+    private static readonly Register<BackfillAsk, AskRow> Register = new("自动补数记录", Permission.ReadReadings, ("backfill.export", "list", "backfill"), Rows)
     {
         Topic = "conversations",
         Show = View,

@@ -24,7 +24,7 @@ internal static class ListConversations
 
     private static readonly Register<Conversation, ConversationView> Register = new(
         "指令记录",
-        Duty.ReadReadings,
+        Permission.ReadReadings,
         ("conversation.export", "list", "conversations"),
         Rows
     )
@@ -60,7 +60,7 @@ internal static class ListConversations
     {
         var conversations = app.MapGroup("/api/conversations").WithTags("commands");
         Register.Map<Filter>(conversations);
-        conversations.MapGet("/{id}", Open).Requires(Duty.ReadReadings).WithSummary("一次指令及其应答");
+        conversations.MapGet("/{id}", Open).Requires(Permission.ReadReadings).WithSummary("一次指令及其应答");
     }
 
     private static async Task<Results<Ok<ConversationView>, ProblemHttpResult>> Open(string id, GatewayDb db, Conversations running, CancellationToken ct) =>

@@ -17,8 +17,8 @@ internal static class SendCommand
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/commands", List).Requires(Duty.SendCommands).WithTags("commands").WithSummary("可向数采仪下发的指令");
-        app.MapPost("/api/links/{id}/commands", Send).Requires(Duty.SendCommands).WithTags("commands").WithSummary("向数采仪下发指令");
+        app.MapGet("/api/commands", List).Requires(Permission.SendCommands).WithTags("commands").WithSummary("可向数采仪下发的指令");
+        app.MapPost("/api/links/{id}/commands", Send).Requires(Permission.SendCommands).WithTags("commands").WithSummary("向数采仪下发指令");
     }
 
     private static Ok<IReadOnlyList<CommandForm>> List() =>

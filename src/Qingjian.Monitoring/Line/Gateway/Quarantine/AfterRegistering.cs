@@ -15,7 +15,7 @@ internal static class AfterRegistering
 
     public static void Map(IEndpointRouteBuilder app) =>
         app.MapPost("/api/quarantine/registered/{monitor}", Handle)
-            .Requires(Duty.ManageMonitors)
+            .Requires(Permission.ManageMonitors)
             .WithTags("quarantine")
             .WithSummary("登记数采仪后处理它此前被隔离的报文");
 

@@ -55,7 +55,7 @@ internal static class ListQuarantine
 
     private static readonly Register<QuarantineEntry, HeldRow> Register = new(
         "隔离区报文",
-        Duty.ManageMonitors,
+        Permission.ManageMonitors,
         ("quarantine.export", "list", "quarantine"),
         Found
     )
@@ -94,9 +94,9 @@ internal static class ListQuarantine
     {
         var quarantine = app.MapGroup("/api/quarantine").WithTags("quarantine");
         Register.Map<Filter>(quarantine);
-        quarantine.MapGet("/strangers", Strangers).Requires(Duty.ManageMonitors).WithSummary("未登记而发来报文的数采仪");
-        quarantine.MapGet("/dropped", Dropped).Requires(Duty.ManageMonitors).WithSummary("被拒收且未应答的报文统计");
-        quarantine.MapGet("/{id}", Open).Requires(Duty.ManageMonitors).WithSummary("隔离报文详情");
+        quarantine.MapGet("/strangers", Strangers).Requires(Permission.ManageMonitors).WithSummary("未登记而发来报文的数采仪");
+        quarantine.MapGet("/dropped", Dropped).Requires(Permission.ManageMonitors).WithSummary("被拒收且未应答的报文统计");
+        quarantine.MapGet("/{id}", Open).Requires(Permission.ManageMonitors).WithSummary("隔离报文详情");
     }
 
     // Few packets are ever held at once; the words of the search box and the caller's area are looked for among the newest.

@@ -22,10 +22,10 @@ internal static class ReleaseQuarantined
     public static void Map(IEndpointRouteBuilder app)
     {
         var quarantine = app.MapGroup("/api/quarantine").WithTags("quarantine");
-        quarantine.MapPost("/release", Handle).Requires(Duty.ManageMonitors).WithSummary("放行隔离的报文");
-        quarantine.MapPost("/dismiss", SetAside).Requires(Duty.ManageMonitors).WithSummary("放弃隔离的报文");
-        quarantine.MapPost("/suffixes", Know).Requires(Duty.ManageMonitors).WithSummary("认可一个厂商自定义后缀");
-        quarantine.MapGet("/suffixes", Suffixes).Requires(Duty.ManageMonitors).WithSummary("已认可的厂商自定义后缀");
+        quarantine.MapPost("/release", Handle).Requires(Permission.ManageMonitors).WithSummary("放行隔离的报文");
+        quarantine.MapPost("/dismiss", SetAside).Requires(Permission.ManageMonitors).WithSummary("放弃隔离的报文");
+        quarantine.MapPost("/suffixes", Know).Requires(Permission.ManageMonitors).WithSummary("认可一个厂商自定义后缀");
+        quarantine.MapGet("/suffixes", Suffixes).Requires(Permission.ManageMonitors).WithSummary("已认可的厂商自定义后缀");
     }
 
     private static async Task<Results<Ok<ReplayResult>, ProblemHttpResult>> Handle(

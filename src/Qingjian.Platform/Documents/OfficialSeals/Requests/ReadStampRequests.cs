@@ -37,7 +37,7 @@ internal static class ReadStampRequests
     /// <param name="Request">The one that is open or has stamped it.</param>
     internal sealed record OfPaper(string PaperId, Row? Request, bool MayAsk);
 
-    public static readonly Register<StampRequest, Row> Register = new("用印登记簿", Duty.ReadCases, each => each.AskedAt)
+    public static readonly Register<StampRequest, Row> Register = new("用印登记簿", Permission.ReadCases, each => each.AskedAt)
     {
         Show = View,
         Numbers = [each => each.Number, each => each.CertificateSerial],

@@ -73,7 +73,7 @@ internal sealed class StampRequest : ILiving<StampRequestState>, ITellsOfTask
 
     string? ITellsOfTask.TaskTold() => OwnerType == "task" ? OwnerId : null;
 
-    public bool IsUnder(Caller head) => head.May(Duty.ManageSeals) && (SealDivision ?? Division).StartsWith(head.Division, StringComparison.Ordinal);
+    public bool IsUnder(Caller head) => head.May(Permission.ManageSeals) && (SealDivision ?? Division).StartsWith(head.Division, StringComparison.Ordinal);
 
     /// <summary>For whom it waits, in a few words; null once it has ended.</summary>
     public string? Waiting() =>
@@ -99,7 +99,7 @@ internal sealed class StampRequest : ILiving<StampRequestState>, ITellsOfTask
             {
                 StampRequestState.Asked => [TurnTo("批准用印", AskedAt)],
                 StampRequestState.Approved => [TurnTo(WaitsFor.Count > 0 ? "盖章" : "指定盖章人", ApprovedAt ?? AskedAt)],
-                StampRequestState.Refused => [new Turn("重新申请或者撤回", AskedAt) { Of = Duty.ReadCases, People = [AskedById] }],
+                StampRequestState.Refused => [new Turn("重新申请或者撤回", AskedAt) { Permission = Permission.ReadCases, People = [AskedById] }],
                 _ => [],
             }
         )
@@ -110,7 +110,7 @@ internal sealed class StampRequest : ILiving<StampRequestState>, ITellsOfTask
     private Turn TurnTo(string step, DateTimeOffset since) =>
         new(step, since, WorkGroup.Seal)
         {
-            Of = WaitsFor.Count > 0 ? Duty.ReadCases : Duty.ManageSeals,
+            Permission = WaitsFor.Count > 0 ? Permission.ReadCases : Permission.ManageSeals,
             In = WaitsFor.Count > 0 ? null : SealDivision,
             People = [.. WaitsFor.Select(each => each.Id)],
         };

@@ -8,17 +8,17 @@ namespace Qingjian.Platform.OfficialSeals;
 internal static class StampRequestLife
 {
     public static readonly Life<StampRequest, StampRequestState> Table = new Life<StampRequest, StampRequestState>("stamp-request", "用印申请")
-        .Act<ApproveStamp, Plain>("approve", "批准用印", Duty.ReadCases, Way.From(Asked).To(Approved))
-        .AsksAgain()
+        .Act<ApproveStamp, Plain>("approve", "批准用印", Permission.ReadCases, Way.From(Asked).To(Approved))
+        .RequiresReauthentication()
         .Together()
-        .Act<ApplyStamp, Plain>("stamp", "盖章", Duty.ReadCases, Way.From(Approved).To(Stamped))
-        .AsksAgain()
+        .Act<ApplyStamp, Plain>("stamp", "盖章", Permission.ReadCases, Way.From(Approved).To(Stamped))
+        .RequiresReauthentication()
         .Together()
-        .Act<RefuseStamp, Reasoned>("send-back", "退回", Duty.ReadCases, Way.From(Asked, Approved).To(Refused))
-        .Act<AskStampAgain, Reasoned>("ask-again", "重新申请", Duty.ReadCases, Way.From(Refused).To(Asked))
-        .Act<NameStampStandIn, NameStampStandIn.Request>("name-stand-in", "指定盖章人", Duty.ManageSeals, Way.From(Approved))
-        .Act<DropStamp, Reasoned>("take-back", "撤回申请", Duty.ReadCases, Way.From(Asked, Approved, Refused).To(Dropped))
-        .Act<AnnulStamp, Reasoned>("annul", "作废盖章", Duty.ReadCases, Way.From(Stamped).To(Annulled));
+        .Act<RefuseStamp, Reasoned>("send-back", "退回", Permission.ReadCases, Way.From(Asked, Approved).To(Refused))
+        .Act<AskStampAgain, Reasoned>("ask-again", "重新申请", Permission.ReadCases, Way.From(Refused).To(Asked))
+        .Act<NameStampStandIn, NameStampStandIn.Request>("name-stand-in", "指定盖章人", Permission.ManageSeals, Way.From(Approved))
+        .Act<DropStamp, Reasoned>("take-back", "撤回申请", Permission.ReadCases, Way.From(Asked, Approved, Refused).To(Dropped))
+        .Act<AnnulStamp, Reasoned>("annul", "作废盖章", Permission.ReadCases, Way.From(Stamped).To(Annulled));
 }
 
 /// <summary>批准用印.</summary>
@@ -67,7 +67,7 @@ internal sealed class DropStamp : ActOn<StampRequest, Reasoned>
 {
     public override Task<Refusal?> Not(StampRequest entity, Work work) =>
         Task.FromResult(
-            work.Caller.Is(entity.AskedById) || work.Caller.May(Duty.ManageSeals) ? null : Refusal.OfCaller("not-asker", "用印申请由申请人或者局领导撤回。")
+            work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ManageSeals) ? null : Refusal.OfCaller("not-asker", "用印申请由申请人或者局领导撤回。")
         );
 
     public override Task<Refusal?> Do(StampRequest entity, Reasoned ask, Work work)

@@ -73,6 +73,6 @@ internal sealed class OfficialSeal : ILiving<OfficialSealState>
             AgencyName,
             State.InChinese(),
             $"/official-seals/{Id}",
-            State is OfficialSealState.Draft or OfficialSealState.Suspended ? [new Turn("启用或者注销印章", MadeAt) { Of = Duty.ManageSeals }] : []
+            State is OfficialSealState.Draft or OfficialSealState.Suspended ? [new Turn("启用或者注销印章", MadeAt) { Permission = Permission.ManageSeals }] : []
         );
 }

@@ -8,17 +8,17 @@ internal static class OfficialSealLife
 {
     public static readonly Life<OfficialSeal, OfficialSealState> Table = new Life<OfficialSeal, OfficialSealState>("official-seal", "电子印章")
         .AllSingly("印章须逐枚办理。")
-        .Act<EnableOfficialSeal, Plain>("enable", "启用", Duty.ManageSeals, Way.From(Draft, Suspended).To(InUse))
-        .AsksAgain()
-        .Act<TryOfficialSeal, Plain>("try", "试盖样张", Duty.ReadCases, Way.From(Draft, InUse, Suspended))
-        .Act<ChangeOfficialSeal, ChangeOfficialSeal.Request>("change", "修改", Duty.ManageSeals, Way.From(Draft, InUse, Suspended))
-        .AsksAgain()
-        .Act<Reasoned>("suspend", "停用", Duty.ReadCases, Way.From(InUse).To(Suspended), NotInCharge)
-        .Act<RetireOfficialSeal, Reasoned>("retire", "注销", Duty.ManageSeals, Way.From(Draft, InUse, Suspended).To(Retired))
-        .AsksAgain();
+        .Act<EnableOfficialSeal, Plain>("enable", "启用", Permission.ManageSeals, Way.From(Draft, Suspended).To(InUse))
+        .RequiresReauthentication()
+        .Act<TryOfficialSeal, Plain>("try", "试盖样张", Permission.ReadCases, Way.From(Draft, InUse, Suspended))
+        .Act<ChangeOfficialSeal, ChangeOfficialSeal.Request>("change", "修改", Permission.ManageSeals, Way.From(Draft, InUse, Suspended))
+        .RequiresReauthentication()
+        .Act<Reasoned>("suspend", "停用", Permission.ReadCases, Way.From(InUse).To(Suspended), NotInCharge)
+        .Act<RetireOfficialSeal, Reasoned>("retire", "注销", Permission.ManageSeals, Way.From(Draft, InUse, Suspended).To(Retired))
+        .RequiresReauthentication();
 
     public static Refusal? NotInCharge(OfficialSeal seal, Caller caller) =>
-        caller.May(Duty.ManageSeals) || seal.IsKeptBy(caller.PersonId) ? null : Refusal.OfCaller("not-keeper", "这一步由印章保管人或者局领导办理。");
+        caller.May(Permission.ManageSeals) || seal.IsKeptBy(caller.PersonId) ? null : Refusal.OfCaller("not-keeper", "这一步由印章保管人或者局领导办理。");
 }
 
 /// <summary>试盖样张: shows that picture, key and certificate work together.</summary>

@@ -38,7 +38,7 @@ internal static class ReadOfficialSeals
         IssuedSealView? Issued
     );
 
-    public static readonly Register<OfficialSeal, Row> Register = new("电子印章", Duty.ReadCases, seal => seal.MadeAt)
+    public static readonly Register<OfficialSeal, Row> Register = new("电子印章", Permission.ReadCases, seal => seal.MadeAt)
     {
         ["name"] = new("印章名称", 32),
         ["state"] = new("状态"),

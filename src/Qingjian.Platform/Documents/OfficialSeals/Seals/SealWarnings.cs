@@ -59,7 +59,7 @@ internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders 
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ReadCases))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ReadCases))
             return InboxSlice.Empty;
         var seals = await db.Set<OfficialSeal>().AsNoTracking().Where(seal => seal.State == OfficialSealState.InUse).OrderBy(seal => seal.Id).ToListAsync(ct);
         var items = new List<InboxItem>();

@@ -59,7 +59,7 @@ internal sealed class Countersignature : ILiving<CountersignatureState>
     public long Version { get; set; }
 
     public Refusal? NotSigner(Caller caller) =>
-        (SignerId is null ? caller.May(Duty.ApproveFiling) : caller.Is(SignerId)) ? null : Refusal.OfCaller("not-signer", $"须由{Signer}本人签名。");
+        (SignerId is null ? caller.May(Permission.ApproveFiling) : caller.Is(SignerId)) ? null : Refusal.OfCaller("not-signer", $"须由{Signer}本人签名。");
 
     public Standing Standing() =>
         new(
@@ -74,14 +74,14 @@ internal sealed class Countersignature : ILiving<CountersignatureState>
                     [
                         new Turn("查看不签名的理由", AnsweredAt ?? AskedAt)
                         {
-                            Of = Duty.ReadCases,
+                            Permission = Permission.ReadCases,
                             People = [AskedById],
                             ShowsUntil = AnsweredAt + ShownToAsker,
                         },
                     ]
                 : State != CountersignatureState.Waiting ? []
-                : SignerId is null ? [ToSign() with { Of = Duty.ApproveFiling }]
-                : [ToSign() with { Of = Duty.ReadCases, People = [SignerId] }]
+                : SignerId is null ? [ToSign() with { Permission = Permission.ApproveFiling }]
+                : [ToSign() with { Permission = Permission.ReadCases, People = [SignerId] }]
         )
         {
             TrailTitle = $"{Title}{Number}",

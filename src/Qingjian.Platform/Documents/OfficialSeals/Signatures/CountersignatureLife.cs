@@ -11,11 +11,11 @@ internal static class CountersignatureLife
         "countersignature",
         "文书签名"
     )
-        .Act<Countersign, Plain>("sign", "签名确认", Duty.ReadCases, Way.From(Waiting, Declined).To(Signed))
-        .AsksAgain()
+        .Act<Countersign, Plain>("sign", "签名确认", Permission.ReadCases, Way.From(Waiting, Declined).To(Signed))
+        .RequiresReauthentication()
         .Together()
-        .Act<DeclineCountersignature, Reasoned>("decline", "不同意签名", Duty.ReadCases, Way.From(Waiting, Signed).To(Declined))
-        .Act<DropCountersignature, Reasoned>("take-back", "取消网上签名", Duty.ReadCases, Way.From(Waiting).To(Dropped));
+        .Act<DeclineCountersignature, Reasoned>("decline", "不同意签名", Permission.ReadCases, Way.From(Waiting, Signed).To(Declined))
+        .Act<DropCountersignature, Reasoned>("take-back", "取消网上签名", Permission.ReadCases, Way.From(Waiting).To(Dropped));
 }
 
 /// <summary>What only the signer does, and only while the file is open.</summary>
@@ -52,7 +52,7 @@ internal sealed class DeclineCountersignature(IArchivedPapers archive) : Signers
 internal sealed class DropCountersignature : ActOn<Countersignature, Reasoned>
 {
     public override Task<Refusal?> Not(Countersignature entity, Work work) =>
-        Task.FromResult(work.Caller.Is(entity.AskedById) || work.Caller.May(Duty.ApproveFiling) ? null : entity.NotSigner(work.Caller));
+        Task.FromResult(work.Caller.Is(entity.AskedById) || work.Caller.May(Permission.ApproveFiling) ? null : entity.NotSigner(work.Caller));
 
     public override Task<Refusal?> Do(Countersignature entity, Reasoned ask, Work work)
     {

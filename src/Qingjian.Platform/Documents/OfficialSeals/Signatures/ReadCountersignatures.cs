@@ -27,7 +27,7 @@ internal static class ReadCountersignatures
     /// <param name="Sheet">Null where nobody was asked.</param>
     internal sealed record OfPaper(ReadPaper.PaperSheet? Sheet, bool MayAsk);
 
-    public static readonly Register<Countersignature, Row> Register = new("文书签名", Duty.ReadCases, each => each.AskedAt)
+    public static readonly Register<Countersignature, Row> Register = new("文书签名", Permission.ReadCases, each => each.AskedAt)
     {
         Numbers = [each => each.Number],
         ["title"] = new("文书", 26),

@@ -82,7 +82,7 @@ public static class ReadPaper
     }
 
     /// <summary>Duty of whoever may open the papers of his area.</summary>
-    internal const Duty Reads = Duty.ReadCases;
+    internal const Permission Reads = Permission.ReadCases;
 
     internal static void Map(RouteGroupBuilder papers)
     {

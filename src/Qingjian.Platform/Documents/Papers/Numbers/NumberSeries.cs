@@ -23,7 +23,7 @@ internal static class NumberSeries
     public static void Map(RouteGroupBuilder numbers)
     {
         numbers.MapGet("/series", List).Requires(ReadPaper.Reads).WithSummary("本机关今年的文号序列");
-        numbers.MapPost("/series", Change).Requires(Duty.LegalReview).WithSummary("设置文号格式");
+        numbers.MapPost("/series", Change).Requires(Permission.LegalReview).WithSummary("设置文号格式");
     }
 
     private static async Task<Ok<List<Series>>> List(PlatformDb db, OwnAgency own, NumberBook book, CancellationToken ct)

@@ -12,18 +12,18 @@ internal static class ChangeTemplates
 
     public static void Map(RouteGroupBuilder templates)
     {
-        templates.MapPost("/kinds/{code}", Upload).Requires(Duty.LegalReview).DisableAntiforgery().WithSummary("上传一类文书的模板");
+        templates.MapPost("/kinds/{code}", Upload).Requires(Permission.LegalReview).DisableAntiforgery().WithSummary("上传一类文书的模板");
         templates
             .MapPost("/{id}/enact", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken ct) =>
                 Put(id, true, db, own, check, ct)
             )
-            .Requires(Duty.LegalReview)
+            .Requires(Permission.LegalReview)
             .WithSummary("启用文书模板");
         templates
             .MapPost("/{id}/retire", (string id, PlatformDb db, OwnAgency own, ITemplateCheck check, CancellationToken ct) =>
                 Put(id, false, db, own, check, ct)
             )
-            .Requires(Duty.LegalReview)
+            .Requires(Permission.LegalReview)
             .WithSummary("停用文书模板");
     }
 

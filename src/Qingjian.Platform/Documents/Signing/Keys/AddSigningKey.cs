@@ -15,8 +15,8 @@ internal static class AddSigningKey
 
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapPost("/make", Make).Requires(SigningModule.Manages).WithMetadata(AskAgain.ByPolicy).WithSummary("生成签名密钥");
-        keys.MapPost("/import", Import).Requires(SigningModule.Manages).WithMetadata(AskAgain.ByPolicy).WithSummary("导入签名密钥及其证书");
+        keys.MapPost("/make", Make).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("生成签名密钥");
+        keys.MapPost("/import", Import).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("导入签名密钥及其证书");
     }
 
     private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Make(

@@ -13,8 +13,8 @@ internal static class ChangeSigningKey
 
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapPost("/{id}/certificate", Certify).Requires(SigningModule.Manages).WithMetadata(AskAgain.ByPolicy).WithSummary("导入签名密钥的证书");
-        keys.MapPut("/{id}", Change).Requires(SigningModule.Manages).WithMetadata(AskAgain.ByPolicy).WithSummary("为签名密钥改名、停用或者恢复使用");
+        keys.MapPost("/{id}/certificate", Certify).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("导入签名密钥的证书");
+        keys.MapPut("/{id}", Change).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("为签名密钥改名、停用或者恢复使用");
         keys.MapPost("/{id}/test", Test).Requires(SigningModule.Manages).WithSummary("测试签名密钥");
     }
 

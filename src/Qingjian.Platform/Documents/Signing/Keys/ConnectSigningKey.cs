@@ -25,8 +25,8 @@ internal static class ConnectSigningKey
 
     public static void Map(RouteGroupBuilder keys)
     {
-        keys.MapPost("/connect", Add).Requires(SigningModule.Manages).WithMetadata(AskAgain.ByPolicy).WithSummary("连接签名设备或者签章服务中的密钥");
-        keys.MapPost("/{id}/connect", Again).Requires(SigningModule.Manages).WithMetadata(AskAgain.ByPolicy).WithSummary("重新连接签名设备或者签章服务");
+        keys.MapPost("/connect", Add).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("连接签名设备或者签章服务中的密钥");
+        keys.MapPost("/{id}/connect", Again).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("重新连接签名设备或者签章服务");
     }
 
     private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Add(

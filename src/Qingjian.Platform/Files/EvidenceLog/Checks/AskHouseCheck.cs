@@ -36,8 +36,8 @@ internal static class AskHouseCheck
 
     public static void Map(RouteGroupBuilder evidence)
     {
-        evidence.MapGet("/check", Read).Requires(Duty.ReadAudit).WithSummary("最近一次存证自检的结果");
-        evidence.MapPost("/check", Ask).Requires(Duty.ReadAudit).WithSummary("发起存证自检");
+        evidence.MapGet("/check", Read).Requires(Permission.ReadAudit).WithSummary("最近一次存证自检的结果");
+        evidence.MapPost("/check", Ask).Requires(Permission.ReadAudit).WithSummary("发起存证自检");
     }
 
     private static async Task<Ok<Newest>> Read(PlatformDb db, CancellationToken ct) =>

@@ -21,7 +21,7 @@ internal static class ListSystemAlarms
 
     public static readonly Register<SystemAlarm, Row> Register = new(
         "系统告警",
-        Duty.ManageSettings,
+        Permission.ManageSettings,
         a => a.BeganAt,
         a => new Row(a.Id, a.Part, a.Figure, a.Detail, a.Advice, a.Path, Where(a.Programs), a.Grave, a.BeganAt, a.EndedAt, a.State)
     )

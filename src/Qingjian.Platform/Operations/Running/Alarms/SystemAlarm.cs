@@ -54,6 +54,6 @@ internal sealed class SystemAlarm : ILiving<SystemAlarmState>, IOfHouse
             "系统告警",
             State.InChinese(),
             $"/system-alarms/{Id}",
-            State == SystemAlarmState.Raised ? [new Turn("接手", BeganAt) { Of = Duty.ManageSettings }] : []
+            State == SystemAlarmState.Raised ? [new Turn("接手", BeganAt) { Permission = Permission.ManageSettings }] : []
         );
 }

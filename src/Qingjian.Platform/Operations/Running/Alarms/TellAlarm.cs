@@ -10,7 +10,7 @@ internal sealed class TellAlarm(PlatformDb db)
     public const string Kind = MessageKind.SystemAlarm,
         Word = "系统告警";
 
-    public static readonly MessageKind Message = new(Kind, Word) { Only = Duty.ManageSettings, ShortNameWhenEnded = $"{Word}解除" };
+    public static readonly MessageKind Message = new(Kind, Word) { Only = Permission.ManageSettings, ShortNameWhenEnded = $"{Word}解除" };
 
     /// <summary>Those who chose this kind by its name: "all kinds" means those of the bureau's work.</summary>
     public async Task<List<(MessageSubscription Who, MessageChannel Channel)>> Hearers(CancellationToken ct)

@@ -2,7 +2,7 @@ using Qingjian.Platform.Audit;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>再次验证身份: password or code once more, for the calls that <see cref="AskAgain"/>.</summary>
+/// <summary>再次验证身份: password or code once more, for the calls that <see cref="Reauthentication"/>.</summary>
 internal static class ConfirmIdentity
 {
     private static readonly TimeSpan Lasts = TimeSpan.FromMinutes(5);
@@ -11,15 +11,15 @@ internal static class ConfirmIdentity
     [StableSchema("ConfirmationRequest")]
     internal sealed record Request(string Secret);
 
-    public static bool Stops(this AskAgain ask, Session session, SignInPolicy policy, DateTimeOffset now) =>
-        (ask == AskAgain.Always || policy.AsksAgain) && !(session.ProvenAt + Lasts > now);
+    public static bool Stops(this Reauthentication ask, Session session, SignInPolicy policy, DateTimeOffset now) =>
+        (ask == Reauthentication.Always || policy.AsksAgain) && !(session.ProvenAt + Lasts > now);
 
     public static ProblemHttpResult Wanted() =>
         Refusal.Of("confirm-wanted", "这一步须再次验证身份，请输入口令或动态码后再办理。").ToProblem(StatusCodes.Status428PreconditionRequired);
 
-    /// <summary>As <see cref="AskAgain.ByPolicy"/>, for an endpoint of which only some calls give rights; null when nothing is owed.</summary>
+    /// <summary>As <see cref="Reauthentication.ByPolicy"/>, for an endpoint of which only some calls give rights; null when nothing is owed.</summary>
     public static async Task<ProblemHttpResult?> Owed(Sessions sessions, Policies policies, DateTimeOffset now, CancellationToken ct) =>
-        AskAgain.ByPolicy.Stops(sessions.InUse, await policies.InForce(ct), now) ? Wanted() : null;
+        Reauthentication.ByPolicy.Stops(sessions.InUse, await policies.InForce(ct), now) ? Wanted() : null;
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         Request request,

@@ -26,12 +26,12 @@ internal static class KeepOwnFactor
 
     public static void Map(RouteGroupBuilder session)
     {
-        var factor = session.MapGroup("/factor").Requires(Duty.SignedIn);
+        var factor = session.MapGroup("/factor").Requires(Permission.SignedIn);
         factor.MapGet("/", Show).WithSummary("本人动态码的状态");
         factor.MapGet("/offer", MakeOffer).WithSummary("取得设置动态码用的二维码");
-        factor.MapPost("/", SetUp).WithMetadata(AskAgain.Always).WithSummary("启用本人的动态码");
-        factor.MapDelete("/", Remove).WithMetadata(AskAgain.Always).WithSummary("关闭本人的动态码");
-        factor.MapPost("/recovery-codes", Renew).WithMetadata(AskAgain.Always).WithSummary("重新生成恢复码");
+        factor.MapPost("/", SetUp).WithMetadata(Reauthentication.Always).WithSummary("启用本人的动态码");
+        factor.MapDelete("/", Remove).WithMetadata(Reauthentication.Always).WithSummary("关闭本人的动态码");
+        factor.MapPost("/recovery-codes", Renew).WithMetadata(Reauthentication.Always).WithSummary("重新生成恢复码");
     }
 
     private static async Task<Ok<View>> Show(SignInDb db, Sessions sessions, Policies policies, CancellationToken ct)

@@ -11,7 +11,7 @@ internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
 
     public async Task<InboxSlice> Read(InboxBox box, int most, CancellationToken ct)
     {
-        if (box != InboxBox.Todo || !db.Caller.May(Duty.ManagePeople))
+        if (box != InboxBox.Todo || !db.Caller.May(Permission.ManagePeople))
             return InboxSlice.Empty;
         var alarms = tallies.Standing().Where(tally => tally.Kind == TallyKind.Alarm);
         var accounts = await alarms

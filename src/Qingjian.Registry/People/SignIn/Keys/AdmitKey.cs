@@ -21,11 +21,11 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
         if (key is null)
             return ended;
         var call = $"{http.Request.Method} {(http.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimEnd('/')}";
-        var duties = KeyRights.For(key, call, http.GetEndpoint()?.Metadata.GetMetadata<AccessRule>()?.Duty);
+        var permissions = KeyRights.For(key, call, http.GetEndpoint()?.Metadata.GetMetadata<AccessRule>()?.Permission);
         // The role of one who only looks: seals bind it as they bind officials, and no step waits for it.
         context.Current = new(key.Id, key.Name, "", "接口密钥", Role.SuperiorReader, null, DivisionScope.Prefix(key.Division), null, context.Current.Address)
         {
-            Granted = duties ?? [],
+            Granted = permissions ?? [],
         };
 
         if (key.State != ApiKeyState.InUse || key.LastDay < BeijingTime.DayOf(now) || (key.Hash != hash && key.FormerUntil <= now))
@@ -47,7 +47,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
             use.Count(key, now, served: false);
             return answer;
         }
-        if (duties is null)
+        if (permissions is null)
         {
             var beyond = Refusal.Of("key-scope", "这个接口密钥没有这项权限。检查、审核、审批和决定须由人登录办理；其他权限请安全管理员另行签发。");
             return await Refused(key, call, "不在密钥的权限之内", beyond.ToProblem(StatusCodes.Status403Forbidden));

@@ -28,7 +28,7 @@ internal sealed class ApiKey : ILiving<ApiKeyState>
 
     [Asks("联系人", Most = 100)]
     public required string Contact { get; init; }
-    public required IReadOnlyList<Duty> Duties { get; init; }
+    public required IReadOnlyList<Permission> Duties { get; init; }
 
     /// <summary>With commas between them; empty for all.</summary>
     public string Networks { get; set; } = "";
@@ -68,11 +68,11 @@ internal sealed class ApiKey : ILiving<ApiKeyState>
         var soon = BeijingTime.StartOf(LastDay.AddDays(-WarnDays));
         var renew = new Turn("续期", soon)
         {
-            Of = Duty.ManagePeople,
+            Permission = Permission.ManagePeople,
             ShowsFrom = soon,
             Due = BeijingTime.EndOf(LastDay),
         };
-        var draw = new Turn("领取密钥", IssuedAt) { Of = Duty.ManageSettings, Due = FormerUntil };
+        var draw = new Turn("领取密钥", IssuedAt) { Permission = Permission.ManageSettings, Due = FormerUntil };
         Turn[] turns = AwaitsDrawing ? [renew, draw] : [renew];
         return new("api-key", "接口密钥", Name, "", State.InChinese(), $"/api-keys/{Id}", State == ApiKeyState.InUse ? turns : []);
     }

@@ -11,7 +11,7 @@ internal static class ApiKeyEndpoints
         string Division,
         string Name,
         string Contact,
-        IReadOnlyList<Duty> Duties,
+        IReadOnlyList<Permission> Duties,
         string Networks,
         int PerMinute,
         int PerDay,
@@ -25,7 +25,7 @@ internal static class ApiKeyEndpoints
         public bool ReadOnly => !Duties.Any(KeyRights.Writes);
     }
 
-    internal sealed record Right(Duty Duty, string Words, bool Writes);
+    internal sealed record Right(Permission Duty, string Words, bool Writes);
 
     /// <param name="Days">The last thirty, today last.</param>
     /// <param name="LastAt">Null for a key that was never used.</param>
@@ -33,7 +33,7 @@ internal static class ApiKeyEndpoints
 
     internal sealed record UseOfDay(DateOnly Day, int Served, int Refused);
 
-    private static readonly Register<ApiKey, Row> Register = new("接口密钥", Duty.ReadApiKeys, k => k.IssuedAt)
+    private static readonly Register<ApiKey, Row> Register = new("接口密钥", Permission.ReadApiKeys, k => k.IssuedAt)
     {
         ["name"] = new("对方系统", 26),
         ["state"] = new("状态"),
@@ -49,10 +49,10 @@ internal static class ApiKeyEndpoints
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        var keys = app.MapGroup("/api/api-keys").WithTags("accounts").WithMetadata(AskAgain.ByPolicy);
-        keys.MapPost("/", IssueApiKey.Handle).Requires(Duty.ManagePeople).WithSummary("签发接口密钥，密钥由系统管理员另行领取");
-        keys.MapGet("/rights", Rights).Requires(Duty.ReadApiKeys).WithSummary("可以授给接口密钥的权限");
-        keys.MapGet("/{id}/use", ShowUse).Requires(Duty.ReadApiKeys).WithSummary("接口密钥近期的调用次数");
+        var keys = app.MapGroup("/api/api-keys").WithTags("accounts").WithMetadata(Reauthentication.ByPolicy);
+        keys.MapPost("/", IssueApiKey.Handle).Requires(Permission.ManagePeople).WithSummary("签发接口密钥，密钥由系统管理员另行领取");
+        keys.MapGet("/rights", Rights).Requires(Permission.ReadApiKeys).WithSummary("可以授给接口密钥的权限");
+        keys.MapGet("/{id}/use", ShowUse).Requires(Permission.ReadApiKeys).WithSummary("接口密钥近期的调用次数");
         keys.MapLife(ApiKeyLife.Table, Register);
     }
 

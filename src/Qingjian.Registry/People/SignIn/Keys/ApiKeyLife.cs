@@ -5,12 +5,12 @@ internal static class ApiKeyLife
     private static readonly Way<ApiKeyState> InUse = Way.From(ApiKeyState.InUse);
 
     public static readonly Life<ApiKey, ApiKeyState> Table = new Life<ApiKey, ApiKeyState>("api-key", "接口密钥")
-        .Act<LimitApiKey, LimitApiKey.Request>("limit", "调整限额", Duty.ManagePeople, InUse)
-        .Act<RenewApiKey, RenewApiKey.Request>("renew", "续期", Duty.ManagePeople, InUse)
-        .Act<RotateApiKey, RotateApiKey.Request>("rotate", "轮换", Duty.ManagePeople, InUse)
-        .Act<DrawApiKey, DrawApiKey.Request, DrawApiKey.Drawn>("draw", "领取密钥", Duty.ManageSettings, InUse, (key, _) =>
+        .Act<LimitApiKey, LimitApiKey.Request>("limit", "调整限额", Permission.ManagePeople, InUse)
+        .Act<RenewApiKey, RenewApiKey.Request>("renew", "续期", Permission.ManagePeople, InUse)
+        .Act<RotateApiKey, RotateApiKey.Request>("rotate", "轮换", Permission.ManagePeople, InUse)
+        .Act<DrawApiKey, DrawApiKey.Request, DrawApiKey.Drawn>("draw", "领取密钥", Permission.ManageSettings, InUse, (key, _) =>
             Task.FromResult(new DrawApiKey.Drawn(key.Id, key.Secret!))
         )
-        .Act<RevokeApiKey, Reasoned>("revoke", "吊销", Duty.ManagePeople, InUse.To(ApiKeyState.Revoked))
+        .Act<RevokeApiKey, Reasoned>("revoke", "吊销", Permission.ManagePeople, InUse.To(ApiKeyState.Revoked))
         .House<Moves<ApiKey, Plain>, Plain>("expire", "到期", InUse.To(ApiKeyState.Expired));
 }

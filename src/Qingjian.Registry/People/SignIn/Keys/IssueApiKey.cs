@@ -10,7 +10,7 @@ internal static class IssueApiKey
     internal sealed record Request(
         [Asks("对方系统", Most = 50)] string Name,
         [Asks<ApiKey>] string Contact,
-        [Asks("权限")] IReadOnlyList<Duty> Duties,
+        [Asks("权限")] IReadOnlyList<Permission> Duties,
         [Asks("数据范围")] string Division,
         [Asks("有效期至")] DateOnly LastDay,
         string? Networks = null,

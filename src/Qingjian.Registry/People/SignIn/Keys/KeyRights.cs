@@ -6,62 +6,62 @@ namespace Qingjian.Registry.People.SignIn;
 /// approves, signs, decides or commands a logger is for persons, also where it asks for the same duty, and so is each call that is added later.</summary>
 internal static class KeyRights
 {
-    private static readonly Duty[] Reading =
+    private static readonly Permission[] Reading =
     [
-        Duty.ReadSources,
-        Duty.ReadReadings,
-        Duty.ReadVerdicts,
-        Duty.ReadOrders,
-        Duty.ReadDuty,
-        Duty.ReadReports,
-        Duty.ReadClues,
-        Duty.ReadCases,
-        Duty.ReadPeople,
-        Duty.ReadEvidence,
-        Duty.ReadSettings,
+        Permission.ReadSources,
+        Permission.ReadReadings,
+        Permission.ReadVerdicts,
+        Permission.ReadOrders,
+        Permission.ReadDuty,
+        Permission.ReadReports,
+        Permission.ReadClues,
+        Permission.ReadCases,
+        Permission.ReadPeople,
+        Permission.ReadEvidence,
+        Permission.ReadSettings,
     ];
 
-    private static readonly FrozenSet<Duty> Read = Duties.Set(Reading);
+    private static readonly FrozenSet<Permission> Read = Permissions.Set(Reading);
 
-    private static readonly (Duty Duty, string Words, string[] Calls)[] Writing =
+    private static readonly (Permission Duty, string Words, string[] Calls)[] Writing =
     [
-        (Duty.EditSources, "登记、修改企业和排放口", ["POST /api/sources", "PUT /api/sources/{id}", "POST /api/sources/{id}/outlets", "PUT /api/outlets/{id}"]),
-        (Duty.ManageMonitors, "报送环境质量点位的数据", ["POST /api/sites/{id}/values"]),
-        (Duty.RegisterClues, "报送线索和附件", ["POST /api/clues", "POST /api/files"]),
+        (Permission.EditSources, "登记、修改企业和排放口", ["POST /api/sources", "PUT /api/sources/{id}", "POST /api/sources/{id}/outlets", "PUT /api/outlets/{id}"]),
+        (Permission.ManageMonitors, "报送环境质量点位的数据", ["POST /api/sites/{id}/values"]),
+        (Permission.RegisterClues, "报送线索和附件", ["POST /api/clues", "POST /api/files"]),
     ];
 
     // Of what everybody may who is signed in, a key has the lists of codes, the matters that its duties read, and files if it reads evidence.
     private static readonly string[] ForEveryKey = ["GET /api/divisions/tree", "GET /api/industries", "GET /api/matters/{kind}/{id}"],
         Files = ["GET /api/files/{id}", "GET /api/files/{id}/about"];
 
-    public static IReadOnlyList<Duty> Offered { get; } = [.. Reading, .. Writing.Select(each => each.Duty)];
+    public static IReadOnlyList<Permission> Offered { get; } = [.. Reading, .. Writing.Select(each => each.Duty)];
 
     /// <summary>Every call that is named here, as method and route.</summary>
     public static IEnumerable<string> Named => [.. Writing.SelectMany(each => each.Calls), .. ForEveryKey, .. Files];
 
-    public static bool Writes(Duty duty) => !Reading.Contains(duty);
+    public static bool Writes(Permission permission) => !Reading.Contains(permission);
 
-    public static string WordsOf(Duty duty) =>
-        duty == Duty.ReadEvidence ? "查看、导出存证，按编号下载附件"
-        : Writes(duty) ? Writing.First(each => each.Duty == duty).Words
-        : DutyWords.All.First(each => each.Duty == duty).Words;
+    public static string WordsOf(Permission permission) =>
+        permission == Permission.ReadEvidence ? "查看、导出存证，按编号下载附件"
+        : Writes(permission) ? Writing.First(each => each.Duty == permission).Words
+        : PermissionLabels.All.First(each => each.Duty == permission).Words;
 
     /// <summary>Whether some key may make a call, given as method and route, that asks for a duty.</summary>
-    public static bool Opens(string call, Duty asked) => Named.Contains(call) || (call.StartsWith("GET ", StringComparison.Ordinal) && Read.Contains(asked));
+    public static bool Opens(string call, Permission asked) => Named.Contains(call) || (call.StartsWith("GET ", StringComparison.Ordinal) && Read.Contains(asked));
 
     /// <summary>The duties with which a key makes a call; null when it may not make it.</summary>
     /// <param name="key">The key.</param>
     /// <param name="call">Method and route.</param>
     /// <param name="asked">The duty of the endpoint; null for an open one.</param>
-    public static FrozenSet<Duty>? For(ApiKey key, string call, Duty? asked)
+    public static FrozenSet<Permission>? For(ApiKey key, string call, Permission? asked)
     {
-        var reads = Duties.Set(key.Duties.Intersect(Reading));
+        var reads = Permissions.Set(key.Duties.Intersect(Reading));
         var named =
             Writing.Any(each => key.Duties.Contains(each.Duty) && each.Calls.Contains(call))
             || ForEveryKey.Contains(call)
-            || (reads.Contains(Duty.ReadEvidence) && Files.Contains(call));
+            || (reads.Contains(Permission.ReadEvidence) && Files.Contains(call));
         if (named)
             return reads.Append(asked!.Value).ToFrozenSet();
-        return call.StartsWith("GET ", StringComparison.Ordinal) && (asked is not { } duty || reads.Contains(duty)) ? reads : null;
+        return call.StartsWith("GET ", StringComparison.Ordinal) && (asked is not { } permission || reads.Contains(permission)) ? reads : null;
     }
 }

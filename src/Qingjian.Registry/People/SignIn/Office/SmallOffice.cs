@@ -25,7 +25,7 @@ internal static class SmallOffice
 
     private static readonly Register<AuditRow, ActRow> Acts = new(
         "管理员的操作",
-        Duty.DecideCases,
+        Permission.DecideCases,
         ("audit.export", "list", "administrators"),
         ActsOfAdministrators
     )
@@ -46,16 +46,16 @@ internal static class SmallOffice
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapPut("/api/opening/loggers", SayLoggers.Handle).Requires(Duty.ManagePeople).WithTags("开通向导").WithSummary("登记本局是否接收自动监测数据");
+        app.MapPut("/api/opening/loggers", SayLoggers.Handle).Requires(Permission.ManagePeople).WithTags("开通向导").WithSummary("登记本局是否接收自动监测数据");
         var office = app.MapGroup("/api/small-office").WithTags("accounts");
-        office.MapGet("/", Show).Requires(Duty.DecideCases).WithSummary("管理员兼任的安排，以及等待批准的岗位");
+        office.MapGet("/", Show).Requires(Permission.DecideCases).WithSummary("管理员兼任的安排，以及等待批准的岗位");
         Acts.Map(office, "/acts").WithSummary("列出兼任的单位里管理员的操作");
         Weighty(office.MapPut("/", Record), "允许或者不再允许管理员兼任");
         Weighty(office.MapPost("/posts/{id}/approve", Approve), "批准等待中的岗位");
         Weighty(office.MapPost("/posts/{id}/refuse", Refuse), "不批准等待中的岗位");
         Weighty(office.MapPost("/administrators/{id}/restore", Restore), "重设管理员的口令和动态码");
 
-        static void Weighty(RouteHandlerBuilder route, string summary) => route.Requires(Duty.DecideCases).WithMetadata(AskAgain.ByPolicy).WithSummary(summary);
+        static void Weighty(RouteHandlerBuilder route, string summary) => route.Requires(Permission.DecideCases).WithMetadata(Reauthentication.ByPolicy).WithSummary(summary);
     }
 
     /// <summary>The posts that wait for the calling head: those in his area, and all of them where that is the whole installation.</summary>

@@ -16,11 +16,11 @@ internal static class BindIdentity
     public static void Map(IEndpointRouteBuilder app, RouteGroupBuilder accounts)
     {
         app.MapPost($"{IdentityService.Address}/bind", Own)
-            .Requires(Duty.SignedIn)
+            .Requires(Permission.SignedIn)
             .WithTags("session")
-            .WithMetadata(AskAgain.Always)
+            .WithMetadata(Reauthentication.Always)
             .WithSummary("把统一身份绑定到本人的账号");
-        accounts.MapPost("/{id}/outside", For).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("为账号绑定统一身份");
+        accounts.MapPost("/{id}/outside", For).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("为账号绑定统一身份");
     }
 
     // He has shown both within minutes: who he is to the service, and the password of the account.

@@ -26,9 +26,9 @@ internal static class IdentitySettings
     public static void Map(IEndpointRouteBuilder app)
     {
         var settings = app.MapGroup(Address).WithTags("accounts").ForWholeInstallation();
-        settings.MapGet("/", Show).Requires(Duty.ManagePeople).WithSummary("查看统一身份认证的设置");
-        settings.MapPut("/", Set).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("设置统一身份认证");
-        settings.MapGet("/trial", Try).Requires(Duty.ManagePeople).ExcludeFromDescription();
+        settings.MapGet("/", Show).Requires(Permission.ManagePeople).WithSummary("查看统一身份认证的设置");
+        settings.MapPut("/", Set).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("设置统一身份认证");
+        settings.MapGet("/trial", Try).Requires(Permission.ManagePeople).ExcludeFromDescription();
     }
 
     private static async Task<Ok<View>> Show(SettingsDesk desk, IOptions<IdentityServiceOptions> options, SignInDb db, HttpContext http, CancellationToken ct)

@@ -21,7 +21,7 @@ internal sealed class GraceInbox(SignInDb db, Policies policies) : IInboxSource
             && await db.Accounts.AnyAsync(account => account.PersonId == me && !account.TwoFactorEnabled, ct)
         )
             items.Add(Item("second-factor", "您登录时须用动态码", "设置动态码", "/factor"));
-        if (db.Caller.May(Duty.ManagePeople) && !PolicyLines.All.All(line => line.MeetsLevelThree(policy)))
+        if (db.Caller.May(Permission.ManagePeople) && !PolicyLines.All.All(line => line.MeetsLevelThree(policy)))
             items.Add(Item("level-three", "登录策略自动提高到等级保护三级", "核对办公网", "/sign-in-policy"));
         return new([.. items.Take(most)], items.Count);
 

@@ -14,7 +14,7 @@ internal static class AccessReview
 
     private static readonly Register<AccessFinding, AccessFinding> Register = new(
         "权限清理",
-        Duty.ManagePeople,
+        Permission.ManagePeople,
         ("account.export", "list", "access-review"),
         (FindDoubtfulAccess find, CancellationToken ct) => find.All(ct)
     )
@@ -34,7 +34,7 @@ internal static class AccessReview
     {
         var review = app.MapGroup("/api/access-review").WithTags("accounts");
         Register.Map(review).WithSummary("列出应当清理的账号、岗位、令牌和密钥");
-        review.MapPost("/withdraw", Withdraw).Requires(Duty.ManagePeople).WithMetadata(AskAgain.ByPolicy).WithSummary("收回所选的账号、岗位、令牌和密钥");
+        review.MapPost("/withdraw", Withdraw).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("收回所选的账号、岗位、令牌和密钥");
     }
 
     private static async Task<Results<Ok<Withdrawn>, ProblemHttpResult>> Withdraw(

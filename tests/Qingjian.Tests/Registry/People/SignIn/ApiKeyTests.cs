@@ -124,7 +124,7 @@ public abstract class ApiKeyTests(HostFixture host)
             from endpoint in host.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             from method in endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods ?? []
             let call = ActObserver.NameOf(method, endpoint)
-            where KeyRights.For(key, call, endpoint.Metadata.GetMetadata<AccessRule>()?.Duty) is not null
+            where KeyRights.For(key, call, endpoint.Metadata.GetMetadata<AccessRule>()?.Permission) is not null
             select (Call: call, Reads: method == "GET", Moves: endpoint.Metadata.GetMetadata<DeclaredAct>() is not null)
         ).ToList();
         KeyRights.Named.Except(calls.Select(each => each.Call)).ShouldBeEmpty();

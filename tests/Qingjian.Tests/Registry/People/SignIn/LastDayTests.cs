@@ -119,7 +119,7 @@ public abstract class LastDayTests(HostFixture host)
         (await Handover()).ShouldContain(task);
         (await lead.Read("/api/inbox?box=todo&kind=交接")).Each("items", "step").ShouldContain(step => step.Contains("已离岗"));
 
-        using var desk = await host.As(Enum.GetValues<Role>().First(role => Duties.Of(role).Contains(Duty.KeepRoster)));
+        using var desk = await host.As(Enum.GetValues<Role>().First(role => Permissions.Of(role).Contains(Permission.KeepRoster)));
         var roster = new
         {
             organisationId = scene.Bureau,

@@ -9,7 +9,7 @@ using Xunit;
 namespace Qingjian.Tests.Matters.Duties;
 
 [Drives(typeof(BeginDuties), typeof(ReportProgress), typeof(Postpone), typeof(AddMilestone), typeof(ReachMilestone), typeof(MeasureDuty), typeof(RecountDuty))]
-public abstract class DutyTests(HostFixture host)
+public abstract class PermissionTests(HostFixture host)
 {
     [Fact]
     public async Task A_published_list_is_taken_over_and_each_task_is_confirmed_by_another()
@@ -174,7 +174,7 @@ public abstract class DutyTests(HostFixture host)
 }
 
 [Trait("run", "quick")]
-public sealed class DutyOnSqlite(SqliteHost host) : DutyTests(host), IClassFixture<SqliteHost>;
+public sealed class DutyOnSqlite(SqliteHost host) : PermissionTests(host), IClassFixture<SqliteHost>;
 
 [Retold]
-public sealed class DutyOnPostgres(PostgresHost host) : DutyTests(host), IClassFixture<PostgresHost>;
+public sealed class DutyOnPostgres(PostgresHost host) : PermissionTests(host), IClassFixture<PostgresHost>;

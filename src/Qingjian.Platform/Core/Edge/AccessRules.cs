@@ -4,18 +4,18 @@ using Qingjian.Platform.Storage;
 
 namespace Qingjian.Platform.Edge;
 
-/// <summary>Which duty an endpoint asks for; <see cref="Duty"/> null means open to everybody. Read by the authorisation matrix test.</summary>
-public sealed record AccessRule(Duty? Duty);
+/// <summary>Which duty an endpoint asks for; <see cref="Permission"/> null means open to everybody. Read by the authorisation matrix test.</summary>
+public sealed record AccessRule(Permission? Permission);
 
 /// <summary>What an endpoint changes holds for the whole installation.</summary>
 internal sealed record WholeInstallation;
 
 /// <summary>Every endpoint says who may call it: <c>.Requires(duty)</c> or <c>.Open()</c>. The host refuses to start with one that says neither.</summary>
-public static class Requiring
+public static class AccessRules
 {
-    /// <summary>Only posts holding <paramref name="duty"/>; 401 without sign-in, 403 without the duty, the refusal audited.</summary>
-    public static TBuilder Requires<TBuilder>(this TBuilder endpoint, Duty duty)
-        where TBuilder : IEndpointConventionBuilder => endpoint.WithMetadata(new AccessRule(duty));
+    /// <summary>Only posts holding <paramref name="permission"/>; 401 without sign-in, 403 without the duty, the refusal audited.</summary>
+    public static TBuilder Requires<TBuilder>(this TBuilder endpoint, Permission permission)
+        where TBuilder : IEndpointConventionBuilder => endpoint.WithMetadata(new AccessRule(permission));
 
     /// <summary>Open to everybody, signed in or not: must not show anything that has an area.</summary>
     public static TBuilder Open<TBuilder>(this TBuilder endpoint)
@@ -36,7 +36,7 @@ public static class Requiring
 
     internal static async Task Guard(HttpContext http, RequestDelegate next)
     {
-        if (http.GetEndpoint()?.Metadata.GetMetadata<AccessRule>() is { Duty: { } duty })
+        if (http.GetEndpoint()?.Metadata.GetMetadata<AccessRule>() is { Permission: { } permission })
         {
             var caller = http.RequestServices.GetRequiredService<CallerContext>().Current;
             if (caller.Role is null)
@@ -44,12 +44,12 @@ public static class Requiring
                 await Problems.Make(401, "signed-out", "您还没有登录，或登录已过期，请重新登录。").ExecuteAsync(http);
                 return;
             }
-            if (!caller.May(duty))
+            if (!caller.May(permission))
             {
-                await (await Deny(http, caller, $"缺少职责 {duty}")).ExecuteAsync(http);
+                await (await Deny(http, caller, $"缺少职责 {permission}")).ExecuteAsync(http);
                 return;
             }
-            var post = caller.InPostThat(each => each.May(duty));
+            var post = caller.InPostThat(each => each.May(permission));
             http.RequestServices.GetRequiredService<CallerContext>().Current = HttpMethods.IsGet(http.Request.Method) ? post.InAllPosts() : post;
             if (
                 !HttpMethods.IsGet(http.Request.Method)
