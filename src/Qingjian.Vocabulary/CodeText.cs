@@ -13,7 +13,7 @@ public static partial class CodeText
     public static string Normalise(string? text, out bool changed, bool keepHyphens)
     {
         var built = new StringBuilder(text?.Length ?? 0);
-        foreach (var typed in Typed.Text(text))
+        foreach (var typed in UserInput.Text(text))
         {
             var symbol = Narrow(typed);
             if (char.IsWhiteSpace(symbol) || symbol == '-' && !keepHyphens || symbol is '\u2010' or '\u2011' or '\u2012' or '\u2013' or '\u2014')

@@ -8,7 +8,7 @@ public static partial class DocumentNumber
     /// <summary>A number as people type it (brackets of any kind, without 号, full width) in its own form; what was typed where it is none.</summary>
     public static string Read(string? typed)
     {
-        var text = Typed.Narrow(typed ?? "").Replace(" ", "", StringComparison.Ordinal);
+        var text = UserInput.Narrow(typed ?? "").Replace(" ", "", StringComparison.Ordinal);
         return Parts().Match(text) is { Success: true } found
             ? $"{found.Groups["kind"].Value}〔{found.Groups["year"].Value}〕{found.Groups["count"].Value.TrimStart('0')}号"
             : text;

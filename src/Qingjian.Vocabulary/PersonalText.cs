@@ -23,5 +23,5 @@ public static class PersonalText
     public static bool IsMasked(string? typed) => typed?.Contains(Hidden, StringComparison.Ordinal) == true;
 
     /// <summary>What a form leaves in the store: a number that came back masked stays as it is.</summary>
-    public static string Kept(string? typed, string stored) => IsMasked(typed) ? stored : Typed.Narrow(typed ?? "");
+    public static string Kept(string? typed, string stored) => IsMasked(typed) ? stored : UserInput.Narrow(typed ?? "");
 }

@@ -4,18 +4,18 @@ namespace Qingjian.Ambient.Episodes;
 /// <param name="direction">1 upward, -1 downward.</param>
 internal abstract class ChangeLevel(Staging staging, int direction, string word) : ActOn<Episode, ChangeLevel.Request>
 {
-    internal sealed record Request(long Version, [Asks("调整为")] ControlLevel Level, [Asks("理由", Most = 1000)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, [Asks("调整为")] ControlLevel Level, [Asks("理由", Most = 1000)] string Reason) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Episode entity, Work work) => Task.FromResult(Enum.IsDefined(entity.Level + direction));
 
-    public override async Task<Refusal?> Do(Episode entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Episode entity, Request request, Work work)
     {
-        if (!Enum.IsDefined(ask.Level) || Math.Sign(ask.Level - entity.Level) != direction)
+        if (!Enum.IsDefined(request.Level) || Math.Sign(request.Level - entity.Level) != direction)
             return Refusal.OfField("episode-direction", "level", $"现在是{entity.Level.InChinese()}预警，不能{word}为这个级别，请重新选择。");
         var (at, until) = (entity.Within(work.Now), entity.UntilAt);
         entity.HoldUntil(at);
-        var bound = await staging.Begin(entity, ask.Level, at, until, work.Cancellation);
-        work.Say($"{word}为{ask.Level.InChinese()}预警，{bound}").Tell(entity.Changed(work));
+        var bound = await staging.Begin(entity, request.Level, at, until, work.Cancellation);
+        work.Say($"{word}为{request.Level.InChinese()}预警，{bound}").Tell(entity.Changed(work));
         entity.TellBound(work);
         return null;
     }

@@ -3,19 +3,19 @@ namespace Qingjian.Ambient.Episodes;
 /// <summary>延长: the present level and its orders hold longer.</summary>
 internal sealed class ExtendEpisode(Staging staging) : ActOn<Episode, ExtendEpisode.Request>
 {
-    internal sealed record Request(long Version, [Asks("预计解除时间")] DateTimeOffset UntilAt, [Asks("理由", Most = 1000)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, [Asks("预计解除时间")] DateTimeOffset UntilAt, [Asks("理由", Most = 1000)] string Reason) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(Episode entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Episode entity, Request request, Work work)
     {
-        if (ask.UntilAt <= entity.UntilAt)
+        if (request.UntilAt <= entity.UntilAt)
             return Refusal.OfField("episode-shorter", "untilAt", "延长后的时间应晚于原定的解除时间；要提前结束，请用“解除”。");
         await staging.Queue(work.Cancellation);
-        if (await staging.Unfit(entity, ask.UntilAt, work.Cancellation) is { } unfit)
+        if (await staging.Unfit(entity, request.UntilAt, work.Cancellation) is { } unfit)
             return unfit;
-        entity.HoldUntil(ask.UntilAt);
+        entity.HoldUntil(request.UntilAt);
         if (await staging.TakeOver(entity, work) is { } why)
             return why;
-        work.Say($"预警延长至{BeijingTime.ClockOf(ask.UntilAt):yyyy-MM-dd HH:mm}").Tell(entity.Changed(work));
+        work.Say($"预警延长至{BeijingTime.ClockOf(request.UntilAt):yyyy-MM-dd HH:mm}").Tell(entity.Changed(work));
         entity.TellBound(work);
         return null;
     }

@@ -56,7 +56,7 @@ internal static class ProposeEpisode
             FromAt = request.FromAt,
             UntilAt = request.UntilAt,
             Recorded = request.Recorded,
-            Reason = Typed.Text(request.Reason),
+            Reason = UserInput.Text(request.Reason),
             ForecastSaid = meant.Count > 0 ? $"{Reaches(suggested)}：{OfficialOutlook.InWords(meant)}" : "没有本地区的正式预报",
             ProposedById = db.Caller.PersonId,
             ProposedBy = db.Caller.Name,

@@ -1,7 +1,7 @@
 namespace Qingjian.Ambient.Episodes;
 
 /// <summary>批准启动: the level gives its orders. Nobody is held to hours before he could know of them.</summary>
-internal sealed class StartEpisode(Staging staging) : ActOn<Episode, Plain>
+internal sealed class StartEpisode(Staging staging) : ActOn<Episode, EmptyRequest>
 {
     public override async Task<Refusal?> Not(Episode entity, Work work) =>
         work.Caller.Is(entity.ProposedById) ? Refusal.Of("episode-own", "自己提请的预警不能自己批准，请由其他负责人办理。")
@@ -10,7 +10,7 @@ internal sealed class StartEpisode(Staging staging) : ActOn<Episode, Plain>
             ? Refusal.Of("episode-overlap", $"提请之后，这段时间已经启动了{number}，请选择不予启动。")
         : null;
 
-    public override async Task<Refusal?> Do(Episode entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Episode entity, EmptyRequest request, Work work)
     {
         await staging.Queue(work.Cancellation);
         if (await Not(entity, work) is { } meanwhile)

@@ -65,7 +65,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
         var index = law.Air(line.Day).Body;
         line = AskedFields.ReadRequest(line, faults);
         var (range, levels) = (Range(Key(line.Range), index, faults), Levels(Key(line.Grade), index, faults));
-        var (primary, words) = (Primary(Key(line.Primary), line.Day, faults), Typed.Line(Typed.Filled(line.Words)));
+        var (primary, words) = (Primary(Key(line.Primary), line.Day, faults), UserInput.Line(UserInput.Filled(line.Words)));
         if (range is var (low, high))
         {
             var (best, worst) = (index.GradeOf(low).Level, index.GradeOf(high).Level);
@@ -78,7 +78,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
             faults.Add("range", "请填写AQI范围，如80-110；只报了级别的，请填写级别。");
         return faults.Count == 0 && levels is var (from, to) ? new(db.Now, range?.Low, range?.High, Grade(from), Grade(to), primary, words) : null;
 
-        static string Key(string? typed) => Typed.Filled(typed) is { Length: <= LongestCell } text ? Typed.NameKey(text) : "";
+        static string Key(string? typed) => UserInput.Filled(typed) is { Length: <= LongestCell } text ? UserInput.NameKey(text) : "";
         ForecastGrade Grade(int level) => new(level, index.Grades[level - 1].Name, index.Grades[level - 1].Colour);
     }
 

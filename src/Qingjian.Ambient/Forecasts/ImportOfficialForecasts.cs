@@ -142,7 +142,7 @@ internal sealed partial class ImportOfficialForecasts(
         foreach (var year in (int[])[issued.Year, issued.Year + 1])
             if (
                 cells.Text(Day).Contains('月', StringComparison.Ordinal)
-                && Typed.Day($"{year}年{cells.Text(Day)}").Try(out var day, out _)
+                && UserInput.Day($"{year}年{cells.Text(Day)}").Try(out var day, out _)
                 && day.DayNumber - issued.DayNumber is >= 0 and <= OfficialForecast.MostLead
             )
             {
@@ -175,7 +175,7 @@ internal sealed partial class ImportOfficialForecasts(
             );
             return month ? $"{first.Month}～{part.Groups["high"].Value}" : null;
         }
-        return Typed.Day(text).Try(out var day, out _) ? $"{day.Month}～{day.Day}" : null;
+        return UserInput.Day(text).Try(out var day, out _) ? $"{day.Month}～{day.Day}" : null;
     }
 
     private static List<CellChange> Differences(ForecastWording was, ForecastWording now)

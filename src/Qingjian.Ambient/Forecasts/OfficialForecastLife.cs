@@ -19,7 +19,7 @@ internal static class OfficialForecastLife
         "正式预报"
     )
         .Act<ReviseOfficialForecast, ReviseOfficialForecast.Request>("revise", "订正", Permission.WriteReports, Way.From(OfficialForecastState.Published))
-        .Act<WithdrawOfficialForecast, Reasoned>(
+        .Act<WithdrawOfficialForecast, ReasonRequest>(
             "withdraw",
             "撤回",
             Permission.WriteReports,

@@ -10,12 +10,12 @@ internal sealed class ReviseOfficialForecast(ForecastReader reader) : ActOn<Offi
         [Asks<ForecastReader.Line>(Optional = true, Hint = "不填就按AQI范围定级", Example = "例如：良-轻度")] string? Grade = null,
         [Asks<ForecastReader.Line>(Optional = true)] string? Primary = null,
         [Asks<ForecastReader.Line>(Optional = true, Hint = "向社会公开")] string? Words = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(OfficialForecast entity, Request ask, Work work)
+    public override Task<Refusal?> Do(OfficialForecast entity, Request request, Work work)
     {
         List<Refusal> faults = [];
-        if (reader.Wording(new(entity.Day, ask.Range, ask.Grade, ask.Primary, ask.Words), faults) is not { } wording)
+        if (reader.Wording(new(entity.Day, request.Range, request.Grade, request.Primary, request.Words), faults) is not { } wording)
             return Task.FromResult<Refusal?>(faults.Join());
         if (wording.SaysSame(entity.Wordings[^1]))
             return Task.FromResult<Refusal?>(Refusal.OfField("forecast-same", "range", "内容没有变化，请改动要订正的一项。"));

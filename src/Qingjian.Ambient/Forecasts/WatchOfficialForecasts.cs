@@ -17,7 +17,7 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
             .ToListAsync(ct);
         var areas = await outlook.From(running.Select(each => BeijingTime.DayOf(each.RaisedAt)).Append(today).Min(), now, ct);
         var outdated = running.FindAll(each => IsOutdated(each, areas[each.SubjectId]));
-        await desk.Each<LapseWarning, Plain>(
+        await desk.Each<LapseWarning, EmptyRequest>(
             outdated.Where(each => each.State == ForecastWarningState.Open).Select(each => each.Id),
             each => new(each.Version),
             ct

@@ -65,7 +65,7 @@ internal static class DecideSuspects
             LastDay = BeijingTime.DayOf(reviewed.Max(each => each.Row.At)),
             Hours = reviewed.Count,
             Factors = matters.NamesOf(reviewed.SelectMany(each => each.Codes)),
-            Reason = Typed.Text(request.Reason),
+            Reason = UserInput.Text(request.Reason),
             ByName = db.Caller.Name,
             At = db.Now,
         };
@@ -93,7 +93,7 @@ internal static class DecideSuspects
             return fault.ToProblem();
         if (matter.Decisions.FirstOrDefault(each => each.Id == request.DecisionId) is not { Undone: null } decision)
             return Refusal.Of("suspect-undone", "没有这次核实，或者它已经撤销，请刷新页面。").ToProblem();
-        var (reason, days) = (Typed.Text(request.Reason), new DaySpan(decision.FirstDay, decision.LastDay));
+        var (reason, days) = (UserInput.Text(request.Reason), new DaySpan(decision.FirstDay, decision.LastDay));
         db.Attach(decision);
         decision.Undone = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤销：{reason}";
         foreach (var row in await Hours(db, site.Id, days.Since, days.Until, ct))

@@ -58,7 +58,7 @@ internal static class DeductDust
             Area = area.Name,
             FirstDay = days.From,
             LastDay = days.To,
-            Basis = Typed.Line(request.Basis),
+            Basis = UserInput.Line(request.Basis),
             EnteredAt = db.Now,
         };
         await desk.Commit(period, desk.Begin(period, "deduct", "登记并扣除", ct));

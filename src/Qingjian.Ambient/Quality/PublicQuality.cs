@@ -30,9 +30,9 @@ internal sealed class PublicQuality(IServiceScopeFactory scopes, TimeProvider cl
     private async Task<Answer> Look(CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        var (ask, rivers) = (scope.ServiceProvider, scope.ServiceProvider.GetRequiredService<RiverSections>());
-        var (area, today) = (await ask.GetRequiredService<QualityAreas>().Own(ct), rivers.Today);
-        var present = await ask.GetRequiredService<AirHours>().Now(area with { Sites = [.. area.Sites.Where(site => site.Purposes.Counts(today))] }, ct);
+        var (request, rivers) = (scope.ServiceProvider, scope.ServiceProvider.GetRequiredService<RiverSections>());
+        var (area, today) = (await request.GetRequiredService<QualityAreas>().Own(ct), rivers.Today);
+        var present = await request.GetRequiredService<AirHours>().Now(area with { Sites = [.. area.Sites.Where(site => site.Purposes.Counts(today))] }, ct);
         return new(
             clock.GetUtcNow(),
             new(

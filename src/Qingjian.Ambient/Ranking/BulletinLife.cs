@@ -8,11 +8,11 @@ internal static class BulletinLife
     public const string Type = "quality-bulletin";
 
     public static readonly Life<QualityBulletin, QualityBulletinState> Table = new Life<QualityBulletin, QualityBulletinState>(Type, "通报")
-        .Act<SubmitBulletin, Plain>("submit", "提交签发", Permission.WriteReports, From(Draft).To(Submitted))
+        .Act<SubmitBulletin, EmptyRequest>("submit", "提交签发", Permission.WriteReports, From(Draft).To(Submitted))
         .Act<EditBulletin, EditBulletin.Request>("edit", "填写工作要求", Permission.WriteReports, From(Draft))
-        .Act<RecountBulletin, Plain>("recount", "重新统计", Permission.WriteReports, From(Draft))
-        .Act<Reasoned>("drop", "作废", Permission.WriteReports, From(Draft).To(Dropped))
-        .Act<IssueBulletin, Plain>("issue", "签发并公开", Permission.ApproveReports, From(Submitted).To(QualityBulletinState.Issued))
-        .Act<Reasoned>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
-        .Act<WithdrawBulletin, Reasoned>("withdraw", "撤回", Permission.ApproveReports, From(QualityBulletinState.Issued).To(Withdrawn));
+        .Act<RecountBulletin, EmptyRequest>("recount", "重新统计", Permission.WriteReports, From(Draft))
+        .Act<ReasonRequest>("drop", "作废", Permission.WriteReports, From(Draft).To(Dropped))
+        .Act<IssueBulletin, EmptyRequest>("issue", "签发并公开", Permission.ApproveReports, From(Submitted).To(QualityBulletinState.Issued))
+        .Act<ReasonRequest>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
+        .Act<WithdrawBulletin, ReasonRequest>("withdraw", "撤回", Permission.ApproveReports, From(QualityBulletinState.Issued).To(Withdrawn));
 }

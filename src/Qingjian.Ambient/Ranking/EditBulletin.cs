@@ -4,11 +4,11 @@ namespace Qingjian.Ambient.Ranking;
 internal sealed class EditBulletin : ActOn<QualityBulletin, EditBulletin.Request>
 {
     internal sealed record Request(long Version, [Asks("工作要求", Most = 2000, Optional = true, Hint = "印在通报末尾，并向社会公开")] string Remarks = "")
-        : IAsk;
+        : IRequest;
 
-    public override Task<Refusal?> Do(QualityBulletin entity, Request ask, Work work)
+    public override Task<Refusal?> Do(QualityBulletin entity, Request request, Work work)
     {
-        entity.Remarks = Typed.Text(ask.Remarks);
+        entity.Remarks = UserInput.Text(request.Remarks);
         entity.WorkedOnBy(work.Caller);
         return Task.FromResult<Refusal?>(null);
     }

@@ -20,21 +20,21 @@ internal static class SetTarget
     /// <param name="Level">1 for Ⅰ类.</param>
     internal sealed record OfWater(string SiteId, int Year, long Version, int? Level = null);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Air(OfAir ask, AmbientDb db, QualityAreas areas, LiveSignals live, CancellationToken ct)
+    public static async Task<Results<NoContent, ProblemHttpResult>> Air(OfAir request, AmbientDb db, QualityAreas areas, LiveSignals live, CancellationToken ct)
     {
-        if (!QualityPeriod.ReadYear(ask.Year, db.Now).Try(out var year, out var why))
+        if (!QualityPeriod.ReadYear(request.Year, db.Now).Try(out var year, out var why))
             return why.ToProblem();
-        if (!(await areas.Of(ask.Area, ct)).Try(out var area, out _) || area.Code != ask.Area)
+        if (!(await areas.Of(request.Area, ct)).Try(out var area, out _) || area.Code != request.Area)
             return Problems.NotFound();
-        if (ask.FineParticles is < 1 or > MostParticles)
+        if (request.FineParticles is < 1 or > MostParticles)
             return Refusal.OfField("target-particles", "fineParticles", $"浓度应在1至{MostParticles}之间，请改正。").ToProblem();
-        if (ask.GoodDays < 1 || ask.GoodDays > year.Length)
+        if (request.GoodDays < 1 || request.GoodDays > year.Length)
             return Refusal.OfField("target-days", "goodDays", $"优良天数应在1至{year.Length}之间，请改正。").ToProblem();
         var said =
-            $"{area.Name}{year.Name}的空气质量目标：PM2.5 {ask.FineParticles?.ToString(CultureInfo.InvariantCulture) ?? "不设"}，优良天数 {ask.GoodDays?.ToString(CultureInfo.InvariantCulture) ?? "不设"}";
+            $"{area.Name}{year.Name}的空气质量目标：PM2.5 {request.FineParticles?.ToString(CultureInfo.InvariantCulture) ?? "不设"}，优良天数 {request.GoodDays?.ToString(CultureInfo.InvariantCulture) ?? "不设"}";
         return await Keep(
-            new(area.Code, area.Code, ask.Year, ask.Version, said),
-            target => (target.FineParticles, target.GoodDays) = (ask.FineParticles, ask.GoodDays),
+            new(area.Code, area.Code, request.Year, request.Version, said),
+            target => (target.FineParticles, target.GoodDays) = (request.FineParticles, request.GoodDays),
             db,
             live,
             ct
@@ -42,7 +42,7 @@ internal static class SetTarget
     }
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Water(
-        OfWater ask,
+        OfWater request,
         AmbientDb db,
         ISites sites,
         WaterEvaluation water,
@@ -50,15 +50,15 @@ internal static class SetTarget
         CancellationToken ct
     )
     {
-        if (!QualityPeriod.ReadYear(ask.Year, db.Now).Try(out var year, out var why))
+        if (!QualityPeriod.ReadYear(request.Year, db.Now).Try(out var year, out var why))
             return why.ToProblem();
-        if (await sites.Find(ask.SiteId, ct) is not { Kind: SiteKind.Water } section || !section.Purposes.EverCounts)
+        if (await sites.Find(request.SiteId, ct) is not { Kind: SiteKind.Water } section || !section.Purposes.EverCounts)
             return Problems.NotFound();
-        var grade = water.Grades(year.LawDay).SkipLast(1).FirstOrDefault(each => each.Level == ask.Level);
-        if (ask.Level is not null && grade is null)
+        var grade = water.Grades(year.LawDay).SkipLast(1).FirstOrDefault(each => each.Level == request.Level);
+        if (request.Level is not null && grade is null)
             return Refusal.OfField("target-class", "level", "请在Ⅰ类至Ⅴ类中选择。").ToProblem();
         var said = $"{section.Name}{year.Name}的水质目标：{grade?.Name ?? "不设"}";
-        return await Keep(new(section.Id, section.Division, ask.Year, ask.Version, said), target => target.WaterLevel = ask.Level, db, live, ct);
+        return await Keep(new(section.Id, section.Division, request.Year, request.Version, said), target => target.WaterLevel = request.Level, db, live, ct);
     }
 
     private sealed record Change(string Subject, string Division, int Year, long Version, string Said);

@@ -1,11 +1,11 @@
 namespace Qingjian.Ambient.Ranking;
 
 /// <summary>撤回: the public reads number and reason, and no figures any more.</summary>
-internal sealed class WithdrawBulletin : ActOn<QualityBulletin, Reasoned>
+internal sealed class WithdrawBulletin : ActOn<QualityBulletin, ReasonRequest>
 {
-    public override Task<Refusal?> Do(QualityBulletin entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(QualityBulletin entity, ReasonRequest request, Work work)
     {
-        entity.WithdrawnReason = Typed.Text(ask.Reason);
+        entity.WithdrawnReason = UserInput.Text(request.Reason);
         return Task.FromResult<Refusal?>(null);
     }
 }

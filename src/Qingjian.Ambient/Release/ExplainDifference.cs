@@ -5,18 +5,18 @@ internal sealed class ExplainDifference(ComparePlaces compare) : ActOn<DataRelea
 {
     /// <param name="Key">Of the place and factor.</param>
     /// <param name="Holds">Id of the site whose figure holds.</param>
-    internal sealed record Request(long Version, string Key, string Holds, [Asks("差异原因", Most = 500)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, string Key, string Holds, [Asks("差异原因", Most = 500)] string Reason) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(DataRelease entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(DataRelease entity, Request request, Work work)
     {
-        if ((await compare.Shared(entity.Division, entity.Days(), work.Cancellation)).Find(each => each.Key == ask.Key && each.Differs()) is not { } place)
+        if ((await compare.Shared(entity.Division, entity.Days(), work.Cancellation)).Find(each => each.Key == request.Key && each.Differs()) is not { } place)
             return Refusal.Of("release-no-difference", "这一项现在没有超出允许范围的差异，请刷新页面。");
-        if (place.Figures.FirstOrDefault(figure => figure.SiteId == ask.Holds) is not { } holds)
+        if (place.Figures.FirstOrDefault(figure => figure.SiteId == request.Holds) is not { } holds)
             return Refusal.OfField("release-holds", "holds", "请选择以哪个部门的数据为准。");
         entity.Explanations =
         [
             .. entity.Explanations.Where(each => each.Key != place.Key),
-            new(place.Key, place.Seen(), holds.SiteId, Typed.Text(ask.Reason), work.Caller.Name, work.Now),
+            new(place.Key, place.Seen(), holds.SiteId, UserInput.Text(request.Reason), work.Caller.Name, work.Now),
         ];
         work.Say($"{place.Place}的{place.Factor}以{holds.Department}部门为准");
         return null;

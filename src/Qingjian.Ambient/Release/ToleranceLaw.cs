@@ -16,7 +16,7 @@ internal sealed class ToleranceLaw(IOptions<HouseOptions> house)
         {
             var own = Factors.FirstOrDefault(each => each.Code == factor.Code);
             var share = Math.Round(Math.Abs(mean) * (own?.Percent ?? Percent) / 100, factor.Decimals + 1);
-            return Typed.Trimmed(Math.Max(share, own?.Absolute ?? new decimal(1, 0, 0, false, (byte)factor.Decimals)));
+            return UserInput.Trimmed(Math.Max(share, own?.Absolute ?? new decimal(1, 0, 0, false, (byte)factor.Decimals)));
         }
     }
 

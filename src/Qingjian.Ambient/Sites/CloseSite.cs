@@ -25,7 +25,7 @@ internal static class CloseSite
         db.Expect(site, request.Version);
         site.Closed = request.Closed;
         var (kind, word) = site.Closed ? ("site.close", "停用") : ("site.reopen", "恢复使用");
-        await db.Commit(new Act(kind, "site", id, $"{word}点位{site.Name}") { Reason = Typed.Text(request.Reason) }, ct);
+        await db.Commit(new Act(kind, "site", id, $"{word}点位{site.Name}") { Reason = UserInput.Text(request.Reason) }, ct);
         await stations.Refresh(ct);
         live.Raise(Site.Topic);
         return TypedResults.NoContent();

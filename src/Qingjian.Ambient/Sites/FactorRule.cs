@@ -68,7 +68,7 @@ internal sealed record FactorRule(
         var sent = FormattableString.Invariant($"{number} {unit}").Trim();
         if (Math.Abs(number) > Absurd)
             return new(null, sent, ValueFlaw.Impossible);
-        var value = ratio == 1 ? number : Typed.Trimmed(Math.Round(number * ratio, Decimals + 4));
+        var value = ratio == 1 ? number : UserInput.Trimmed(Math.Round(number * ratio, Decimals + 4));
         var possible = value >= Least && value <= Most && !(number > 0 && value < Finest) && !IsFiller(number);
         return new(value, ratio == 1 ? null : sent, possible ? null : ValueFlaw.Impossible);
     }
@@ -77,7 +77,7 @@ internal sealed record FactorRule(
     public decimal? MeanOf(IReadOnlyCollection<decimal> values) =>
         values.Count == 0 || Averaged is Averaging.Never ? null
         : Averaged is Averaging.Energy ? NoiseLimits.Leq(values)
-        : Typed.Trimmed(Math.Round(Averaged is Averaging.Activity ? WaterClasses.MeanPh(values) : values.Average(), Decimals + 1));
+        : UserInput.Trimmed(Math.Round(Averaged is Averaging.Activity ? WaterClasses.MeanPh(values) : values.Average(), Decimals + 1));
 
     private decimal? Ratio(string unit)
     {

@@ -84,7 +84,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
         CheckedRow Check(ImportRow row)
         {
             var cells = new Cells(columns, row);
-            var code = Typed.Narrow(cells.Text(Code)).ToUpperInvariant();
+            var code = UserInput.Narrow(cells.Text(Code)).ToUpperInvariant();
             var known = stored.GetValueOrDefault(code);
             if (code.Length > 0 && !seen.TryAdd(code, row.Place()))
                 cells.Fault(Code, $"与{seen[code]}的编码重复。");

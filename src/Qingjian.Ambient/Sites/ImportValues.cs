@@ -83,7 +83,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
     {
         var network = law.Of(kind);
         var sites = (await db.Sites.AsNoTracking().Where(site => site.Kind == kind).ToListAsync(ct))
-            .SelectMany(site => new[] { site.Code, site.Name, site.Code + site.Name }.Select(Typed.NameKey).Distinct().Select(key => (key, site)))
+            .SelectMany(site => new[] { site.Code, site.Name, site.Code + site.Name }.Select(UserInput.NameKey).Distinct().Select(key => (key, site)))
             .ToLookup(pair => pair.key, pair => pair.site);
         var places = columns.Index().ToDictionary(column => column.Item.Title, column => column.Index);
         var seen = new Dictionary<(string, SitePeriod, DateTimeOffset, string), string>();
@@ -160,7 +160,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
     private Site? SiteOf(Cells cells, ILookup<string, Site> sites)
     {
         var typed = cells.Text(Place);
-        var found = sites[Typed.NameKey(typed)].ToList();
+        var found = sites[UserInput.NameKey(typed)].ToList();
         if (found is [var site])
         {
             cells.Names(Place, site.Name);
@@ -180,7 +180,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
         var (period, back) = cells.Choice(Meaning, Meanings, (SitePeriod.Sample, 0));
         if (network.EveryHours is not null && cells.Text(Meaning).Length == 0)
             cells.Fault(Meaning, "请选择时间是小时开始、小时结束还是手工采样的时间。");
-        var (typed, hour) = (Typed.Narrow(cells.Text(At)), Typed.Narrow(cells.Text(Beside)));
+        var (typed, hour) = (UserInput.Narrow(cells.Text(At)), UserInput.Narrow(cells.Text(Beside)));
         var split = typed.TrimEnd('日').Length is 1 or 2 && hour.Length <= "00:00:00".Length && cells.Text(Year).Length + cells.Text(Month).Length > 0;
         if (split)
             typed = $"{cells.Text(Year).TrimEnd('年')}年{cells.Text(Month).TrimEnd('月')}月{typed.TrimEnd('日')}日";
@@ -197,7 +197,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
         }
         if (period is SitePeriod.Hour && clock.TimeOfDay == TimeSpan.Zero)
         {
-            if (hour.Length == 0 && !Typed.HasClock(typed))
+            if (hour.Length == 0 && !UserInput.HasClock(typed))
                 cells.Fault(At, "小时值请写明时刻；日均值不能作为小时值导入。");
             else if (back == 0 && (hour.StartsWith("24", StringComparison.Ordinal) || typed == "24" || EndsDay(typed)))
                 cells.Fault(Meaning, "表里有24时，说明它按小时结束标记；请把整张表的时间含义改为小时结束，不要只收下其余各行。");
@@ -220,11 +220,11 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             if (cells.Text(Value).Length > 0)
                 cells.Fault(Factor, "请填写这个数值是哪个因子的。");
         }
-        else if ((Named(network, name) ?? Named(network, Typed.Narrow(name).Split('(')[0])) is { } named)
+        else if ((Named(network, name) ?? Named(network, UserInput.Narrow(name).Split('(')[0])) is { } named)
             asked.Add((Value, named, cells.Optional(Unit) ?? Amounts.UnitOf(name)));
         else
             cells.Fault(Factor, $"这类点位没有“{name}”这个因子，请核对名称，或者删去这一行。");
-        var flag = Typed.NameKey(cells.Text(Flag));
+        var flag = UserInput.NameKey(cells.Text(Flag));
         return
         [
             .. from each in asked
@@ -240,7 +240,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
 
     private static FactorRule? Named(SiteLaw.Network network, string name) =>
         network.Factors.FirstOrDefault(factor =>
-            (factor.Names ?? []).Append(factor.Code).Append(factor.Name).Select(Typed.NameKey).Contains(Typed.NameKey(name))
+            (factor.Names ?? []).Append(factor.Code).Append(factor.Name).Select(UserInput.NameKey).Contains(UserInput.NameKey(name))
         );
 
     private static string TitleOf(FactorRule factor) => factor.Unit.Length > 0 ? $"{factor.Name}（{factor.Unit}）" : factor.Name;

@@ -22,7 +22,7 @@ internal static class RegisterSite
         DateOnly? PurposeFrom = null
     )
     {
-        public string PlainCode() => Typed.Narrow(Code).ToUpperInvariant();
+        public string PlainCode() => UserInput.Narrow(Code).ToUpperInvariant();
 
         /// <summary>What is wrong with it, whether the site is new or changed.</summary>
         public Refusal? Fault(IDivisions divisions, string area)
@@ -63,10 +63,10 @@ internal static class RegisterSite
         /// <summary>Sets all that may change.</summary>
         public Site Onto(Site site)
         {
-            (site.Name, site.Level, site.Longitude, site.Latitude, site.Zone) = (Typed.Line(Name), Level, Longitude, Latitude, Zone);
-            (site.Keeper, site.Method, site.Lake) = (Typed.Line(Keeper), Typed.Line(Method), Lake && Kind is SiteKind.Water);
+            (site.Name, site.Level, site.Longitude, site.Latitude, site.Zone) = (UserInput.Line(Name), Level, Longitude, Latitude, Zone);
+            (site.Keeper, site.Method, site.Lake) = (UserInput.Line(Keeper), UserInput.Line(Method), Lake && Kind is SiteKind.Water);
             // 生态环境局 must not become a department whose sites do not count.
-            site.Department = Department.Contains(Site.OwnDepartment, StringComparison.Ordinal) ? Site.OwnDepartment : Typed.Line(Department);
+            site.Department = Department.Contains(Site.OwnDepartment, StringComparison.Ordinal) ? Site.OwnDepartment : UserInput.Line(Department);
             return site;
         }
     }

@@ -36,7 +36,7 @@ internal static class ReviewValues
             return fault.ToProblem();
         if (request.From > request.To || (request.To - request.From).TotalDays > DaySpan.OfHours)
             return Refusal.OfField("site-review-times", "from", $"开始时间应不晚于结束时间，一次最多{DaySpan.OfHours}天，请改正。").ToProblem();
-        var (reason, changed) = (Typed.Text(request.Reason), 0);
+        var (reason, changed) = (UserInput.Text(request.Reason), 0);
         var rows = db.Values.Where(row => row.SiteId == id && row.Period == request.Period && row.At >= request.From && row.At <= request.To);
         foreach (var row in await rows.ToListAsync(ct))
         {

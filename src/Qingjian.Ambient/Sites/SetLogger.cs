@@ -29,7 +29,7 @@ internal static class SetLogger
             return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
             return above.ToProblem();
-        var (mn, password) = (Typed.Narrow(request.Mn).ToUpperInvariant(), request.Password?.Trim());
+        var (mn, password) = (UserInput.Narrow(request.Mn).ToUpperInvariant(), request.Password?.Trim());
         var act = new Act("site.logger", "site", id, mn.Length == 0 ? $"取消{site.Name}的数采仪" : $"设置{site.Name}的数采仪{mn}");
         if (mn.Length == 0)
             (site.Mn, site.SealedPassword) = (null, null);

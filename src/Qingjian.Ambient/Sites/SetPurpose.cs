@@ -27,7 +27,7 @@ internal static class SetPurpose
         var sites = await db.Sites.AsNoTracking().Where(site => ids.Contains(site.Id)).OrderBy(site => site.Code).ToListAsync(ct);
         if (sites.Count < ids.Count)
             return Problems.NotFound();
-        var entry = new PurposeEntry(request.Purpose, request.From, Typed.Line(request.Basis), db.Caller.Name, db.Now);
+        var entry = new PurposeEntry(request.Purpose, request.From, UserInput.Line(request.Basis), db.Caller.Name, db.Now);
         var divisions = await Divisions(db, ct);
         if (sites.Select(site => Bar(site, entry, db, divisions) ?? site.NeedsDay(entry.From, db.Today)).FirstOrDefault(bar => bar is not null) is { } why)
             return why.ToProblem();
@@ -58,7 +58,7 @@ internal static class SetPurpose
         if ((Bar(site, entry, db, await Divisions(db, ct)) ?? AskedFields.Fault(request)) is { } why)
             return why.ToProblem();
         db.Expect(site, request.Version);
-        var reason = Typed.Text(request.Reason);
+        var reason = UserInput.Text(request.Reason);
         var withdrawn = entry with { Withdrawn = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤回：{reason}" };
         site.Purposes = [.. site.Purposes.Select((each, at) => at == request.Entry ? withdrawn : each)];
         await db.Commit(new Act("site.withdraw-purpose", "site", id, $"撤回{site.Name}的评价用途：{Said(entry)}") { Reason = reason }, ct);

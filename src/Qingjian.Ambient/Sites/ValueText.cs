@@ -52,7 +52,7 @@ internal static partial class ValueText
     /// <param name="beside">Unit of a number that stands without one.</param>
     public static SiteValue? Read(Cells cells, string title, FactorRule factor, string beside)
     {
-        var text = Typed.Narrow(cells.Text(title));
+        var text = UserInput.Narrow(cells.Text(title));
         var word = text.ToUpperInvariant();
         if (text.Length == 0)
             return null;
@@ -78,7 +78,7 @@ internal static partial class ValueText
 
         SiteValue Counted(SiteValue counted, Bound bound)
         {
-            cells.Shows(title, FormattableString.Invariant($"{Typed.Trimmed(counted.Number ?? 0)}"), factor.Unit, Cells.WhyCounted(bound));
+            cells.Shows(title, FormattableString.Invariant($"{UserInput.Trimmed(counted.Number ?? 0)}"), factor.Unit, Cells.WhyCounted(bound));
             return counted;
         }
 

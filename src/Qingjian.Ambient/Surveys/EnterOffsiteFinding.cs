@@ -35,7 +35,7 @@ internal static class EnterOffsiteFinding
         var pictures = await files.Find(ids, ct);
         if (pictures.Count != ids.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。").ToProblem();
-        var finding = OffsiteFinding.At(source, request.Kind, request.Element, request.FoundAt, Typed.Text(request.Text), db);
+        var finding = OffsiteFinding.At(source, request.Kind, request.Element, request.FoundAt, UserInput.Text(request.Text), db);
         finding.FileIds = ids;
         var work = desk.Begin(finding, "enter", "登记", ct).Because(finding.Text);
         foreach (var picture in pictures)

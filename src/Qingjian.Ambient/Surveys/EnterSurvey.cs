@@ -45,10 +45,10 @@ internal static class EnterSurvey
         var survey = new Survey
         {
             Id = NewId.Make(),
-            Name = Typed.Line(request.Name),
+            Name = UserInput.Line(request.Name),
             Division = DivisionOf(track, divisions, db.Caller),
             Craft = request.Craft,
-            Device = Typed.Line(request.Device) is { Length: > 0 } device ? device : null,
+            Device = UserInput.Line(request.Device) is { Length: > 0 } device ? device : null,
             ByName = db.Caller.Name,
             FromAt = rows.Rows[0].At,
             UntilAt = rows.Rows[^1].At,

@@ -63,7 +63,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
     }
 
     // A workbook shows minutes.
-    private static (string, long, string) KeyOf(string source, DateTimeOffset at, string text) => (source, at.ToUnixTimeSeconds() / 60, Typed.NameKey(text));
+    private static (string, long, string) KeyOf(string source, DateTimeOffset at, string text) => (source, at.ToUnixTimeSeconds() / 60, UserInput.NameKey(text));
 
     public Task Taken(CancellationToken ct)
     {

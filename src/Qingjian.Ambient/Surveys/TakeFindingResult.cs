@@ -5,9 +5,9 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>Officers are back from the source of a finding.</summary>
 internal sealed class TakeFindingResult : ActOn<OffsiteFinding, ResponseAnswered>
 {
-    public override Task<Refusal?> Do(OffsiteFinding entity, ResponseAnswered ask, Work work)
+    public override Task<Refusal?> Do(OffsiteFinding entity, ResponseAnswered request, Work work)
     {
-        entity.State = ask.Found ? OffsiteState.Confirmed : OffsiteState.Unfounded;
+        entity.State = request.Found ? OffsiteState.Confirmed : OffsiteState.Unfounded;
         work.Say($"现场核查：{entity.State.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -100,7 +100,7 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
             .Where(heading => !uses.ContainsKey(heading.At) && IsPollutant(heading))
             // A mass spectrometer writes its sum behind a hundred species.
             .OrderByDescending(heading => heading.Name.Contains("VOC", StringComparison.OrdinalIgnoreCase))
-            .Where(heading => rows.Select(row => row.Cell(heading.At)).Distinct().Any(cell => cell.Length > 0 && Typed.Reading(cell).Try(out _, out _)))
+            .Where(heading => rows.Select(row => row.Cell(heading.At)).Distinct().Any(cell => cell.Length > 0 && UserInput.Reading(cell).Try(out _, out _)))
             .DistinctBy(heading => heading.Name);
         foreach (var factor in measured.Take(TrackRows.MostFactors).ToList())
             Take(factor, TrackUse.Factor);
@@ -121,11 +121,11 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
         || (Pollutant().IsMatch(heading.Name) && !OfInstrument().IsMatch(heading.Name) && heading is not { At: 0, Name: "NO" });
 
     private static TrackHeading HeadingOf(string cell, int column) =>
-        Typed.Narrow(cell) is var text && WithUnit().Match(text) is { Success: true } parts
+        UserInput.Narrow(cell) is var text && WithUnit().Match(text) is { Success: true } parts
             ? new(column, parts.Groups["name"].Value.Trim(), parts.Groups["unit"].Value.Trim(), TrackUse.Unread)
             : new(column, text, "", TrackUse.Unread);
 
-    private static string UnitOf(SheetRow units, TrackHeading heading) => Typed.Filled(Typed.Narrow(units.Cell(heading.At)).Trim('(', ')', '[', ']'));
+    private static string UnitOf(SheetRow units, TrackHeading heading) => UserInput.Filled(UserInput.Narrow(units.Cell(heading.At)).Trim('(', ')', '[', ']'));
 
     [GeneratedRegex(@"^(?<name>.+?)([(\[](?<unit>[^()\[\]]*)[)\]]|[ _/](?<unit>pp[mbt]v?|[mnuμµ]g/(m[3³]|L)))$", RegexOptions.IgnoreCase)]
     private static partial Regex WithUnit();

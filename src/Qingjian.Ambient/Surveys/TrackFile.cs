@@ -68,7 +68,7 @@ internal static partial class TrackFile
     }
 
     /// <summary>The beginning of a cell, for a sentence.</summary>
-    public static string Quoted(string cell) => string.Concat(Typed.Line(cell).EnumerateRunes().Take(24));
+    public static string Quoted(string cell) => string.Concat(UserInput.Line(cell).EnumerateRunes().Take(24));
 
     private static (TrackFactor Factor, double?[] Values, int Undetected, HashSet<double> RangeEnds) Measured(
         TrackHeading heading,
@@ -78,8 +78,8 @@ internal static partial class TrackFile
     {
         var (unit, values, undetected) = (heading.Unit, new double?[rows.Count], 0);
         var (above, unread) = (new List<int>(), new List<SheetRow>());
-        foreach (var (at, row) in rows.Index().Where(row => Typed.Filled(row.Item.Cell(heading.At)).Length > 0))
-            if (!Typed.Reading(row.Cell(heading.At)).Try(out var read, out _) || Ratio(read.Unit) is not { } times)
+        foreach (var (at, row) in rows.Index().Where(row => UserInput.Filled(row.Item.Cell(heading.At)).Length > 0))
+            if (!UserInput.Reading(row.Cell(heading.At)).Try(out var read, out _) || Ratio(read.Unit) is not { } times)
                 unread.Add(row);
             // Left out, clean air would be missing from the background, and the plume be taken for it.
             else if (read.Bound == Bound.Below)
@@ -116,7 +116,7 @@ internal static partial class TrackFile
 
     private static void SayUnread(TrackHeading heading, List<SheetRow> rows, List<string> notes)
     {
-        if (rows.FindAll(row => Typed.Filled(row.Cell(heading.At)).Length > 0) is [var first, ..] filled)
+        if (rows.FindAll(row => UserInput.Filled(row.Cell(heading.At)).Length > 0) is [var first, ..] filled)
             notes.Add($"{heading.Name}有{filled.Count}个值读不出，如第{first.Number}行的“{Quoted(first.Cell(heading.At))}”，按未测计。");
     }
 
@@ -126,14 +126,14 @@ internal static partial class TrackFile
             : string.Join('、', all.Select(Quoted));
 
     private static double? Number(SheetRow row, TrackHeading heading) =>
-        row.Cell(heading.At) is { Length: > 0 } text && Typed.Number(text.TrimEnd('°')).Try(out var number, out _) ? (double)number : null;
+        row.Cell(heading.At) is { Length: > 0 } text && UserInput.Number(text.TrimEnd('°')).Try(out var number, out _) ? (double)number : null;
 
     // Unix times and those that name their offset are instants already.
     private static bool IsClockOfUtc(SheetRow row, TrackHeading time) =>
         Utc().IsMatch($"{time.Name} {time.Unit}") && !OwnOffset().IsMatch(row.Cell(time.At)) && Number(row, time) is not (> 1e9 and < 2e12);
 
     private static double Degrees(SheetRow row, TrackHeading heading) =>
-        Number(row, heading) ?? (Typed.Degrees(row.Cell(heading.At)).Try(out var degrees, out _) ? degrees : 0);
+        Number(row, heading) ?? (UserInput.Degrees(row.Cell(heading.At)).Try(out var degrees, out _) ? degrees : 0);
 
     public static DateTimeOffset? Moment(SheetRow row, TrackHeading? day, TrackHeading time) =>
         Moment(row.Cell(time.At)) ?? (day is null ? null : Moment($"{row.Cell(day.At)} {row.Cell(time.At)}"));
@@ -150,7 +150,7 @@ internal static partial class TrackFile
                 > 1e12 and < 2e12 => DateTimeOffset.FromUnixTimeMilliseconds((long)count),
                 _ => null,
             }
-        : Typed.HasClock(text) && Typed.Moment(text).Try(out var clock, out _) && clock.Year > 1900 ? BeijingTime.InstantOf(clock)
+        : UserInput.HasClock(text) && UserInput.Moment(text).Try(out var clock, out _) && clock.Year > 1900 ? BeijingTime.InstantOf(clock)
         : null;
 
     [GeneratedRegex(@"(utc|gmt)(?!\s*\+\s*0?8)", RegexOptions.IgnoreCase)]

@@ -6,11 +6,11 @@ internal sealed class ConcludeTrace : ActOn<SourceTrace, ConcludeTrace.Request>
     internal sealed record Request(
         long Version,
         [Asks<SourceTrace>(Hint = "站点所在区县的人员都能看到", Example = "例如：脱硝设施故障所致，已责令改正")] string Conclusion
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(SourceTrace entity, Request ask, Work work)
+    public override Task<Refusal?> Do(SourceTrace entity, Request request, Work work)
     {
-        entity.Conclusion = Typed.Text(ask.Conclusion);
+        entity.Conclusion = UserInput.Text(request.Conclusion);
         work.Because(entity.Conclusion);
         return Task.FromResult<Refusal?>(null);
     }

@@ -5,11 +5,11 @@ namespace Qingjian.Ambient.Tracing;
 /// <summary>发起任务: officers go to a suspect. The digest of the report goes into the evidence log, and the report changes no more.</summary>
 internal sealed class SendToSuspect(IQuickResponse response) : ActOn<SourceTrace, SendToSuspect.Request>
 {
-    internal sealed record Request(long Version, string EnterpriseId) : IAsk;
+    internal sealed record Request(long Version, string EnterpriseId) : IRequest;
 
-    public override async Task<Refusal?> Do(SourceTrace entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(SourceTrace entity, Request request, Work work)
     {
-        if (ReadTrace.Seen(entity.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == ask.EnterpriseId) is not { } suspect)
+        if (ReadTrace.Seen(entity.Report.Suspects, work.Caller).Find(each => each.EnterpriseId == request.EnterpriseId) is not { } suspect)
             return Refusal.Of("tracing-suspect", "这家企业不在您能看到的嫌疑源里，请刷新后重新选择。");
         var origin = entity.OriginOf(suspect.EnterpriseId);
         if (entity.Visited.Contains(suspect.EnterpriseId) && (await response.Of([origin], work.Cancellation)).GetValueOrDefault(origin) is not { CalledOff: true })

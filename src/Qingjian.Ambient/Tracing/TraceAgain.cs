@@ -3,9 +3,9 @@ using Qingjian.Ambient.Contract;
 namespace Qingjian.Ambient.Tracing;
 
 /// <summary>重新溯源: with the hours, complaints and rivers that have come since.</summary>
-internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : ActOn<SourceTrace, Plain>
+internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : ActOn<SourceTrace, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(SourceTrace entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(SourceTrace entity, EmptyRequest request, Work work)
     {
         if (await sites.Find(entity.SiteId, work.Cancellation) is not { } site)
             return Refusal.Of("tracing-site", "没有找到这个站点，请另行发起溯源。");
@@ -23,12 +23,12 @@ internal sealed class ProlongTrace(TraceAgain again) : ActOn<SourceTrace, Prolon
 {
     internal sealed record Lasts(DateTimeOffset Until);
 
-    public override async Task<Refusal?> Do(SourceTrace entity, Lasts ask, Work work)
+    public override async Task<Refusal?> Do(SourceTrace entity, Lasts request, Work work)
     {
-        entity.UntilAt = ask.Until;
+        entity.UntilAt = request.Until;
         if (await again.Do(entity, new(entity.Version), work) is { } why)
             return why;
-        work.Say($"升高持续到{BeijingTime.HourInChinese(BeijingTime.ClockOf(ask.Until))}，重新溯源");
+        work.Say($"升高持续到{BeijingTime.HourInChinese(BeijingTime.ClockOf(request.Until))}，重新溯源");
         return null;
     }
 }

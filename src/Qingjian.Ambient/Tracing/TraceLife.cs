@@ -8,7 +8,7 @@ namespace Qingjian.Ambient.Tracing;
 internal static class TraceLife
 {
     public static readonly Life<SourceTrace, TraceState> Table = new Life<SourceTrace, TraceState>("tracing", "溯源")
-        .Act<TraceAgain, Plain>("retrace", "重新溯源", Permission.CheckOrders, From(Open, Regional).Or(Open, Regional))
+        .Act<TraceAgain, EmptyRequest>("retrace", "重新溯源", Permission.CheckOrders, From(Open, Regional).Or(Open, Regional))
         .House<ProlongTrace, ProlongTrace.Lasts>("prolong", "延长时段", From(Open, Regional).Or(Open, Regional))
         .Act<SendToSuspect, SendToSuspect.Request>("respond", "发起任务", Permission.TriageClues, From(Open, Regional, Checking, Answered).To(Checking))
         .House<TakeTraceResult, ResponseAnswered>("result", "核查结果", From(Checking, Answered).To(Answered))

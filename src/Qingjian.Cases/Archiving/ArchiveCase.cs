@@ -16,7 +16,7 @@ internal sealed class ArchiveCase(CaseOffice office, MattersDb db, SideTracks tr
         long Version,
         [Asks<CaseVolume>(Optional = true, Hint = "不填则按全宗号自动编号，自编的不宜超过 36 个字符。归档以后不能再增加、修改案卷材料")] string? Number = null,
         [Asks<CaseVolume>(Optional = true, Hint = "按本单位的档案保管期限表；不选则取建议的期限")] ArchiveTerm? Term = null
-    ) : IAsk;
+    ) : IRequest;
 
     /// <summary>What the case still waits for; null when nothing.</summary>
     public Task<Refusal?> Awaits(Case file, CancellationToken ct) => db.Check(Waits, (file, ct));

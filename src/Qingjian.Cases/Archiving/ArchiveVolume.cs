@@ -8,12 +8,12 @@ internal sealed class ArchiveVolume(Volumes volumes, ArchiveCase archive) : ActO
     public override async Task<Refusal?> Not(CaseVolume entity, Work work) =>
         await volumes.CaseOf(entity.CaseId, work.Cancellation) is { } file ? await volumes.Held(file, work.Cancellation) ?? await archive.Not(file, work) : Volumes.NoCase;
 
-    public override async Task<Refusal?> Do(CaseVolume entity, ArchiveCase.Request ask, Work work)
+    public override async Task<Refusal?> Do(CaseVolume entity, ArchiveCase.Request request, Work work)
     {
         var file = (await volumes.CaseOf(entity.CaseId, work.Cancellation))!;
-        if ((await volumes.Enter(entity, file, ask, work) ?? await volumes.Claim(entity, work.Cancellation)) is { } why)
+        if ((await volumes.Enter(entity, file, request, work) ?? await volumes.Claim(entity, work.Cancellation)) is { } why)
             return why;
         entity.Queue(work.Say(entity.Line()));
-        return file.OnTheSpot ? null : await work.Along<Case, ArchiveCase, ArchiveCase.Request>(file, entity, ask);
+        return file.OnTheSpot ? null : await work.Along<Case, ArchiveCase, ArchiveCase.Request>(file, entity, request);
     }
 }

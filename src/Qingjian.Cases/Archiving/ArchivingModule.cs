@@ -10,14 +10,14 @@ internal static class ArchivingModule
 
     private static readonly Life<CaseVolume, VolumeState> VolumeLife = new Life<CaseVolume, VolumeState>(ArchivePackage.ObjectType, "档案", topic: Topic)
         .Act<ArchiveVolume, ArchiveCase.Request>("archive", "归档并打包", Permission.CloseCases, Way.From(VolumeState.Waiting).To(VolumeState.Packing))
-        .Act<PackVolume, Plain>(
+        .Act<PackVolume, EmptyRequest>(
             "pack",
             "制作档案包",
             Permission.CloseCases,
             Way.From(VolumeState.Archived, VolumeState.Failed, VolumeState.Packed, VolumeState.Returned, VolumeState.Outdated).To(VolumeState.Packing)
         )
-        .Act<ReturnVolume, Reasoned>("send-back", "登记退回", Permission.CloseCases, Way.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned))
-        .Act<UndoVolumeReturn, Reasoned>(
+        .Act<ReturnVolume, ReasonRequest>("send-back", "登记退回", Permission.CloseCases, Way.From(VolumeState.Sent, VolumeState.Received).To(VolumeState.Returned))
+        .Act<UndoVolumeReturn, ReasonRequest>(
             "undo-return",
             "撤销退回登记",
             Permission.CloseCases,
@@ -37,8 +37,8 @@ internal static class ArchivingModule
             Permission.CloseCases,
             Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Received)
         )
-        .Act<ReopenArchiveTransfer, Reasoned>("reopen", "撤回签收登记", Permission.CloseCases, Way.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
-        .Act<CancelArchiveTransfer, Reasoned>("cancel", "撤销移交", Permission.CloseCases, Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
+        .Act<ReopenArchiveTransfer, ReasonRequest>("reopen", "撤回签收登记", Permission.CloseCases, Way.From(ArchiveTransferState.Received).To(ArchiveTransferState.Open))
+        .Act<CancelArchiveTransfer, ReasonRequest>("cancel", "撤销移交", Permission.CloseCases, Way.From(ArchiveTransferState.Open).To(ArchiveTransferState.Cancelled));
 
     public static void Acts(Life<Case, CaseState> life) =>
         life.Act<ArchiveCase, ArchiveCase.Request>("archive", "归档", Permission.CloseCases, Way.From(CaseState.Closed));

@@ -32,7 +32,7 @@ internal static class BeginArchiveTransfer
             Id = NewId.Make(),
             Division = db.Caller.DivisionCode,
             Number = await db.NextWrittenNumber<ArchiveTransfer>("档移", "archive-transfer", db.Caller.DivisionCode, db.Today.Year, ct),
-            Archive = Typed.Line(request.Archive),
+            Archive = UserInput.Line(request.Archive),
             Volumes = ids.Count,
             ById = db.Caller.PersonId,
             ByName = db.Caller.Name,

@@ -8,11 +8,11 @@ internal sealed class MoveVolume : ActOn<CaseVolume, MoveVolume.To>
     /// <param name="Sha256">Of the package that was made or handed over.</param>
     internal sealed record To(VolumeState State, string Line, string? Obstacle = null, string? Sha256 = null);
 
-    public override Task<Refusal?> Do(CaseVolume entity, To ask, Work work)
+    public override Task<Refusal?> Do(CaseVolume entity, To request, Work work)
     {
-        (entity.State, entity.Obstacle, entity.ActedAt) = (ask.State, ask.Obstacle, work.Now);
-        work.Say(ask.Line).Because(ask.Obstacle);
-        if (ask.Sha256 is { } digest)
+        (entity.State, entity.Obstacle, entity.ActedAt) = (request.State, request.Obstacle, work.Now);
+        work.Say(request.Line).Because(request.Obstacle);
+        if (request.Sha256 is { } digest)
             work.Fixed(digest);
         return Task.FromResult<Refusal?>(null);
     }

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Archiving;
 
 /// <summary>制作档案包: asks for the first package of an archived file, or for a new edition.</summary>
-internal sealed class PackVolume(MattersDb db, Volumes volumes) : ActOn<CaseVolume, Plain>
+internal sealed class PackVolume(MattersDb db, Volumes volumes) : ActOn<CaseVolume, EmptyRequest>
 {
     public override async Task<bool> Useful(CaseVolume entity, Work work) =>
         entity.State != VolumeState.Packed || await VolumeSource.Outdated(db).AnyAsync(id => id == entity.Id, work.Cancellation);
@@ -12,7 +12,7 @@ internal sealed class PackVolume(MattersDb db, Volumes volumes) : ActOn<CaseVolu
             : await volumes.Held(file, work.Cancellation)
                 ?? (file.OnTheSpot || file.Closing?.Archived is not null ? null : Refusal.Of("not-archived", "案件已经重新结案，请先在案件里点“归档”。"));
 
-    public override Task<Refusal?> Do(CaseVolume entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(CaseVolume entity, EmptyRequest request, Work work)
     {
         entity.Queue(work);
         return volumes.Claim(entity, work.Cancellation);

@@ -9,12 +9,12 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : ActO
         [Asks<ArchiveTransfer>] DateOnly ReceivedOn,
         [Asks<ArchiveTransfer>(Optional = true, Hint = "回执编号和回执文件至少填一项")] string? ReceiptNumber = null,
         [Asks("回执文件", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(ArchiveTransfer entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(ArchiveTransfer entity, Request request, Work work)
     {
-        (entity.Receiver, entity.ReceivedOn, entity.FileIds) = (Typed.Line(ask.Receiver), ask.ReceivedOn, [.. ask.FileIds ?? []]);
-        entity.ReceiptNumber = Typed.Line(ask.ReceiptNumber ?? "") is { Length: > 0 } number ? number : null;
+        (entity.Receiver, entity.ReceivedOn, entity.FileIds) = (UserInput.Line(request.Receiver), request.ReceivedOn, [.. request.FileIds ?? []]);
+        entity.ReceiptNumber = UserInput.Line(request.ReceiptNumber ?? "") is { Length: > 0 } number ? number : null;
         if (entity is { ReceiptNumber: null, FileIds: [] })
             return Refusal.OfField("no-receipt", "receiptNumber", "请填写回执编号，或者上传回执文件。");
         if (entity.ReceivedTooEarly())
@@ -27,7 +27,7 @@ internal sealed class RecordArchiveReceipt(MattersDb db, FileStore files) : ActO
             return Refusal.Of("all-returned", "清单上的案卷都已退回，请撤销这次移交。");
         foreach (var file in await files.Find(entity.FileIds, work.Cancellation))
             work.Act.TakeIn(file.Id, file.Sha256, file.Size);
-        var line = $"{entity.Archive}{entity.Receiver}于{BeijingTime.InChinese(ask.ReceivedOn)}签收";
+        var line = $"{entity.Archive}{entity.Receiver}于{BeijingTime.InChinese(request.ReceivedOn)}签收";
         work.Say($"{line}{received.Count}卷").Keep(new { entity.ReceiptNumber, packages = received.ConvertAll(each => each.Sha256) });
         return await entity.Move(db, new(VolumeState.Received, line), work);
     }

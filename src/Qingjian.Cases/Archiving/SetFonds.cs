@@ -43,7 +43,7 @@ internal static class SetFonds
         if (request.Version != (fonds?.Version ?? 0))
             return Problems.ChangedByOther();
         fonds ??= db.Add(new ArchiveFonds { Id = db.Caller.DivisionCode }).Entity;
-        (fonds.Code, fonds.Archive, fonds.ArchiveCode) = (code, Typed.Line(request.Archive), Volumes.Plain(request.ArchiveCode));
+        (fonds.Code, fonds.Archive, fonds.ArchiveCode) = (code, UserInput.Line(request.Archive), Volumes.Plain(request.ArchiveCode));
         (fonds.UsedUpTo, fonds.UsualTerm) = (request.UsedUpTo ?? 0, request.UsualTerm);
         db.RemoveRange(await db.Set<FondsCheck>().Where(check => check.Id == fonds.Id).ToListAsync(ct));
         await db.Commit(new Act("setting.fonds", "setting", fonds.Id, $"设置全宗号 {code}"), ct);

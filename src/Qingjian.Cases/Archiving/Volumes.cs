@@ -15,7 +15,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
 
     /// <summary>A typed code with half-width letters, digits and dashes.</summary>
     public static string Plain(string? typed) =>
-        string.Concat(Typed.Line(typed ?? "").Select(sign => sign is '－' or (>= '０' and <= '９') or (>= 'Ａ' and <= 'ｚ') ? (char)(sign - 0xFEE0) : sign));
+        string.Concat(UserInput.Line(typed ?? "").Select(sign => sign is '－' or (>= '０' and <= '９') or (>= 'Ａ' and <= 'ｚ') ? (char)(sign - 0xFEE0) : sign));
 
     public Task<CaseVolume?> Find(string caseId, CancellationToken ct) => db.Set<CaseVolume>().SingleOrDefaultAsync(each => each.CaseId == caseId, ct);
 

@@ -48,7 +48,7 @@ internal sealed class DraftForCase(MattersDb db, Desk<Case> desk, Statutes statu
         var (act, instruction) = TaskOf(request);
         if (await desk.NotOpen(file, act, ct) is { } closed)
             return closed.ToProblem();
-        var (argument, answers) = (Typed.Text(request.Argument), request.Field == DraftedField.Finding);
+        var (argument, answers) = (UserInput.Text(request.Argument), request.Field == DraftedField.Finding);
         if (answers && argument.Length is 0 or > LongestArgument)
             return Refusal.OfField("argument", "argument", $"请先写出当事人的这一条意见（不超过{LongestArgument}个字），并选定是否采纳。").ToProblem();
         var evidence = db.Set<CaseEvidence>().Where(each => each.CaseId == id && each.Origin == "inspection" && each.Excluded == null);

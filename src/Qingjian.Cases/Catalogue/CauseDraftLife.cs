@@ -8,11 +8,11 @@ namespace Qingjian.Cases.Catalogue;
 internal static class CauseDraftLife
 {
     public static readonly Life<CauseDraft, CauseDraftState> Table = new Life<CauseDraft, CauseDraftState>("cause-draft", "案由草案")
-        .Act<SubmitCause, Reasoned>("submit", "送确认", Permission.ConfirmRules, From(Drafting).To(Waiting))
+        .Act<SubmitCause, ReasonRequest>("submit", "送确认", Permission.ConfirmRules, From(Drafting).To(Waiting))
         .Act<ConfirmCause, ConfirmCause.Request>("confirm", "确认启用", Permission.ReadDrafts, From(Waiting).To(Confirmed))
-        .Act<SendBackCause, Reasoned>("send-back", "退回", Permission.ReadDrafts, From(Waiting).To(Drafting))
-        .Act<RecallCause, Plain>("recall", "取回修改", Permission.ConfirmRules, From(Waiting).To(Drafting))
-        .Act<WithdrawCause, Reasoned>("withdraw", "放弃草案", Permission.ConfirmRules, From(Drafting).To(Withdrawn));
+        .Act<SendBackCause, ReasonRequest>("send-back", "退回", Permission.ReadDrafts, From(Waiting).To(Drafting))
+        .Act<RecallCause, EmptyRequest>("recall", "取回修改", Permission.ConfirmRules, From(Waiting).To(Drafting))
+        .Act<WithdrawCause, ReasonRequest>("withdraw", "放弃草案", Permission.ConfirmRules, From(Drafting).To(Withdrawn));
 
     /// <summary>The catalogue holds for the whole installation: why the caller's post is too small to change it, or null.</summary>
     public static async Task<Refusal?> NotKeeper(this IInstallationArea area, CancellationToken ct) =>
@@ -28,18 +28,18 @@ internal static class CauseDraftLife
 }
 
 /// <summary>送确认: from now on the draft is not edited.</summary>
-internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : ActOn<CauseDraft, Reasoned>
+internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : ActOn<CauseDraft, ReasonRequest>
 {
     public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
 
-    public override async Task<Refusal?> Do(CauseDraft entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(CauseDraft entity, ReasonRequest request, Work work)
     {
         if (await reader.Faults(entity.Entry(), work.Cancellation) is [_, ..] faults)
             return Refusal.Of("cause-unfit", string.Concat(faults.Take(5).Select(fault => fault.Says)));
         if (!entity.FollowsRelease && CauseVersions.Same(CauseVersions.Read(entity.BeforeText), entity.Entry()))
             return Refusal.Of("cause-unchanged", "草案与在用的版本相同，不必确认。不再修改的，请放弃草案。");
         entity.WrittenBy(work.Caller);
-        (entity.DraftedBy, entity.DraftedByName, entity.Reason, entity.MovedAt) = (work.Caller.PersonId, work.Caller.Name, ask.Reason.Trim(), work.Now);
+        (entity.DraftedBy, entity.DraftedByName, entity.Reason, entity.MovedAt) = (work.Caller.PersonId, work.Caller.Name, request.Reason.Trim(), work.Now);
         return null;
     }
 }
@@ -48,7 +48,7 @@ internal sealed class SubmitCause(IInstallationArea area, CauseReader reader) : 
 internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, IHome home) : ActOn<CauseDraft, ConfirmCause.Request>
 {
     /// <param name="Reason">What was compared with which text.</param>
-    internal sealed record Request(long Version, string Reason) : IAsk, IReasoned
+    internal sealed record Request(long Version, string Reason) : IRequest, IHasReason
     {
         /// <summary>He has seen that a citation or an amount is not found in the loaded text, and holds it right all the same.</summary>
         public bool DespiteText { get; init; }
@@ -56,23 +56,23 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
 
     public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotSecond(entity, work);
 
-    public override async Task<Refusal?> Do(CauseDraft entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(CauseDraft entity, Request request, Work work)
     {
         // Another cause may have been confirmed since this one was sent.
         if (await reader.Faults(entity.Entry(), work.Cancellation) is [var fault, ..])
             return Refusal.Of("cause-unfit", $"{fault.Says}请退回起草人修改。");
-        if (!ask.DespiteText && reader.Checks(entity.Entry()).FirstOrDefault(check => check.Result == TextAgreement.Differs) is { } differs)
+        if (!request.DespiteText && reader.Checks(entity.Entry()).FirstOrDefault(check => check.Result == TextAgreement.Differs) is { } differs)
             return Refusal.OfField("cause-differs", "despiteText", $"{differs.Says}请退回修改；核对后认为草案无误的，请勾选后再确认。");
         (entity.ConfirmedByName, var sent, entity.MovedAt) = (work.Caller.Name, entity.MovedAt, work.Now);
         var text = CauseVersions.LawFile(entity, await home.BureauName(work.Cancellation) ?? "本局", work.Caller.Name, work.Today);
-        work.Say($"确认启用本局第{entity.Number}版{(ask.DespiteText ? "（已知与导入的原文不一致）" : "")}")
+        work.Say($"确认启用本局第{entity.Number}版{(request.DespiteText ? "（已知与导入的原文不一致）" : "")}")
             .Keep(new { entity.Code, text })
             .Tell(
                 new LawFileConfirmed(
                     CauseDraft.PathOf(entity.Code, entity.Number),
                     text,
                     new(entity.DraftedBy, entity.DraftedByName, sent, entity.Reason),
-                    new(work.Caller.PersonId, work.Caller.Name, work.Now, ask.Reason.Trim())
+                    new(work.Caller.PersonId, work.Caller.Name, work.Now, request.Reason.Trim())
                 )
             );
         return null;
@@ -80,11 +80,11 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
 }
 
 /// <summary>退回: next time the second person is shown what changed since.</summary>
-internal sealed class SendBackCause(IInstallationArea area) : ActOn<CauseDraft, Reasoned>
+internal sealed class SendBackCause(IInstallationArea area) : ActOn<CauseDraft, ReasonRequest>
 {
     public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotSecond(entity, work);
 
-    public override Task<Refusal?> Do(CauseDraft entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CauseDraft entity, ReasonRequest request, Work work)
     {
         (entity.ReturnedText, entity.MovedAt) = (entity.Text, work.Now);
         return Task.FromResult<Refusal?>(null);
@@ -92,12 +92,12 @@ internal sealed class SendBackCause(IInstallationArea area) : ActOn<CauseDraft, 
 }
 
 /// <summary>取回修改: by one who wrote it, before anybody has confirmed it.</summary>
-internal sealed class RecallCause(IInstallationArea area) : ActOn<CauseDraft, Plain>
+internal sealed class RecallCause(IInstallationArea area) : ActOn<CauseDraft, EmptyRequest>
 {
     public override async Task<Refusal?> Not(CauseDraft entity, Work work) =>
         entity.IsBy(work.Caller) ? await area.NotKeeper(work.Cancellation) : Refusal.OfCaller("not-drafter", "草案由起草人取回。您认为要改的，请退回。");
 
-    public override Task<Refusal?> Do(CauseDraft entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(CauseDraft entity, EmptyRequest request, Work work)
     {
         entity.MovedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
@@ -105,11 +105,11 @@ internal sealed class RecallCause(IInstallationArea area) : ActOn<CauseDraft, Pl
 }
 
 /// <summary>放弃草案: the version in force stays.</summary>
-internal sealed class WithdrawCause(IInstallationArea area) : ActOn<CauseDraft, Reasoned>
+internal sealed class WithdrawCause(IInstallationArea area) : ActOn<CauseDraft, ReasonRequest>
 {
     public override Task<Refusal?> Not(CauseDraft entity, Work work) => area.NotKeeper(work.Cancellation);
 
-    public override Task<Refusal?> Do(CauseDraft entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CauseDraft entity, ReasonRequest request, Work work)
     {
         entity.MovedAt = work.Now;
         return Task.FromResult<Refusal?>(null);

@@ -15,7 +15,7 @@ internal sealed class CauseTidying(Statutes statutes)
             bases.Add(basis.Item is not null || keys.Add(basis.Key()) ? basis : basis with { Item = Free("own", items) });
         return typed with
         {
-            Name = Typed.Line(typed.Name),
+            Name = UserInput.Line(typed.Name),
             Hint = Filled(typed.Hint),
             Words = Lines(typed.Words),
             Told = Lines(typed.Told),
@@ -25,13 +25,13 @@ internal sealed class CauseTidying(Statutes statutes)
                     each with
                     {
                         Id = Filled(each.Id) ?? Free("own", ids),
-                        Name = Typed.Line(each.Name),
-                        How = Typed.Line(each.How),
+                        Name = UserInput.Line(each.Name),
+                        How = UserInput.Line(each.How),
                     }
                 ),
             ],
             Bases = bases,
-            Assignments = [.. typed.Assignments.Select(each => each with { Document = Typed.Line(each.Document), Area = Filled(each.Area) })],
+            Assignments = [.. typed.Assignments.Select(each => each with { Document = UserInput.Line(each.Document), Area = Filled(each.Area) })],
         };
     }
 
@@ -74,7 +74,7 @@ internal sealed class CauseTidying(Statutes statutes)
             Persons = tier.Persons is { } persons
                 ? (PersonsFine)Plain(persons) with
                 {
-                    Who = Typed.Line(persons.Who),
+                    Who = UserInput.Line(persons.Who),
                     When = Filled(persons.When),
                     Penalty = Cited(persons.Penalty),
                     Further = [.. persons.Further.Select(Of)],
@@ -104,5 +104,5 @@ internal sealed class CauseTidying(Statutes statutes)
 
     private static List<string> Lines(IEnumerable<string> typed) => [.. typed.Select(Filled).OfType<string>().Distinct()];
 
-    private static string? Filled(string? typed) => Typed.Line(typed) is { Length: > 0 } text ? text : null;
+    private static string? Filled(string? typed) => UserInput.Line(typed) is { Length: > 0 } text ? text : null;
 }

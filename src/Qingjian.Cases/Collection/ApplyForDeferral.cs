@@ -11,7 +11,7 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
         [Asks("申请的缴纳安排", Example = "例如：分三期，每月月底前缴纳13万元")] string Wish,
         [Asks("书面申请和困难证明")] IReadOnlyList<string> FileIds,
         [Asks("申请日期", Optional = true, Hint = "执法人员登记书面申请时填写；不填为今天")] DateOnly? AppliedOn = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -36,19 +36,19 @@ internal sealed class ApplyForDeferral(CaseOffice office, Debts debts, FileStore
             InTime.For<CaseWork>(it => (it, it.Today)).When(ByParty),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "deferral-day",
                 "申请日期在收到决定书之后，不晚于今天",
                 "",
-                it => AppliedOn(it.Work, it.Ask.AppliedOn) is var on && (on < it.Case.Decision!.ReceivedOn || on > it.Today),
+                it => AppliedOn(it.Work, it.Request.AppliedOn) is var on && (on < it.Case.Decision!.ReceivedOn || on > it.Today),
                 "申请日期应在收到决定书之后、今天之前。"
             )
             {
                 Field = "appliedOn",
             },
-            InTime.For<Sent<Request>>(it => (it.Work, AppliedOn(it.Work, it.Ask.AppliedOn))),
+            InTime.For<CaseRequest<Request>>(it => (it.Work, AppliedOn(it.Work, it.Request.AppliedOn))),
         ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)

@@ -15,7 +15,7 @@ internal sealed class ApproveDeferral(CaseOffice office, Debts debts, CourtWindo
     /// <param name="Instalments">Earliest first; together the fine that is not paid yet.</param>
     /// <param name="Reason">Why the hardship is accepted.</param>
     /// <param name="Items">The ticks.</param>
-    internal sealed record Request(long Version, IReadOnlyList<Step> Instalments, string Reason, IReadOnlyList<ReviewItem>? Items = null) : ITicked, IReasoned;
+    internal sealed record Request(long Version, IReadOnlyList<Step> Instalments, string Reason, IReadOnlyList<ReviewItem>? Items = null) : ITicked, IHasReason;
 
     /// <param name="On">Last Beijing day.</param>
     /// <param name="Amount">Yuan.</param>

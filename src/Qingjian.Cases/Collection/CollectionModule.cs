@@ -32,7 +32,7 @@ internal static class CollectionModule
             .Act<RecordRejection, RecordRejection.Request>("record-rejection", "登记不予受理", Permission.ExecuteDecisions, From(Court).To(Demanded))
             .Act<RecordRuling, RecordRuling.Request>("record-ruling", "登记法院裁定", Permission.ExecuteDecisions, From(Court, Closed))
             .Act<RecordRefund, RecordRefund.Request>("record-refund", "登记退款", Permission.ExecuteDecisions, From([.. CaseLife.Underway, Terminated, Closed]))
-            .House<OpenCourtWindow, Plain>("open-court-window", "起算申请强制执行的期限", From(Served, InExecution, Demanded));
+            .House<OpenCourtWindow, EmptyRequest>("open-court-window", "起算申请强制执行的期限", From(Served, InExecution, Demanded));
 
     public static IServiceCollection AddCollection(this IServiceCollection services)
     {

@@ -10,7 +10,7 @@ internal sealed class ObjectToDemand(CaseOffice office, Debts debts, FileStore f
         [Asks("陈述申辩的事实和理由", Most = 2000)] string Text,
         [Asks("书面意见和证据", Optional = true)] IReadOnlyList<string>? FileIds = null,
         [Asks("收到日期", Optional = true, Hint = "不填为今天")] DateOnly? On = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
@@ -27,13 +27,13 @@ internal sealed class ObjectToDemand(CaseOffice office, Debts debts, FileStore f
             new("nothing-owed", "还有款项没有缴清", "", async it => (await debts.Owed(it)).Yuan <= 0, "款项已经缴清，无须陈述申辩。"),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "objection-day",
                 "收到日期在催告书送达之后，不晚于今天",
                 "",
-                it => On(it.Work, it.Ask) is var on && (on < it.Case.Execution!.DemandedOn || on > it.Today),
+                it => On(it.Work, it.Request) is var on && (on < it.Case.Execution!.DemandedOn || on > it.Today),
                 "收到日期应在催告书送达之后、今天之前。"
             )
             {

@@ -3,9 +3,9 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Collection;
 
 /// <summary>Gives a case that was served without it the clock of the time to ask the court.</summary>
-internal sealed class OpenCourtWindow(CaseOffice office, Debts debts) : ActOnCase<Plain>(office)
+internal sealed class OpenCourtWindow(CaseOffice office, Debts debts) : ActOnCase<EmptyRequest>(office)
 {
-    protected override async Task<Refusal?> Do(CaseWork work, Plain request)
+    protected override async Task<Refusal?> Do(CaseWork work, EmptyRequest request)
     {
         await debts.Settle(work);
         return work.Case.CourtBy is null ? Refusal.Of("no-window", "本案现在没有申请强制执行的期限。") : null;

@@ -11,7 +11,7 @@ internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCa
         [Asks("受理日期", Past = true, Code = "court-day")] DateOnly On,
         [Asks("案号", Most = 60)] string Number,
         [Asks("法院通知听取意见", Optional = true, Hint = "听取意见的，裁定期限按行政强制法第五十八条计算")] bool HearsOpinions = false
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
@@ -27,13 +27,13 @@ internal sealed class RecordAcceptance(CaseOffice office, Debts debts) : ActOnCa
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "court-day",
                 "受理日期在申请之后",
                 "",
-                it => it.Ask.On < (it.Case.Execution!.AppliedToCourtOn ?? it.Case.Decision!.On),
+                it => it.Request.On < (it.Case.Execution!.AppliedToCourtOn ?? it.Case.Decision!.On),
                 "受理日期应在申请之后、今天之前。"
             )
             {

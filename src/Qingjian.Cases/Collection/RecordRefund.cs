@@ -10,7 +10,7 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
         long Version,
         [Asks("退款日期", Hint = "登记的是应退的全部款项，数额见“执行”", Past = true, Code = "refund-day")] DateOnly On,
         [Asks("退库凭证号", Most = 60)] string VoucherNo
-    ) : IAsk;
+    ) : IRequest;
 
     // A review that is entered late can show that too much late fee was paid.
     protected override bool AfterArchive => true;
@@ -18,7 +18,7 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
     protected override async Task<bool> Useful(CaseWork work) =>
         (work.Case.Undone.Count > 0 || work.Case.Execution is not null) && (await debts.Book(work.Case, work.Cancellation)).On(work.Today).ToRefund > Money.Zero;
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "nothing-to-refund",
@@ -31,7 +31,7 @@ internal sealed class RecordRefund(CaseOffice office, Debts debts) : ActOnCase<R
                 "refund-day",
                 "退款日期在应退之日以后",
                 "",
-                async it => await debts.Book(it.Case, it.Work.Cancellation) is var book && book.On(it.Ask.On).ToRefund < book.On(it.Today).ToRefund,
+                async it => await debts.Book(it.Case, it.Work.Cancellation) is var book && book.On(it.Request.On).ToRefund < book.On(it.Today).ToRefund,
                 "退款日期应在应退之日以后、今天之前。"
             )
             {

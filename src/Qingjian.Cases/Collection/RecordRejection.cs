@@ -9,16 +9,16 @@ internal sealed class RecordRejection(CaseOffice office, Debts debts) : ActOnCas
         long Version,
         [Asks("裁定日期", Past = true, Code = "court-day")] DateOnly On,
         [Asks("不予受理的理由", Most = 1000)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules =>
         [new("court-accepted", "法院还没有受理", "", it => it.Case.Execution?.CourtAcceptedOn is not null, "法院已经受理，请登记法院的裁定。")];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("court-day", "裁定日期在申请之后", "", it => it.Ask.On < it.Case.Execution!.AppliedToCourtOn, "裁定日期应在申请之后、今天之前。")
+            new("court-day", "裁定日期在申请之后", "", it => it.Request.On < it.Case.Execution!.AppliedToCourtOn, "裁定日期应在申请之后、今天之前。")
             {
                 Field = "on",
             },

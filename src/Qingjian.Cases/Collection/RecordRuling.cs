@@ -13,7 +13,7 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
         [Asks("裁定书文号", Most = 60)] string Number,
         [Asks("裁定的理由", Most = 1000)] string Reason,
         [Asks("裁定书")] IReadOnlyList<string> FileIds
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
@@ -35,14 +35,14 @@ internal sealed class RecordRuling(CaseOffice office, Debts debts, FileStore fil
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [new("ruling-order", "先有是否准予执行的裁定，再有终结执行的裁定", "行政强制法第五十七条、第五十八条", it => (it.Case.Execution!.Rulings.Count == 0)
                     is var first
-                && first == it.Ask.Result is RulingResult.Resting or RulingResult.Ended
+                && first == it.Request.Result is RulingResult.Resting or RulingResult.Ended
                     ? first
                         ? "请先登记是否准予执行的裁定。"
                         : "已经登记准予执行的裁定，此后只能登记终结本次执行程序或者终结执行。"
-                    : null) { Field = "result" }, new("court-day", "裁定日期在受理和前一份裁定之后", "", it => it.Ask.On < (it.Case.Execution!.Rulings is [.., var last] ? last.On : it.Case.Execution.CourtAcceptedOn), "裁定日期应在受理和前一份裁定之后、今天之前。") { Field = "on" }];
+                    : null) { Field = "result" }, new("court-day", "裁定日期在受理和前一份裁定之后", "", it => it.Request.On < (it.Case.Execution!.Rulings is [.., var last] ? last.On : it.Case.Execution.CourtAcceptedOn), "裁定日期应在受理和前一份裁定之后、今天之前。") { Field = "on" }];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -24,7 +24,7 @@ internal sealed class CorrectCase(CaseOffice office, Debts debts)
             if (!moves)
                 return Task.FromResult<Refusal?>(null);
             slip.Follows("案件状态", $"由“{file.State.InChinese()}”改为“{ResumeExecution.StateOf(file).InChinese()}”");
-            return slip.Work.Along<Case, ResumeExecution, Plain>(file, new(file.Version));
+            return slip.Work.Along<Case, ResumeExecution, EmptyRequest>(file, new(file.Version));
         });
 
     public async Task<Refusal?> Correct(Correcting<SpotPenalty> slip)

@@ -84,7 +84,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         else if (track.State == SeizureState.Overdue)
         {
             slip.Follows("状态", "期限尚未届满，不再是“超期应解除”");
-            return slip.Work.Along<Seizure, ResumeSeizure, Plain>(track, new(track.Version));
+            return slip.Work.Along<Seizure, ResumeSeizure, EmptyRequest>(track, new(track.Version));
         }
         return Task.FromResult<Refusal?>(null);
     }

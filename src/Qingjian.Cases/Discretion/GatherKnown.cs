@@ -52,7 +52,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
     }
 
     private static string Plain(decimal number, int decimals) =>
-        Typed.Trimmed(Math.Round(number, decimals, MidpointRounding.ToZero)).ToString(CultureInfo.InvariantCulture);
+        UserInput.Trimmed(Math.Round(number, decimals, MidpointRounding.ToZero)).ToString(CultureInfo.InvariantCulture);
 
     private async Task<Known?> Flow(Case file, Violation one, string outlet, bool water, string[] evidence, CancellationToken ct)
     {
@@ -77,7 +77,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
     private async Task<Known?> Repeats(Case file, Violation one, DateOnly anchor, CancellationToken ct)
     {
         var (since, code) = (anchor.AddYears(-RepeatYears), file.Party.CreditCode);
-        var (name, older) = (Typed.NameKey(file.Party.Name), code is { Length: 18 } ? code[8..17] : code);
+        var (name, older) = (UserInput.NameKey(file.Party.Name), code is { Length: 18 } ? code[8..17] : code);
         // The offender is the legal person, at whichever of its plants.
         List<string> plants = code is null ? [] : [.. await sources.AllPlantIds(code, ct)];
         if (file.EnterpriseId is { } source)

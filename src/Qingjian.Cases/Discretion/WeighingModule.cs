@@ -26,8 +26,8 @@ internal static class WeighingModule
     public static void Weigh(this Life<Case, CaseState> life) =>
         life.Act<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
             .Act<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
-            .Act<ApproveDeviation, Reasoned>("approve-deviation", "批准偏离", Permission.DecideCases, From(CaseState.Investigating))
-            .Act<RefuseDeviation, Reasoned>("refuse-deviation", "不批准偏离", Permission.DecideCases, From(CaseState.Investigating));
+            .Act<ApproveDeviation, ReasonRequest>("approve-deviation", "批准偏离", Permission.DecideCases, From(CaseState.Investigating))
+            .Act<RefuseDeviation, ReasonRequest>("refuse-deviation", "不批准偏离", Permission.DecideCases, From(CaseState.Investigating));
 
     public static void MapWeighing(this IEndpointRouteBuilder app)
     {

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Guide;
 
 /// <summary>A person takes his stage of a rehearsal. He is refused for what would refuse him in a real case: another role in it, a certificate or
 /// qualification that he lacks, or something that the opening guide says would stop a case there.</summary>
-internal sealed class PassDesk(CaseOffice office, IOfficers officers, OpeningParts opening) : ActOn<Rehearsal, Plain>
+internal sealed class PassDesk(CaseOffice office, IOfficers officers, OpeningParts opening) : ActOn<Rehearsal, EmptyRequest>
 {
     public override async Task<Refusal?> Not(Rehearsal entity, Work work)
     {
@@ -30,7 +30,7 @@ internal sealed class PassDesk(CaseOffice office, IOfficers officers, OpeningPar
             : null;
     }
 
-    public override Task<Refusal?> Do(Rehearsal entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(Rehearsal entity, EmptyRequest request, Work work)
     {
         var caller = work.Caller;
         if (RehearsalLife.DeskOf(entity.State)!.Role is { } role && !entity.Roles.Exists(each => caller.Is(each.PersonId) && each.Role == role))

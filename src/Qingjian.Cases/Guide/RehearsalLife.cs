@@ -27,9 +27,9 @@ internal static class RehearsalLife
 
     public static readonly Life<Rehearsal, RehearsalState> Table = Desks
         .Aggregate(new Life<Rehearsal, RehearsalState>("rehearsal", "演练"), (life, desk) =>
-            life.Act<PassDesk, Plain>(desk.Act, desk.Word, desk.Duty, From(desk.State).To(desk.State + 1))
+            life.Act<PassDesk, EmptyRequest>(desk.Act, desk.Word, desk.Duty, From(desk.State).To(desk.State + 1))
         )
-        .Act<Reasoned>("abandon", "中止演练", Permission.ManagePeople, From([.. Desks.Select(desk => desk.State)]).To(RehearsalState.Abandoned));
+        .Act<ReasonRequest>("abandon", "中止演练", Permission.ManagePeople, From([.. Desks.Select(desk => desk.State)]).To(RehearsalState.Abandoned));
 
     /// <summary>Null at its end.</summary>
     public static RehearsalDesk? DeskOf(RehearsalState state) => Array.Find(Desks, desk => desk.State == state);

@@ -42,7 +42,7 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
     {
         if (amount is not { } taken)
             return (this, null);
-        if (Counted().Match(Typed.Narrow(Quantity)) is not { Success: true } counted)
+        if (Counted().Match(UserInput.Narrow(Quantity)) is not { Success: true } counted)
             return null;
         var all = decimal.Parse(counted.Groups[1].Value, CultureInfo.InvariantCulture);
         return taken == all ? (this, null)

@@ -71,7 +71,7 @@ internal static class MeasuresModule
                 From([CaseState.Filing, .. CaseLife.Underway])
             )
             .Act<OrderCurb, OrderCurb.Request>("order-curb", "责令限产停产", Permission.DecideCases, From(CaseLife.Underway))
-            .Act<ForgoCurb, Reasoned>("forgo-curb", "说明不限产停产的理由", Permission.InvestigateCases, From(CaseLife.Underway))
+            .Act<ForgoCurb, ReasonRequest>("forgo-curb", "说明不限产停产的理由", Permission.InvestigateCases, From(CaseLife.Underway))
             .Act<PlanReinspection, PlanReinspection.Request>("plan-reinspection", "安排暗查", Permission.InvestigateCases, From(CaseLife.Underway))
             .Act<ProposeDailyFine, ProposeDailyFine.Request>("propose-daily-fine", "提请按日连续处罚", Permission.InvestigateCases, From(CaseLife.Underway))
             .Act<RecountDailyFine, RecountDailyFine.Request>("recount-daily-fine", "重新计罚", Permission.InvestigateCases, From(CaseState.Investigating));

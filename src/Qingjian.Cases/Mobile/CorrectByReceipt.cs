@@ -22,7 +22,7 @@ internal sealed class CorrectByReceipt(MattersDb db)
         slip.Stays("签过名的回证", "不改写");
         if (slip.Part(Counts, Office) == Office)
             return !entity.IsOfCase() && paper.Service?.ProofFileId == entity.ReceiptId ? FileReceipt.WithoutClocks(entity, paper, work.Today) : null;
-        return await Replace(slip, paper) ?? await work.Along<PhoneService, PreferReceipt, Plain>(entity, new(entity.Version));
+        return await Replace(slip, paper) ?? await work.Along<PhoneService, PreferReceipt, EmptyRequest>(entity, new(entity.Version));
     }
 
     private async Task<Refusal?> Replace(Correcting<PhoneService> slip, Paper paper)
@@ -49,9 +49,9 @@ internal sealed class CorrectByReceipt(MattersDb db)
 }
 
 /// <summary>The receipt has become the proof of the service.</summary>
-internal sealed class PreferReceipt : ActOn<PhoneService, Plain>
+internal sealed class PreferReceipt : ActOn<PhoneService, EmptyRequest>
 {
-    public override Task<Refusal?> Do(PhoneService entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(PhoneService entity, EmptyRequest request, Work work)
     {
         (entity.Obstacle, entity.Differs) = (null, false);
         return Task.FromResult<Refusal?>(null);

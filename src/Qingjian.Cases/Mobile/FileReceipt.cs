@@ -7,11 +7,11 @@ namespace Qingjian.Cases.Mobile;
 
 /// <summary>入卷: the service is registered by the act that the office uses, with the day on which it was signed. Where the office has registered the same
 /// service already, the receipt becomes its proof.</summary>
-internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneService, Plain>
+internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneService, EmptyRequest>
 {
     public const string Differs = "service-differs";
 
-    public override async Task<Refusal?> Do(PhoneService entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(PhoneService entity, EmptyRequest input, Work work)
     {
         if (await db.Set<Paper>().FindAsync([entity.PaperId], work.Cancellation) is not { } paper)
             return Refusal.Of("no-paper", "您现在看不到这份文书，请交给承办人处理。");
@@ -23,7 +23,7 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneSe
         if (paper is { Code: "DOC03", Service.ProofFileId: null })
             return WithoutClocks(entity, paper, work.Today);
         if (paper.Service is { } other)
-            return (other.ReceivedOn, other.Method, Typed.NameKey(other.Receiver)) != (signed.ReceivedOn, signed.Method, Typed.NameKey(signed.Receiver))
+            return (other.ReceivedOn, other.Method, UserInput.NameKey(other.Receiver)) != (signed.ReceivedOn, signed.Method, UserInput.NameKey(signed.Receiver))
                     ? Refusal.Of(Differs, $"{other.RecordedByName}已经登记为{Told(other)}，手机回证是{Told(signed)}。期限现在按已登记的计算。")
                 : other.ProofFileId is null ? await On<ProveService, ProveSpotService, ProveService.Request>(entity, paper, new(0, entity.ReceiptId), work)
                 : await Keep(entity, $"《{paper.Title}》{paper.Number}在手机上签收的回证留卷，与已登记的送达一致", work);
@@ -67,10 +67,10 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : ActOn<PhoneSe
 
     public static string Told(Service service) => $"{BeijingTime.InChinese(service.ReceivedOn)}{ServiceProof.WordOf(service.Method)}（{service.Receiver}）";
 
-    private async Task<Refusal?> On<TOnCase, TOnSpot, TAsk>(PhoneService entity, object part, TAsk ask, Work work)
-        where TOnCase : ActOn<Case, TAsk>
-        where TOnSpot : ActOn<SpotPenalty, TAsk> =>
+    private async Task<Refusal?> On<TOnCase, TOnSpot, TRequest>(PhoneService entity, object part, TRequest request, Work work)
+        where TOnCase : ActOn<Case, TRequest>
+        where TOnSpot : ActOn<SpotPenalty, TRequest> =>
         entity.FileType == "case"
-            ? await work.Along<Case, TOnCase, TAsk>((await db.Set<Case>().FindAsync([entity.OwnerId], work.Cancellation))!, part, ask)
-            : await work.Along<SpotPenalty, TOnSpot, TAsk>((await db.Set<SpotPenalty>().FindAsync([entity.OwnerId], work.Cancellation))!, part, ask);
+            ? await work.Along<Case, TOnCase, TRequest>((await db.Set<Case>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request)
+            : await work.Along<SpotPenalty, TOnSpot, TRequest>((await db.Set<SpotPenalty>().FindAsync([entity.OwnerId], work.Cancellation))!, part, request);
 }

@@ -61,7 +61,7 @@ internal sealed class FollowSighting(MattersDb db, ISources sources, SideTracks 
             && (
                 code is { Length: > 0 } && party.CreditCode is not null
                     ? party.CreditCode == code
-                    : names.Any(name => Typed.NameKey(name ?? "") == Typed.NameKey(party.Name))
+                    : names.Any(name => UserInput.NameKey(name ?? "") == UserInput.NameKey(party.Name))
             );
     }
 }

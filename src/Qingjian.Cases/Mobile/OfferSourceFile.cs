@@ -75,24 +75,24 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         return TypedResults.Ok(new Filed(sourceId));
     }
 
-    private async Task<Refusal?> Open(Subject it, string sourceId, Request ask, Work work)
+    private async Task<Refusal?> Open(Subject it, string sourceId, Request request, Work work)
     {
-        var (clue, party, name) = (it.Clue, it.Party, Typed.Line(ask.Name));
-        if (ask.KnownId is not null)
+        var (clue, party, name) = (it.Clue, it.Party, UserInput.Line(request.Name));
+        if (request.KnownId is not null)
         {
             if ((await Known(party, work.Cancellation)).Find(each => each.Id == sourceId) is not { } known)
                 return Refusal.Of("source-other", "这份档案的信用代码或者名称与当事人不同，不能归入。");
             work.Say($"归入{name = known.Name}的档案");
         }
-        else if ((await sources.AllEnterprises(work.Cancellation)).Any(each => Typed.NameKey(each.Name) == Typed.NameKey(name)))
+        else if ((await sources.AllEnterprises(work.Cancellation)).Any(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name)))
             return Refusal.OfField("source-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
         else
-            work.Say($"建立{name}的档案").Tell(await Found(it, sourceId, name, ask, work.Cancellation));
+            work.Say($"建立{name}的档案").Tell(await Found(it, sourceId, name, request, work.Cancellation));
 
         var visits = db.Inspections.Where(record => record.TaskId == clue.TaskId || record.ClueId == clue.Id).Select(record => record.NotebookId);
         var orders = await db.Set<SiteOrder>().Where(each => each.EnterpriseId == null && visits.Contains(each.NotebookId)).ToListAsync(work.Cancellation);
         // The accounts of a source read what lies in its file, so only what is against this party moves.
-        var own = orders.Where(each => Typed.NameKey(each.PartyName) == Typed.NameKey(party.Name) || (each.CaseId is not null && each.CaseId == clue.CaseId));
+        var own = orders.Where(each => UserInput.NameKey(each.PartyName) == UserInput.NameKey(party.Name) || (each.CaseId is not null && each.CaseId == clue.CaseId));
         foreach (var row in (object[])[.. own, .. await following.Penalties(clue.Id, CodeOf(party), [party.Name], work.Cancellation)])
             db.Entry(row).Property(nameof(clue.EnterpriseId)).CurrentValue = sourceId;
         if (await db.Set<Sighting>().FirstOrDefaultAsync(each => each.ClueId == clue.Id, work.Cancellation) is { } sighting)
@@ -103,16 +103,16 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
     }
 
     // The firm's own accounts read the note, so it says nothing of a complaint or a case.
-    private async Task<SourceFound> Found(Subject it, string sourceId, string name, Request ask, CancellationToken ct)
+    private async Task<SourceFound> Found(Subject it, string sourceId, string name, Request request, CancellationToken ct)
     {
         var (clue, party) = (it.Clue, it.Party);
         var records = db
             .Inspections.AsNoTracking()
             .Where(record => record.TaskId == clue.TaskId && record.State == Matters.Inquiry.Inspections.InspectionState.Sealed);
         var there = (await records.OrderByDescending(record => record.SealedAt).FirstOrDefaultAsync(ct))?.Content;
-        return new(sourceId, DiscoverSource.CodeOf(ask.Kind), name, clue.Division, there?.Longitude, there?.Latitude, "执法检查中发现。")
+        return new(sourceId, DiscoverSource.CodeOf(request.Kind), name, clue.Division, there?.Longitude, there?.Latitude, "执法检查中发现。")
         {
-            Address = Typed.Line(ask.Address),
+            Address = UserInput.Line(request.Address),
             CreditCode = CodeOf(party),
             CreditCodeUnknown = CodeOf(party) is null && party.Kind == PartyKind.Organisation,
             LegalName = party.Kind == PartyKind.Organisation && party.Name != name ? party.Name : "",
@@ -149,11 +149,11 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
     private async Task<List<SourceEnterprise>> Known(Party party, CancellationToken ct) =>
         CodeOf(party) is { } code && await sources.PlantsOf(code, ct) is [_, ..] plants
             ? [.. plants]
-            : [.. (await sources.AllEnterprises(ct)).Where(each => Typed.NameKey(each.PartyName) == Typed.NameKey(party.Name) && party.Is(Party.Of(each)))];
+            : [.. (await sources.AllEnterprises(ct)).Where(each => UserInput.NameKey(each.PartyName) == UserInput.NameKey(party.Name) && party.Is(Party.Of(each)))];
 
     // An older case may hold an identity number where the code belongs.
     private static string? CodeOf(Party party) =>
         party.Kind == PartyKind.Organisation && party.CreditCode is { } typed && CreditCode.Read(typed).Try(out var read, out _) ? read.Code.Value : null;
 
-    private static string? HeadOf(Party party) => party.Kind == PartyKind.Person ? party.Name : Typed.Optional(party.LegalRepresentative);
+    private static string? HeadOf(Party party) => party.Kind == PartyKind.Person ? party.Name : UserInput.Optional(party.LegalRepresentative);
 }

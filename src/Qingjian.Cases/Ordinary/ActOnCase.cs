@@ -13,7 +13,7 @@ internal interface ICaseStep
 }
 
 /// <summary>A request on a case, as its rules see it.</summary>
-internal sealed record Sent<TAsk>(CaseWork Work, TAsk Ask)
+internal sealed record CaseRequest<TRequest>(CaseWork Work, TRequest Request)
 {
     public Case Case => Work.Case;
     public Caller Caller => Work.Caller;
@@ -21,7 +21,7 @@ internal sealed record Sent<TAsk>(CaseWork Work, TAsk Ask)
 }
 
 /// <summary>One act on a case. What it is given and what it leaves behind is the same for all: rules, papers, clocks, roles, evidence.</summary>
-internal abstract class ActOnCase<TAsk>(CaseOffice office) : ActOn<Case, TAsk>, ICaseStep
+internal abstract class ActOnCase<TRequest>(CaseOffice office) : ActOn<Case, TRequest>, ICaseStep
 {
     /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not (办法30 arts 38, 47).</summary>
     protected virtual CaseRoleKind? Role => null;
@@ -36,13 +36,13 @@ internal abstract class ActOnCase<TAsk>(CaseOffice office) : ActOn<Case, TAsk>, 
     protected virtual Rule<CaseWork>[] Rules => [];
 
     /// <summary>What must be true of the request. It is tested after <see cref="Rules"/> and before anything is changed.</summary>
-    protected virtual Rule<Sent<TAsk>>[] RequestRules => [];
+    protected virtual Rule<CaseRequest<TRequest>>[] RequestRules => [];
 
-    /// <summary>The lists that <see cref="Do(CaseWork, TAsk)"/> tests itself, on what it has worked out.</summary>
+    /// <summary>The lists that <see cref="Do(CaseWork, TRequest)"/> tests itself, on what it has worked out.</summary>
     protected virtual IEnumerable<RuleHeading> ResultRules => [];
 
     public IEnumerable<RuleHeading> Conditions =>
-        [.. AllRules, .. typeof(TAsk).IsAssignableTo(typeof(ITicked)) ? Approvals.Rules : [], .. RequestRules, .. ResultRules];
+        [.. AllRules, .. typeof(TRequest).IsAssignableTo(typeof(ITicked)) ? Approvals.Rules : [], .. RequestRules, .. ResultRules];
 
     public virtual bool Stands(Case file) => true;
 
@@ -53,7 +53,7 @@ internal abstract class ActOnCase<TAsk>(CaseOffice office) : ActOn<Case, TAsk>, 
     protected async Task<bool> Allowed(CaseWork work) => await work.Check(Rules) is null;
 
     /// <summary>Does it. It refuses only what it cannot find or read, and what breaks its <see cref="ResultRules"/>.</summary>
-    protected virtual Task<Refusal?> Do(CaseWork work, TAsk request) => Task.FromResult<Refusal?>(null);
+    protected virtual Task<Refusal?> Do(CaseWork work, TRequest request) => Task.FromResult<Refusal?>(null);
 
     private Rule<CaseWork>[] AllRules =>
         [
@@ -72,13 +72,13 @@ internal abstract class ActOnCase<TAsk>(CaseOffice office) : ActOn<Case, TAsk>, 
 
     public sealed override Task<Refusal?> Not(Case entity, Work work) => new CaseWork(office, entity, work).Check(AllRules);
 
-    public sealed override async Task<Refusal?> Do(Case entity, TAsk ask, Work work)
+    public sealed override async Task<Refusal?> Do(Case entity, TRequest request, Work work)
     {
         var onCase = new CaseWork(office, entity, work);
         if (RoleIn(entity) is { } role && onCase.Enter(role) is { } same)
             return same;
         office.Name(entity);
-        if ((await onCase.Tick(ask) ?? await work.Check(RequestRules, new(onCase, ask)) ?? await Do(onCase, ask)) is { } why)
+        if ((await onCase.Tick(request) ?? await work.Check(RequestRules, new(onCase, request)) ?? await Do(onCase, request)) is { } why)
             return why;
         await office.UnitHeads.AskForNew(work);
         if (office.Clocks.LateNow(entity.Id) is { } late)

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Serving;
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>作废 an order or notice that was not served. The step that made it is open again.</summary>
-internal sealed class CancelPaper(CaseOffice office) : ActOnPaper<Reasoned>(office)
+internal sealed class CancelPaper(CaseOffice office) : ActOnPaper<ReasonRequest>(office)
 {
     protected override Rule<CaseWork>[] PaperRules =>
         [
@@ -16,7 +16,7 @@ internal sealed class CancelPaper(CaseOffice office) : ActOnPaper<Reasoned>(offi
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Paper paper, Reasoned request)
+    protected override async Task<Refusal?> Do(CaseWork work, Paper paper, ReasonRequest request)
     {
         var file = work.Case;
         if (file.Hearing is { RecordedAt: null } hearing && hearing.NoticePaperId == paper.Id)

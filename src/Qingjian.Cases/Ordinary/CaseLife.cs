@@ -109,12 +109,12 @@ internal static class CaseLife
             // 立案 (arts 18-20)
             .Act<EndorseFiling, EndorseFiling.Request>("endorse-filing", "签署机构意见", Permission.DispatchTasks, From(CaseState.Filing))
             .AlsoWhile(UnitOpinion.IsOwedAfterFiling, "endorse-filing")
-            .Act<ReturnFiling, Reasoned>("return-filing", "退回承办人", Permission.DispatchTasks, From(CaseState.Filing))
+            .Act<ReturnFiling, ReasonRequest>("return-filing", "退回承办人", Permission.DispatchTasks, From(CaseState.Filing))
             .Act<ResubmitFiling, ResubmitFiling.Request>("resubmit-filing", "重新提请立案", Permission.InvestigateCases, From(CaseState.Filing))
             .Act<ApproveFiling, ApproveFiling.Request>("approve-filing", "批准立案", Permission.ApproveFiling, From(CaseState.Filing).To(Filed))
             .Together()
-            .Act<RefuseFiling, Reasoned>("refuse-filing", "不予立案", Permission.ApproveFiling, From(CaseState.Filing).To(NotFiled))
-            .Act<RevokeFiling, Reasoned>("revoke-filing", "撤销立案", Permission.ApproveFiling, From(Filed, Investigating).To(FilingRevoked))
+            .Act<RefuseFiling, ReasonRequest>("refuse-filing", "不予立案", Permission.ApproveFiling, From(CaseState.Filing).To(NotFiled))
+            .Act<RevokeFiling, ReasonRequest>("revoke-filing", "撤销立案", Permission.ApproveFiling, From(Filed, Investigating).To(FilingRevoked))
             .Act<BeginInvestigation, BeginInvestigation.Request>("begin-investigation", "开始调查", Permission.InvestigateCases, From(Filed).To(Investigating))
             // 调查 (arts 22-37)
             .Act<AddEvidence, AddEvidence.Request>("add-evidence", "登记证据", Permission.InvestigateCases, From(Investigating), path: "evidence")
@@ -130,14 +130,14 @@ internal static class CaseLife
             .Act<ExcludeEvidence, ExcludeEvidence.Request>("exclude-evidence", "排除证据", Permission.InvestigateCases, From(Investigating))
             .Act<RequestVisit, RequestVisit.Request>("request-visit", "申请再次检查", Permission.InvestigateCases, From(Underway))
             .House<TakeVisit, TakeVisit.Back>("take-visit", "笔录入卷", From(Underway))
-            .Act<SuspendInvestigation, Reasoned>("suspend", "中止调查", Permission.DecideCases, From(Investigating).To(Suspended))
+            .Act<SuspendInvestigation, ReasonRequest>("suspend", "中止调查", Permission.DecideCases, From(Investigating).To(Suspended))
             .Act<ResumeInvestigation, ResumeInvestigation.Request>("resume", "恢复调查", Permission.DecideCases, From(Suspended).To(Investigating))
-            .Act<TerminateInvestigation, Reasoned>("terminate", "终止调查", Permission.DecideCases, From(Investigating).To(Terminated))
+            .Act<TerminateInvestigation, ReasonRequest>("terminate", "终止调查", Permission.DecideCases, From(Investigating).To(Terminated))
             .Act<SubmitReport, SubmitReport.Request>("submit-report", "提交调查报告", Permission.InvestigateCases, From(Investigating).To(UnderReview))
             .Act<ForgoPenalty, ForgoPenalty.Request>("forgo-penalty", "说明不作其他处罚的理由", Permission.InvestigateCases, From(Underway))
             .Act<CorrectParty, CorrectParty.Request>("correct-party", "补正当事人信息", Permission.InvestigateCases, From([CaseState.Filing, .. Underway]))
-            .Act<ApprovePartyChange, Reasoned>("approve-party-change", "批准更正当事人", Permission.ApproveFiling, From(PartyChange.Open).Or(Investigating))
-            .Act<RefusePartyChange, Reasoned>("refuse-party-change", "不同意更正", Permission.ApproveFiling, From(PartyChange.Open))
+            .Act<ApprovePartyChange, ReasonRequest>("approve-party-change", "批准更正当事人", Permission.ApproveFiling, From(PartyChange.Open).Or(Investigating))
+            .Act<RefusePartyChange, ReasonRequest>("refuse-party-change", "不同意更正", Permission.ApproveFiling, From(PartyChange.Open))
             // 双罚
             .Act<FileResponsible, FileResponsible.Request>(
                 "file-responsible",
@@ -145,7 +145,7 @@ internal static class CaseLife
                 Permission.InvestigateCases,
                 From([CaseState.Filing, .. Underway, Terminated, Closed])
             )
-            .Act<ForgoResponsible, Reasoned>("forgo-responsible", "说明不处罚责任人员的理由", Permission.InvestigateCases, From(Underway))
+            .Act<ForgoResponsible, ReasonRequest>("forgo-responsible", "说明不处罚责任人员的理由", Permission.InvestigateCases, From(Underway))
             .House<FollowLinked, string>("follow-linked", "关联案件有变化", From(Enum.GetValues<CaseState>()))
             // 回避 (art 6)
             .Act<RequestRecusal, RequestRecusal.Request>(
@@ -166,21 +166,21 @@ internal static class CaseLife
             .Act<RecordReinspection, RecordReinspection.Request>("record-reinspection", "登记复查", Permission.InvestigateCases, From(Underway), path: "reinspection")
             // 审查 (arts 38-40)
             .Act<PassReview, PassReview.Request>("pass-review", "审查通过", Permission.ReviewCases, From(UnderReview), path: "review")
-            .Act<ReturnToInvestigation, Reasoned>(
+            .Act<ReturnToInvestigation, ReasonRequest>(
                 "return-to-investigation",
                 "退回补充调查",
                 Permission.ReviewCases,
                 From(UnderReview).To(Investigating),
                 path: "review/return"
             )
-            .Act<ReturnToInvestigation, Reasoned>(
+            .Act<ReturnToInvestigation, ReasonRequest>(
                 "return-to-investigation",
                 "退回补充调查",
                 Permission.LegalReview,
                 From(LegalReview).To(Investigating),
                 path: "legal-review/return"
             )
-            .Act<ReturnToInvestigation, Reasoned>(
+            .Act<ReturnToInvestigation, ReasonRequest>(
                 "return-to-investigation",
                 "退回补充调查",
                 Permission.DecideCases,
@@ -188,7 +188,7 @@ internal static class CaseLife
                 path: "return"
             )
             // 事先告知、陈述申辩、听证 (arts 44-48). An agency may review or discuss before the notice; the decision still waits for it.
-            .Act<IssueNotice, Plain>("issue-notice", "制作事先告知书", Permission.InvestigateCases, From(UnderReview, LegalReview, Collective), path: "notice")
+            .Act<IssueNotice, EmptyRequest>("issue-notice", "制作事先告知书", Permission.InvestigateCases, From(UnderReview, LegalReview, Collective), path: "notice")
             .OnPart<ServeNotice, ServePaper.Request>(
                 "serve-notice",
                 "送达事先告知书",
@@ -237,7 +237,7 @@ internal static class CaseLife
             .Act<ReportHearing, ReportHearing.Request>("report-hearing", "提交听证报告", Permission.LegalReview, From(Notified, Hearing, LegalReview, Collective))
             .Act<AnswerStatement, AnswerStatement.Request>("answer-statement", "复核陈述申辩", Permission.InvestigateCases, From(Answers))
             // 法制审核、集体讨论 (arts 49-52)
-            .Act<SubmitToLegalReview, Plain>(
+            .Act<SubmitToLegalReview, EmptyRequest>(
                 "submit-to-legal-review",
                 "提请法制审核",
                 Permission.InvestigateCases,
@@ -245,7 +245,7 @@ internal static class CaseLife
                 path: "legal-review/submit"
             )
             .Act<PassLegalReview, PassLegalReview.Request>("pass-legal-review", "法制审核", Permission.LegalReview, From(LegalReview), path: "legal-review")
-            .Act<SubmitToDiscussion, Plain>(
+            .Act<SubmitToDiscussion, EmptyRequest>(
                 "submit-to-discussion",
                 "提请集体讨论",
                 Permission.InvestigateCases,
@@ -270,9 +270,9 @@ internal static class CaseLife
             )
             .RequiresReauthentication()
             .OnPart<ServeDecision, ServePaper.Request>("serve-decision", "送达决定书", Permission.ServeDocuments, From(Decided, NoPenalty).To(Served))
-            .Act<RequestExtension, Reasoned>("request-extension", "申请延期", Permission.InvestigateCases, From(Undecided), path: "extension")
+            .Act<RequestExtension, ReasonRequest>("request-extension", "申请延期", Permission.InvestigateCases, From(Undecided), path: "extension")
             .Act<ExtendDecision, ExtendDecision.Request>("extend-decision", "延长办案期限", Permission.DecideCases, From(Undecided))
-            .Act<RefuseExtension, Reasoned>("refuse-extension", "不同意延期", Permission.DecideCases, From(Undecided), path: "extension/refuse")
+            .Act<RefuseExtension, ReasonRequest>("refuse-extension", "不同意延期", Permission.DecideCases, From(Undecided), path: "extension/refuse")
             .Act<PauseDecision, PauseDecision.Request>("pause-decision", "登记不计入期限的时间", Permission.InvestigateCases, From([.. Undecided, Suspended]))
             .Act<ResumeDecision, ResumeDecision.Request>("resume-decision", "登记扣除结束", Permission.InvestigateCases, From([.. Undecided, Suspended]))
             // Any other paper of the case
@@ -281,10 +281,10 @@ internal static class CaseLife
             .OnPart<AnnouncePaper, AnnouncePaper.Request>("announce-paper", "公告", Permission.ServeDocuments, From(Underway))
             .Act<ConfirmAddress, ConfirmAddress.Request>("confirm-address", "送达地址确认", Permission.ServeDocuments, From(Underway))
             .Act<FileSignedAddress, FileSignedAddress.Request>("file-signed-address", "登记签名的确认书", Permission.ServeDocuments, From(Underway))
-            .Act<InviteToConfirm, Plain>("invite-to-confirm", "请当事人网上确认送达方式", Permission.ServeDocuments, From(Underway))
+            .Act<InviteToConfirm, EmptyRequest>("invite-to-confirm", "请当事人网上确认送达方式", Permission.ServeDocuments, From(Underway))
             .House<ConfirmOnline, ConfirmOnline.Request>("confirm-online", "确认送达方式", From(Underway), Permission.StateDefence)
-            .OnPart<AcknowledgePaper, Plain>("acknowledge-paper", "确认收到", Permission.StateDefence, From(Underway))
-            .OnPart<CancelPaper, Reasoned>("cancel-paper", "作废文书", Permission.InvestigateCases, From(Underway))
+            .OnPart<AcknowledgePaper, EmptyRequest>("acknowledge-paper", "确认收到", Permission.StateDefence, From(Underway))
+            .OnPart<CancelPaper, ReasonRequest>("cancel-paper", "作废文书", Permission.InvestigateCases, From(Underway))
             .OnPart<CorrectPaper, CorrectPaper.Request>("correct-paper", "补正文书", Permission.InvestigateCases, From(Underway))
             .OnPart<CorrectDecision, CorrectPaper.Request>("correct-paper", "补正文书", Permission.DecideCases, From(Underway))
             // 执行、结案 (arts 69-77)
@@ -295,8 +295,8 @@ internal static class CaseLife
                 From(Served, InExecution, Demanded, Court, Closed).Or(InExecution),
                 path: "payments"
             )
-            .Act<DemandPayment, Plain>("demand", "催告", Permission.ExecuteDecisions, From(Served, InExecution, Demanded).To(Demanded))
+            .Act<DemandPayment, EmptyRequest>("demand", "催告", Permission.ExecuteDecisions, From(Served, InExecution, Demanded).To(Demanded))
             .Act<ApplyToCourt, ApplyToCourt.Request>("apply-to-court", "申请强制执行", Permission.ExecuteDecisions, From(Demanded).To(Court), path: "court")
             .Act<ProposeClosing, ProposeClosing.Request>("propose-closing", "提请结案", Permission.CloseCases, From(Closable))
-            .Act<CloseCase, Plain>("close", "批准结案", Permission.DecideCases, From(Closable).To(Closed));
+            .Act<CloseCase, EmptyRequest>("close", "批准结案", Permission.DecideCases, From(Closable).To(Closed));
 }

@@ -79,9 +79,9 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
     public void Sends(FieldTask task, string title) => work.Begins(task, "initiate", title).At($"/tasks/{task.Id}");
 
     /// <summary>Another thing moves with the case.</summary>
-    public Task<Refusal?> Along<TOther, TAct, TAsk>(TOther other, TAsk ask)
+    public Task<Refusal?> Along<TOther, TAct, TRequest>(TOther other, TRequest request)
         where TOther : class, ILiving
-        where TAct : ActOn<TOther, TAsk> => work.Along<TOther, TAct, TAsk>(other, ask);
+        where TAct : ActOn<TOther, TRequest> => work.Along<TOther, TAct, TRequest>(other, request);
 
     /// <summary>The refusal of the first broken rule that binds the caller, or null.</summary>
     public Task<Refusal?> Check(IEnumerable<Rule<CaseWork>> rules) => work.Check(rules, this);
@@ -102,9 +102,9 @@ internal sealed class CaseWork(CaseOffice office, Case file, Work work, SideTrac
         await Once(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == file.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Cancellation));
 
     /// <summary>Keeps the ticks of a request that has some, or says which item stands in the way.</summary>
-    public async Task<Refusal?> Tick(object? ask)
+    public async Task<Refusal?> Tick(object? request)
     {
-        if (ask is not ITicked ticked)
+        if (request is not ITicked ticked)
             return null;
         if (!(await office.Approvals.Tick(ticked, file.Id, file.Division, work)).Try(out var approval, out var why))
             return why;

@@ -12,7 +12,7 @@ internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request
         [Asks("补正为", Most = AsksAttribute.Paragraphs)] string Right,
         [Asks("补正的理由", Most = AsksAttribute.Paragraphs)] string Reason,
         long Version
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] PaperRules =>
         [
@@ -21,14 +21,14 @@ internal class CorrectPaper(CaseOffice office) : ActOnPaper<CorrectPaper.Request
             CaseRules.Handler,
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("nothing-corrected", "补正后的文字与原文不同", "", it => it.Ask.Wrong.Trim() == it.Ask.Right.Trim(), "补正后的文字与原文相同。")
+            new("nothing-corrected", "补正后的文字与原文不同", "", it => it.Request.Wrong.Trim() == it.Request.Right.Trim(), "补正后的文字与原文相同。")
             {
                 Field = "right",
             },
             new("not-in-paper", "文书中确有要补正的文字", "", it =>
-                it.Work.Sheet is var paper && !Says(paper, it.Ask.Wrong.Trim()) ? $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。" : null
+                it.Work.Sheet is var paper && !Says(paper, it.Request.Wrong.Trim()) ? $"《{paper.Title}》中没有这段文字，请照原文填写有误的文字。" : null
             )
             {
                 Field = "wrong",

@@ -14,7 +14,7 @@ internal static class PartRoutes
             .Requires(Permission.ServeDocuments)
             .WithSummary("上传或更换送达凭证");
         cases.MapPost("/{id}/papers/{paper}/announce", OnPaper<AnnouncePaper, AnnouncePaper.Request>).Requires(Permission.ServeDocuments).WithSummary("公告送达文书");
-        cases.MapPost("/{id}/papers/{paper}/cancel", OnPaper<CancelPaper, Reasoned>).Requires(Permission.InvestigateCases).WithSummary("作废文书");
+        cases.MapPost("/{id}/papers/{paper}/cancel", OnPaper<CancelPaper, ReasonRequest>).Requires(Permission.InvestigateCases).WithSummary("作废文书");
         cases.MapPost("/{id}/papers/{paper}/correct", OnPaper<CorrectPaper, CorrectPaper.Request>).Requires(Permission.InvestigateCases).WithSummary("补正文书");
         cases
             .MapPost("/{id}/papers/{paper}/correct-decision", OnPaper<CorrectDecision, CorrectPaper.Request>)
@@ -25,7 +25,7 @@ internal static class PartRoutes
 
     public static void MapOfParty(RouteGroupBuilder mine)
     {
-        mine.MapPost("/{id}/papers/{paper}/acknowledge", OnPaper<AcknowledgePaper, Plain>).Requires(Permission.StateDefence).WithSummary("确认收到网上送达的文书");
+        mine.MapPost("/{id}/papers/{paper}/acknowledge", OnPaper<AcknowledgePaper, EmptyRequest>).Requires(Permission.StateDefence).WithSummary("确认收到网上送达的文书");
         mine.MapPost("/{id}/confirm-online", Confirm).Requires(Permission.StateDefence).WithSummary("在网上签订送达地址确认书");
     }
 
@@ -39,7 +39,7 @@ internal static class PartRoutes
     private static Task<Results<Ok<CaseDone>, ProblemHttpResult>> Deliver(
         string id,
         string paper,
-        Plain request,
+        EmptyRequest request,
         MattersDb db,
         Desk<Case> desk,
         CancellationToken ct
@@ -71,16 +71,16 @@ internal static class PartRoutes
         );
     }
 
-    private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> OnPaper<TAct, TAsk>(
+    private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> OnPaper<TAct, TRequest>(
         string id,
         string paper,
-        TAsk request,
+        TRequest request,
         MattersDb db,
         Desk<Case> desk,
         CancellationToken ct
     )
-        where TAct : ActOnPaper<TAsk>
-        where TAsk : IAsk => Done(await desk.Ask<TAct, TAsk>(id, await Find(db, id, paper, ct), request, ct));
+        where TAct : ActOnPaper<TRequest>
+        where TRequest : IRequest => Done(await desk.Ask<TAct, TRequest>(id, await Find(db, id, paper, ct), request, ct));
 
     private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Tell(
         string id,

@@ -30,7 +30,7 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
             string? ProofFileId,
         long Version,
         [Asks("邮件号码、受委托机关或者转交单位", Most = 100, Optional = true, Hint = "邮寄、委托、转交送达时填写。")] string? Through = null
-    ) : IAsk
+    ) : IRequest
     {
         /// <summary>Those who signed the receipt on a phone. No request can set it.</summary>
         internal IReadOnlyList<string>? ServedBy { get; init; }
@@ -62,22 +62,22 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
             CaseRules.AfterDecision.For<CaseWork>(it => (it.Case, it.Sheet, it.Today)),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            .. EnteredRules.Select(rule => rule.When(it => !it.Ask.ByPortal)),
+            .. EnteredRules.Select(rule => rule.When(it => !it.Request.ByPortal)),
             new("hearing-too-soon", "听证通知书在法定的通知期以前送达", "行政处罚法第六十四条", it =>
                 it.Case.Hearing is { RecordedAt: null } hearing && hearing.NoticePaperId == it.Work.Sheet.Id
-                    ? NoticeHearing.TooSoon(hearing.At, Received(it.Ask), book, "请作废这份通知书，另定听证日期后重新通知。")
+                    ? NoticeHearing.TooSoon(hearing.At, Received(it.Request), book, "请作废这份通知书，另定听证日期后重新通知。")
                     : null
             ),
         ];
 
     // What a service that happened outside the program has to show.
-    private Rule<Sent<Request>>[] EnteredRules =>
+    private Rule<CaseRequest<Request>>[] EnteredRules =>
         [
-            .. WaysOfService.Rules.Select(rule => rule.For<Sent<Request>>(it => (it.Work, it.Work.Sheet, it.Ask))),
+            .. WaysOfService.Rules.Select(rule => rule.For<CaseRequest<Request>>(it => (it.Work, it.Work.Sheet, it.Request))),
             new("received-day", "收到日期在文书日期之后，不晚于今天", "", it =>
-                it.Work.Sheet is var paper && (it.Ask.ReceivedOn < paper.PrintedOn || it.Ask.ReceivedOn > it.Today)
+                it.Work.Sheet is var paper && (it.Request.ReceivedOn < paper.PrintedOn || it.Request.ReceivedOn > it.Today)
                     ? $"收到日期应在文书日期（{BeijingTime.InChinese(paper.PrintedOn)}）之后、今天之前。"
                     : null
             )
@@ -88,11 +88,11 @@ internal class ServePaper(CaseOffice office, Rulebook book, FileStore files) : A
                 "public-notice",
                 "公告期能够计算",
                 "",
-                it => it.Ask.Method == ServiceMethod.PublicNotice && NoticePeriod(it.Ask) is null,
+                it => it.Request.Method == ServiceMethod.PublicNotice && NoticePeriod(it.Request) is null,
                 "公告送达的期限无法计算，请系统管理员核对工作日历。"
             ),
             new("public-notice-open", "公告送达的，公告期已经届满", "", it =>
-                it.Ask.Method == ServiceMethod.PublicNotice && NoticePeriod(it.Ask) is { } notice && notice.OpensOn > it.Today
+                it.Request.Method == ServiceMethod.PublicNotice && NoticePeriod(it.Request) is { } notice && notice.OpensOn > it.Today
                     ? $"公告期{notice.Rule.LimitInChinese}尚未届满，{BeijingTime.InChinese(notice.OpensOn)}起视为送达。"
                     : null
             )

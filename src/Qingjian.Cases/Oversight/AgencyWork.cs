@@ -58,7 +58,7 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
     /// <summary>A case in any state or a sealed record, by its number as people type it; null where the agency has none.</summary>
     public async Task<(OversightSampleKind Kind, string Id)?> Named(OversightRound round, string typed, CancellationToken ct)
     {
-        var pattern = Platform.Edge.Listing.Pattern(Typed.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
+        var pattern = Platform.Edge.Listing.Pattern(UserInput.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
         foreach (var file in await Cases(round).Where(each => EF.Functions.Like(each.Number, pattern, "\\")).ToListAsync(ct))
             if (await IsOf(round, Handlers(file.Roles), ct))
                 return (OversightSampleKind.Case, file.Id);

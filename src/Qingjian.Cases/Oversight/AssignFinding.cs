@@ -8,21 +8,21 @@ internal sealed class AssignFinding(IPersonnel personnel) : ActOn<OversightFindi
         [Asks("整改责任人")] string OwnerId,
         [Asks("整改措施", Most = 1000)] string Measures,
         [Asks("计划完成日期", Hint = "不晚于整改期限")] DateOnly DueOn
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(OversightFinding entity, Work work) => Task.FromResult(entity.NotInspected(work.Caller));
 
-    public override async Task<Refusal?> Do(OversightFinding entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(OversightFinding entity, Request request, Work work)
     {
-        if (await personnel.Find(ask.OwnerId, work.Cancellation) is not { Left: false } owner || !entity.Units.Contains(owner.OrganisationId))
+        if (await personnel.Find(request.OwnerId, work.Cancellation) is not { Left: false } owner || !entity.Units.Contains(owner.OrganisationId))
             return Refusal.OfField("oversight-owner", "ownerId", "责任人须是本单位的在岗人员，请重新选择。");
         var last = entity.MendBy!.Value;
-        if (last >= work.Today && (ask.DueOn < work.Today || ask.DueOn > last))
+        if (last >= work.Today && (request.DueOn < work.Today || request.DueOn > last))
             return Refusal.OfField("oversight-due", "dueOn", $"请选今天到整改期限{BeijingTime.InChinese(last)}之间的一天。");
         if (last >= work.Today)
-            entity.DueOn(ask.DueOn);
-        (entity.OwnerId, entity.OwnerName, entity.Measures, entity.ActedAt) = (owner.Id, owner.Name, Typed.Text(ask.Measures), work.Now);
-        work.Say($"明确责任人{owner.Name}，{(last >= work.Today ? $"计划{BeijingTime.InChinese(ask.DueOn)}完成" : "已过整改期限")}").Because(entity.Measures);
+            entity.DueOn(request.DueOn);
+        (entity.OwnerId, entity.OwnerName, entity.Measures, entity.ActedAt) = (owner.Id, owner.Name, UserInput.Text(request.Measures), work.Now);
+        work.Say($"明确责任人{owner.Name}，{(last >= work.Today ? $"计划{BeijingTime.InChinese(request.DueOn)}完成" : "已过整改期限")}").Because(entity.Measures);
         return null;
     }
 }

@@ -1,15 +1,15 @@
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>An act on an oversight by the side that inspects.</summary>
-internal abstract class ByInspector<TAsk> : ActOn<OversightRound, TAsk>
+internal abstract class ByInspector<TRequest> : ActOn<OversightRound, TRequest>
 {
     public override Task<Refusal?> Not(OversightRound entity, Work work) => Task.FromResult(entity.NotInspecting(work.Caller));
 
-    public sealed override Task<Refusal?> Do(OversightRound entity, TAsk ask, Work work)
+    public sealed override Task<Refusal?> Do(OversightRound entity, TRequest request, Work work)
     {
         entity.ActedAt = work.Now;
-        return Change(entity, ask, work);
+        return Change(entity, request, work);
     }
 
-    protected abstract Task<Refusal?> Change(OversightRound round, TAsk ask, Work work);
+    protected abstract Task<Refusal?> Change(OversightRound round, TRequest request, Work work);
 }

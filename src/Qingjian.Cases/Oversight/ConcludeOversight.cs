@@ -7,7 +7,7 @@ internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOver
         long Version,
         [Asks("总体评价", Most = 2000, Hint = "各项问题由系统列入稽查意见书，不必重复")] string Opinion,
         [Asks("整改期限", Optional = true)] DateOnly? MendBy = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override async Task<Refusal?> Not(OversightRound entity, Work work)
     {
@@ -17,10 +17,10 @@ internal sealed class ConcludeOversight(MattersDb db) : ByInspector<ConcludeOver
         return left > 0 ? Refusal.Of("oversight-unexamined", $"还有{left}件没有查毕。组内的人都参与过办理的，请增加成员。") : null;
     }
 
-    protected override Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    protected override Task<Refusal?> Change(OversightRound round, Request request, Work work)
     {
-        (round.Opinion, round.MendBy) = (Typed.Text(ask.Opinion), round.Unmended > 0 ? ask.MendBy : null);
-        return Task.FromResult(round.Unmended > 0 ? UnfitDay(ask.MendBy, work.Today) : null);
+        (round.Opinion, round.MendBy) = (UserInput.Text(request.Opinion), round.Unmended > 0 ? request.MendBy : null);
+        return Task.FromResult(round.Unmended > 0 ? UnfitDay(request.MendBy, work.Today) : null);
     }
 
     public static Refusal? UnfitDay(DateOnly? mendBy, DateOnly today) =>

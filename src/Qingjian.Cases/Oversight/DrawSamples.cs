@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>抽取 as the files of 案卷评查 are drawn.</summary>
 internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox secrets) : ByInspector<DrawSamples.Request>
 {
-    internal sealed record Request(long Version, [Asks("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IAsk;
+    internal sealed record Request(long Version, [Asks("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
     public override async Task<Refusal?> Not(OversightRound entity, Work work) =>
         await base.Not(entity, work)
@@ -17,9 +17,9 @@ internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox
                 : null
         );
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
     {
-        var value = EnterValue.Plain(ask.Value);
+        var value = EnterValue.Plain(request.Value);
         round.Draw = round.Draw! with { Value = value };
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == round.Id, work.Cancellation);
         foreach (var (place, pick) in pool.Draw(value, secrets).Index())

@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>查毕: a member has been through one file.</summary>
 internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Request>
 {
-    internal sealed record Request(long Version, string SampleId, [Asks("查阅情况", Optional = true, Most = 500)] string? Note = null) : IAsk;
+    internal sealed record Request(long Version, string SampleId, [Asks("查阅情况", Optional = true, Most = 500)] string? Note = null) : IRequest;
 
     /// <summary>A file of this oversight in which the caller had no hand.</summary>
     public static async Task<Outcome<OversightSample>> Open(MattersDb db, OversightRound round, string id, Work work)
@@ -15,11 +15,11 @@ internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Re
 
     public override Task<Refusal?> Not(OversightRound entity, Work work) => Task.FromResult(entity.NotMember(work.Caller));
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
     {
-        if (!(await Open(db, round, ask.SampleId, work)).Try(out var sample, out var why))
+        if (!(await Open(db, round, request.SampleId, work)).Try(out var sample, out var why))
             return why;
-        (sample.ExaminedBy, sample.Note) = (work.Caller.Name, Typed.Text(ask.Note));
+        (sample.ExaminedBy, sample.Note) = (work.Caller.Name, UserInput.Text(request.Note));
         // Not its number: the case may be sealed later.
         work.Say($"查毕第{sample.Place + 1}件");
         return null;

@@ -4,7 +4,7 @@ namespace Qingjian.Cases.Oversight;
 
 /// <summary>签发稽查意见书: its findings go to the agency; without any the oversight ends.</summary>
 [Issues("OVERSIGHT-OPINION")]
-internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers officers, IPostHolders holders) : ByInspector<Plain>
+internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers officers, IPostHolders holders) : ByInspector<EmptyRequest>
 {
     public const string Notice = "oversight.issued";
 
@@ -12,7 +12,7 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
         await base.Not(entity, work)
         ?? (entity.Unmended > 0 && entity.MendBy <= work.Today ? Refusal.Of("oversight-mend-by", "拟定的整改期限已到，请退回稽查组重新确定。") : null);
 
-    protected override async Task<Refusal?> Change(OversightRound round, Plain ask, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, EmptyRequest request, Work work)
     {
         if (await db.Noted(round).AnyAsync(finding => db.Set<CaseSeal>().Any(seal => seal.ObjectId == finding.ObjectId), work.Cancellation))
             return Refusal.Of("oversight-sealed", "有问题涉及已设为保密的案件，不能写入意见书。请在解除保密后签发，或者退回稽查组作废这次稽查。");
@@ -36,10 +36,10 @@ internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers o
 /// <summary>A finding goes to the agency with the opinion.</summary>
 internal sealed class HandOverFinding : ActOn<OversightFinding, DateOnly>
 {
-    public override Task<Refusal?> Do(OversightFinding entity, DateOnly ask, Work work)
+    public override Task<Refusal?> Do(OversightFinding entity, DateOnly request, Work work)
     {
-        (entity.MendBy, entity.ActedAt) = (ask, work.Now);
-        entity.DueOn(ask);
+        (entity.MendBy, entity.ActedAt) = (request, work.Now);
+        entity.DueOn(request);
         return Task.FromResult<Refusal?>(null);
     }
 }

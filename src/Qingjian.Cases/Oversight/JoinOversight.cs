@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>增加成员: somebody whose organisation covers the agency's area, and who is not of the agency.</summary>
 internal sealed class JoinOversight(IPersonnel personnel) : ByInspector<JoinOversight.Request>
 {
-    internal sealed record Request(long Version, [Asks("稽查人员")] string MemberId) : IAsk;
+    internal sealed record Request(long Version, [Asks("稽查人员")] string MemberId) : IRequest;
 
     public async Task<Refusal?> Add(OversightRound round, string personId, CancellationToken ct)
     {
@@ -19,9 +19,9 @@ internal sealed class JoinOversight(IPersonnel personnel) : ByInspector<JoinOver
         return null;
     }
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
     {
-        if (await Add(round, ask.MemberId, work.Cancellation) is { } refused)
+        if (await Add(round, request.MemberId, work.Cancellation) is { } refused)
             return refused;
         work.Say($"增加成员{round.Team[^1].Name}");
         return null;

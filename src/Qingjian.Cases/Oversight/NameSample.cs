@@ -3,11 +3,11 @@ namespace Qingjian.Cases.Oversight;
 /// <summary>指定案卷: what a directed oversight is about, or what another one came upon.</summary>
 internal sealed class NameSample(MattersDb db, AgencyWork agencyWork) : ByInspector<NameSample.Request>
 {
-    internal sealed record Request(long Version, [Asks("立案文号或者检查笔录编号", Most = 60, Hint = "须是被稽查单位的人员办理的")] string Number) : IAsk;
+    internal sealed record Request(long Version, [Asks("立案文号或者检查笔录编号", Most = 60, Hint = "须是被稽查单位的人员办理的")] string Number) : IRequest;
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
     {
-        if (await agencyWork.Named(round, ask.Number, work.Cancellation) is not var (kind, id))
+        if (await agencyWork.Named(round, request.Number, work.Cancellation) is not var (kind, id))
             return Refusal.OfField("oversight-sample-unknown", "number", $"{round.OrganisationName}没有这个编号的案件或者已封存的笔录，请核对编号。");
         var taken = await db.Set<OversightSample>()
             .IgnoreQueryFilters()

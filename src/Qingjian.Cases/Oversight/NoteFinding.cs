@@ -10,14 +10,14 @@ internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Reques
         [Asks("违反的规定", Example = "例如：《中华人民共和国行政处罚法》第四十二条")] string Basis,
         [Asks("整改要求", Most = 500)] string Demand,
         string? SampleId = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(OversightRound entity, Work work) => Task.FromResult(entity.NotMember(work.Caller));
 
-    protected override async Task<Refusal?> Change(OversightRound round, Request ask, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, Request request, Work work)
     {
         OversightSample? sample = null;
-        if (ask.SampleId is { } id && !(await ExamineSample.Open(db, round, id, work)).Try(out sample, out var why))
+        if (request.SampleId is { } id && !(await ExamineSample.Open(db, round, id, work)).Try(out sample, out var why))
             return why;
         sample?.ExaminedBy ??= work.Caller.Name;
         (round.Findings, round.Unmended) = (round.Findings + 1, round.Unmended + 1);
@@ -37,10 +37,10 @@ internal sealed class NoteFinding(MattersDb db) : ByInspector<NoteFinding.Reques
             SampleId = sample?.Id,
             About = sample?.Number,
             ObjectId = sample?.ObjectId ?? "",
-            Sort = ask.Sort,
-            Facts = Typed.Text(ask.Facts),
-            Basis = Typed.Line(ask.Basis),
-            Demand = Typed.Text(ask.Demand),
+            Sort = request.Sort,
+            Facts = UserInput.Text(request.Facts),
+            Basis = UserInput.Line(request.Basis),
+            Demand = UserInput.Text(request.Demand),
             FoundAt = work.Now,
             ActedAt = work.Now,
         };

@@ -14,19 +14,19 @@ internal static class OversightLives
         .Act<ConcludeOversight, ConcludeOversight.Request>("conclude", "提交稽查意见", Permission.ScoreFiles, From(Round.Examining).To(Round.Concluded))
         .Act<NameSample, NameSample.Request>("name-sample", "指定案卷", Permission.ScoreFiles, From(Round.Examining))
         .Act<JoinOversight, JoinOversight.Request>("add-member", "增加成员", Permission.ScoreFiles, From(Round.Planned, Round.Examining))
-        .Act<IssueOpinion, Plain>("issue", "签发稽查意见书", Permission.DecideCases, From(Round.Concluded).To(Round.Mending).Or(Round.Closed))
-        .Act<Reasoned>("send-back", "退回", Permission.DecideCases, From(Round.Concluded).To(Round.Examining), not: (round, caller) => round.NotInspecting(caller))
-        .Act<VoidOversight, Reasoned>("void", "撤销", Permission.ScoreFiles, From(Round.Planned, Round.Examining).To(Round.Void))
-        .House<Moves<OversightRound, Plain>, Plain>("close", "问题全部了结，稽查办结", From(Round.Mending).To(Round.Closed));
+        .Act<IssueOpinion, EmptyRequest>("issue", "签发稽查意见书", Permission.DecideCases, From(Round.Concluded).To(Round.Mending).Or(Round.Closed))
+        .Act<ReasonRequest>("send-back", "退回", Permission.DecideCases, From(Round.Concluded).To(Round.Examining), not: (round, caller) => round.NotInspecting(caller))
+        .Act<VoidOversight, ReasonRequest>("void", "撤销", Permission.ScoreFiles, From(Round.Planned, Round.Examining).To(Round.Void))
+        .House<Moves<OversightRound, EmptyRequest>, EmptyRequest>("close", "问题全部了结，稽查办结", From(Round.Mending).To(Round.Closed));
 
     public static readonly Life<OversightFinding, Finding> OfFinding = new Life<OversightFinding, Finding>("oversight-finding", "稽查问题")
         .Act<AssignFinding, AssignFinding.Request>("assign", "明确责任人", Permission.DispatchTasks, From(Finding.Open, Finding.Mending).To(Finding.Mending))
         .Act<ReportMending, ReportMending.Request>("report", "报告整改", Permission.HandleTasks, From(Finding.Mending).To(Finding.Reported))
-        .Act<EndFinding, Reasoned>("accept", "验收销号", Permission.ScoreFiles, From(Finding.Reported).To(Finding.Accepted))
+        .Act<EndFinding, ReasonRequest>("accept", "验收销号", Permission.ScoreFiles, From(Finding.Reported).To(Finding.Accepted))
         .Act<ReturnFinding, ReturnFinding.Request>("send-back", "退回整改", Permission.ScoreFiles, From(Finding.Reported).To(Finding.Mending))
-        .Act<Reasoned>("contest", "陈述申辩", Permission.DispatchTasks, From(Finding.Noted, Finding.Open), not: (finding, caller) => finding.NotInspected(caller))
-        .Act<EndFinding, Reasoned>("drop", "撤销", Permission.ScoreFiles, From(Finding.Noted, Finding.Open, Finding.Mending).To(Finding.Dropped))
+        .Act<ReasonRequest>("contest", "陈述申辩", Permission.DispatchTasks, From(Finding.Noted, Finding.Open), not: (finding, caller) => finding.NotInspected(caller))
+        .Act<EndFinding, ReasonRequest>("drop", "撤销", Permission.ScoreFiles, From(Finding.Noted, Finding.Open, Finding.Mending).To(Finding.Dropped))
         .House<HandOverFinding, DateOnly>("hand-over", "列入稽查意见书，交办整改", From(Finding.Noted).To(Finding.Open))
-        .House<Moves<OversightFinding, Plain>, Plain>("void", "随稽查撤销", From(Finding.Noted).To(Finding.Dropped))
-        .House<RemindOfFinding, Plain>("remind", "逾期没有完成整改，已催办", From(Finding.Open, Finding.Mending));
+        .House<Moves<OversightFinding, EmptyRequest>, EmptyRequest>("void", "随稽查撤销", From(Finding.Noted).To(Finding.Dropped))
+        .House<RemindOfFinding, EmptyRequest>("remind", "逾期没有完成整改，已催办", From(Finding.Open, Finding.Mending));
 }

@@ -62,8 +62,8 @@ internal static class PlanOversight
             ByDivision = caller.DivisionCode,
             PeriodFrom = request.PeriodFrom,
             PeriodTo = request.PeriodTo,
-            Subject = Typed.Text(request.Subject),
-            Keyword = request.Kind == OversightKind.Special ? Typed.Line(request.Keyword) : null,
+            Subject = UserInput.Text(request.Subject),
+            Keyword = request.Kind == OversightKind.Special ? UserInput.Line(request.Keyword) : null,
             Team = [new(caller.PersonId, caller.Name)],
             FinishBy = request.FinishBy,
             PlannedAt = db.Now,
@@ -119,7 +119,7 @@ internal static class PlanOversight
             picked,
             Convert.ToHexStringLower(Drawing.DigestOf(pool)),
             Convert.ToHexStringLower(SHA256.HashData(secret)),
-            Typed.Line(request.ValueName),
+            UserInput.Line(request.ValueName),
             request.ValueOn!.Value,
             null
         );
@@ -139,7 +139,7 @@ internal static class PlanOversight
         : request.PeriodFrom.Year < 2000 ? Refusal.OfField("oversight-period", "periodFrom", "开始日期的年份不对，请改正。")
         : request.FinishBy < today || request.FinishBy > today.AddYears(1)
             ? Refusal.OfField("oversight-finish", "finishBy", "计划完成日期须在今天以后一年之内。")
-        : request.Kind == OversightKind.Special && Typed.Line(request.Keyword).Length == 0
+        : request.Kind == OversightKind.Special && UserInput.Line(request.Keyword).Length == 0
             ? Refusal.OfField("oversight-keyword", "keyword", "专项稽查只抽取与专项有关的案件和检查，请填写它们含有的词。")
         : null;
 
@@ -147,7 +147,7 @@ internal static class PlanOversight
         request.Kind == OversightKind.Directed ? null
         : request.Cases is < 0 or > MostPicked || request.Inspections is < 0 or > MostPicked || (request.Cases ?? 0) + (request.Inspections ?? 0) == 0
             ? Refusal.OfField("oversight-count", "cases", $"案件和现场检查各抽取0到{MostPicked}件，合计至少1件。")
-        : Typed.Line(request.ValueName).Length == 0 ? Refusal.OfField("oversight-value", "valueName", "请写明用哪个公开随机数抽取。")
+        : UserInput.Line(request.ValueName).Length == 0 ? Refusal.OfField("oversight-value", "valueName", "请写明用哪个公开随机数抽取。")
         : !(request.ValueOn > today && request.ValueOn <= request.FinishBy)
             ? Refusal.OfField("round-value-known", "valueOn", "公开随机数须在名单封存以后才公布，请选明天到计划完成日期之间的一天。")
         : null;

@@ -7,7 +7,7 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
         long Version,
         [Asks("整改情况", Most = 2000)] string Report,
         [Asks("证明材料", Optional = true)] IReadOnlyList<string>? Files = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(OversightFinding entity, Work work) =>
         Task.FromResult(
@@ -16,15 +16,15 @@ internal sealed class ReportMending(FileStore store) : ActOn<OversightFinding, R
                 : Refusal.OfCaller("oversight-not-owner", "整改情况由责任人或者被稽查单位的负责人报告。")
         );
 
-    public override async Task<Refusal?> Do(OversightFinding entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(OversightFinding entity, Request request, Work work)
     {
-        List<string> files = [.. (ask.Files ?? []).Distinct()];
+        List<string> files = [.. (request.Files ?? []).Distinct()];
         var proofs = await store.Find(files, work.Cancellation);
         if (proofs.Count < files.Count)
             return Refusal.OfField("oversight-file-unknown", "files", "有文件没有找到，请重新上传。");
         foreach (var proof in proofs)
             work.Act.Enter("evidence.add", proof.Sha256, proof.Size);
-        (entity.Report, entity.Files, entity.ActedAt) = (Typed.Text(ask.Report), [.. entity.Files.Union(files)], work.Now);
+        (entity.Report, entity.Files, entity.ActedAt) = (UserInput.Text(request.Report), [.. entity.Files.Union(files)], work.Now);
         work.Say(work.Today > entity.MendBy ? "逾期报告整改" : "报告整改").Because(entity.Report);
         return null;
     }

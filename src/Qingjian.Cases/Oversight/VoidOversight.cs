@@ -1,13 +1,13 @@
 namespace Qingjian.Cases.Oversight;
 
 /// <summary>撤销 before an opinion went out; what was noted falls with it.</summary>
-internal sealed class VoidOversight(MattersDb db) : ByInspector<Reasoned>
+internal sealed class VoidOversight(MattersDb db) : ByInspector<ReasonRequest>
 {
-    protected override async Task<Refusal?> Change(OversightRound round, Reasoned ask, Work work)
+    protected override async Task<Refusal?> Change(OversightRound round, ReasonRequest request, Work work)
     {
         round.Unmended = 0;
         foreach (var finding in await db.Noted(round).ToListAsync(work.Cancellation))
-            if (await work.Along<OversightFinding, Moves<OversightFinding, Plain>, Plain>(finding, new(finding.Version)) is { } refused)
+            if (await work.Along<OversightFinding, Moves<OversightFinding, EmptyRequest>, EmptyRequest>(finding, new(finding.Version)) is { } refused)
                 return refused;
         return null;
     }

@@ -9,16 +9,16 @@ internal sealed class WatchFindings(MattersDb db, Desk<OversightFinding> desk) :
     public async Task Run(CancellationToken ct)
     {
         var late = await db.Set<OversightFinding>().Where(ListFindings.Late(db.Now)).Where(each => !each.Reminded).Select(each => each.Id).ToListAsync(ct);
-        await desk.Each<RemindOfFinding, Plain>(late, each => each.Reminded || each.DueAt >= db.Now ? null : new(each.Version), ct);
+        await desk.Each<RemindOfFinding, EmptyRequest>(late, each => each.Reminded || each.DueAt >= db.Now ? null : new(each.Version), ct);
     }
 }
 
 /// <summary>The reminder: a line on the time line, and a message to those who subscribed.</summary>
-internal sealed class RemindOfFinding : ActOn<OversightFinding, Plain>
+internal sealed class RemindOfFinding : ActOn<OversightFinding, EmptyRequest>
 {
     public const string Notice = "oversight.late";
 
-    public override Task<Refusal?> Do(OversightFinding entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(OversightFinding entity, EmptyRequest request, Work work)
     {
         entity.Reminded = true;
         work.Tell(new OutsideNotice(Notice, "yellow", entity.Number, entity.Division, null, ["county", "city"]) { Path = $"/oversight-findings/{entity.Id}" });

@@ -13,13 +13,13 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
     /// <param name="Unread">Why a file of a batch could not be read.</param>
     internal sealed record Begun(string Id, string? Unread);
 
-    public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfPaste(Pasted ask, CancellationToken ct) =>
-        AskedFields.Fault(ask, db.Today) is { } fault ? fault.ToProblem() : await Keep("粘贴的文书", null, ask.Text, ct);
+    public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfPaste(Pasted request, CancellationToken ct) =>
+        AskedFields.Fault(request, db.Today) is { } fault ? fault.ToProblem() : await Keep("粘贴的文书", null, request.Text, ct);
 
     /// <param name="batch">Where it is given, a file that cannot be read gets a row that says why, instead of a refusal.</param>
     public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfFile(IFormFile file, string? batch, CancellationToken ct)
     {
-        batch = Typed.Optional(batch) is { } named ? SentName.Kept(named, LongestBatchName) : null;
+        batch = UserInput.Optional(batch) is { } named ? SentName.Kept(named, LongestBatchName) : null;
         if (batch is not null && await PaperCheck.Open(db).CountAsync(check => check.Batch == batch, ct) >= MostInBatch)
             return Refusal.Of("paper-batch-full", $"一批最多核查{MostInBatch}份文书。请把其余的另作一批上传。").ToProblem();
         var name = SecondReader.Masked(SentName.Kept(file.FileName));

@@ -82,10 +82,10 @@ internal static class CorrectPaperReading
         ];
         return First(names, text => text?.Length > LongestName, $"不能超过{LongestName}个字。")
             ?? First(names, text => text is not null && SecondReader.Masked(text) != text, "这里不要填写身份证号码。")
-            ?? First(periods, text => Typed.Optional(text) is not null && ToldPeriod.Read(text) is null, "期限请写成数字加“日”“个月”或者“个工作日”。")
+            ?? First(periods, text => UserInput.Optional(text) is not null && ToldPeriod.Read(text) is null, "期限请写成数字加“日”“个月”或者“个工作日”。")
             ?? First(
                 articles,
-                text => Typed.Optional(text) is { } given && (given.Length > LongestArticles || reader.Articles(given) is null),
+                text => UserInput.Optional(text) is { } given && (given.Length > LongestArticles || reader.Articles(given) is null),
                 "条款请写成“《大气污染防治法》第四十五条”，几条之间用分号隔开。"
             )
             ?? First(days, day => day?.Year is < 1900 or > 2099, "日期的年份不对，请核对。")
@@ -119,5 +119,5 @@ internal static class CorrectPaperReading
             LateArticle = reader.Articles(typed.LateArticle ?? ""),
         };
 
-    private static string? Line(string? typed) => Typed.Optional(Typed.Line(typed));
+    private static string? Line(string? typed) => UserInput.Optional(UserInput.Line(typed));
 }

@@ -24,7 +24,7 @@ internal static class ReviewPaperFinding
             return Refusal.OfField("paper-finding", "finding", "没有这一条问题，请刷新页面后再试。").ToProblem();
         check.Review(
             request.Finding,
-            request.Confirmed is { } confirmed ? new(request.Finding, confirmed, Typed.Optional(request.Note), db.Caller.Name, db.Now) : null
+            request.Confirmed is { } confirmed ? new(request.Finding, confirmed, UserInput.Optional(request.Note), db.Caller.Name, db.Now) : null
         );
         var verb = request.Confirmed switch
         {

@@ -16,11 +16,11 @@ internal sealed partial record FinesInWords(IReadOnlyList<decimal> Parts, decima
     /// <summary>600000元、50000元.</summary>
     public string InFigures() => string.Join('、', (Total is { } total ? [total] : Parts).Select(InFigures));
 
-    public static string InFigures(decimal yuan) => FormattableString.Invariant($"{Typed.Trimmed(yuan)}元");
+    public static string InFigures(decimal yuan) => FormattableString.Invariant($"{UserInput.Trimmed(yuan)}元");
 
     public static FinesInWords Read(string words)
     {
-        var (text, parts, end) = (Typed.Narrow(words), new List<decimal>(), 0);
+        var (text, parts, end) = (UserInput.Narrow(words), new List<decimal>(), 0);
         (decimal? total, decimal? last) = (null, null);
         foreach (Match found in Amount().Matches(text))
         {

@@ -103,7 +103,7 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
     /// <summary>The cause that the row names, else the likeliest for its words; null where none fits.</summary>
     protected Cause? CauseOf(Cells cells, string facts, DateOnly day, string cited = "")
     {
-        var (typed, catalogue) = (Typed.Narrow(cells.Code(Cause)), book.Causes(Db.Today));
+        var (typed, catalogue) = (UserInput.Narrow(cells.Code(Cause)), book.Causes(Db.Today));
         var named = catalogue.Of(typed.ToUpperInvariant()).FirstOrDefault() ?? Named(typed, catalogue);
         if (named is not null)
             cells.Names(Cause, named.Name);
@@ -149,7 +149,7 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
             var entries = catalogue.All.Select(each => each.Entry).Concat(book.CausesEver()).Select(each => (each.Name, each.Code)).Distinct().ToList();
             codesByName = entries
                 .Concat(entries.Select(each => (Name: each.Name.Split('(', '（', ':', '：')[0], each.Code)))
-                .ToLookup(each => Typed.Narrow(each.Name), each => each.Code);
+                .ToLookup(each => UserInput.Narrow(each.Name), each => each.Code);
         }
         return codesByName[typed].SelectMany(catalogue.Of).FirstOrDefault();
     }
@@ -223,10 +223,10 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
             else
             {
                 // Such fines exist, but far more often somebody has typed yuan into this column.
-                if (title != Yuan && yuan >= 2_000_000 && !words.Agree(yuan) && Typed.Number(cells.Text(title)).Try(out var bare, out _) && bare != yuan)
-                    cells.Note(title, $"这一列的单位是万元，将记为{Typed.Trimmed(bare)}万元。原件是元的，请在数字后面写上“元”再导入。");
+                if (title != Yuan && yuan >= 2_000_000 && !words.Agree(yuan) && UserInput.Number(cells.Text(title)).Try(out var bare, out _) && bare != yuan)
+                    cells.Note(title, $"这一列的单位是万元，将记为{UserInput.Trimmed(bare)}万元。原件是元的，请在数字后面写上“元”再导入。");
                 else if (yuan >= 20_000_000 && !words.Agree(yuan))
-                    cells.Note(title, $"将记为{Typed.Trimmed(yuan / 10_000)}万元，数额很大，请核对单位。");
+                    cells.Note(title, $"将记为{UserInput.Trimmed(yuan / 10_000)}万元，数额很大，请核对单位。");
                 return yuan;
             }
         }
@@ -241,13 +241,13 @@ internal abstract partial class PastCases(PastOffice office, Desk<Case> desk, Ru
     }
 
     /// <summary>The national credit platform writes 万元 with six decimals.</summary>
-    protected static bool LooksLikeTenThousands(string cell) => SmallWithDecimals().IsMatch(Typed.Narrow(cell));
+    protected static bool LooksLikeTenThousands(string cell) => SmallWithDecimals().IsMatch(UserInput.Narrow(cell));
 
     private static decimal? FigureOf(Cells cells, string title, FinesInWords words)
     {
         if (cells.Optional(title) is not { } text)
             return null;
-        if (Typed.Number(text).Try(out var bare, out _) && bare is >= 0 and <= Most && !text.Contains('%', StringComparison.Ordinal))
+        if (UserInput.Number(text).Try(out var bare, out _) && bare is >= 0 and <= Most && !text.Contains('%', StringComparison.Ordinal))
         {
             decimal? headed =
                 title == Yuan ? bare

@@ -23,7 +23,7 @@ internal static partial class PenaltyInWords
     /// <param name="fine">As the register has it in a column of its own.</param>
     public static Penalty Read(string words, Money? fine)
     {
-        var clauses = Typed
+        var clauses = UserInput
             .Narrow(words)
             .Split([';', '。', '\n'])
             .SelectMany(sentence => Comma().Split(sentence).TakeWhile(clause => !Threat().IsMatch(clause)))

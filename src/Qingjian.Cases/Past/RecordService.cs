@@ -6,15 +6,15 @@ namespace Qingjian.Cases.Past;
 internal sealed class RecordService(CaseOffice office, Debts debts) : ActOnCase<RecordService.Request>(office)
 {
     internal sealed record Request(long Version, [Asks("送达日期", Past = true, Hint = "按送达回证填写；缴款、复议和起诉的期限从这天起算")] DateOnly ReceivedOn)
-        : IAsk;
+        : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [new("paper-here", "决定是导入以前作出的", "", it => !it.Case.DecidedElsewhere(), "决定书是本系统制作的，请在文书上登记送达。") { Hides = true }];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("received-day", "送达日期不早于决定日期", "", it =>
-                it.Case.Decision!.On is var decided && it.Ask.ReceivedOn < decided ? $"送达日期不能早于决定日期（{BeijingTime.InChinese(decided)}）。" : null
+                it.Case.Decision!.On is var decided && it.Request.ReceivedOn < decided ? $"送达日期不能早于决定日期（{BeijingTime.InChinese(decided)}）。" : null
             )
             {
                 Field = "receivedOn",

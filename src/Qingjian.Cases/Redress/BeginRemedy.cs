@@ -6,7 +6,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>What the agency is told when a review or suit has been admitted.</summary>
-internal interface IRemedyNotice : IAsk
+internal interface IRemedyNotice : IRequest
 {
     string Body { get; }
     string Number { get; }
@@ -18,8 +18,8 @@ internal interface IRemedyNotice : IAsk
 }
 
 /// <summary>A review or suit begins: the late fee stands still from the day of the application, and the time to answer runs.</summary>
-internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileStore files) : ActOnCase<TAsk>(office)
-    where TAsk : IRemedyNotice
+internal abstract class BeginRemedy<TRequest>(CaseOffice office, Debts debts, FileStore files) : ActOnCase<TRequest>(office)
+    where TRequest : IRemedyNotice
 {
     protected abstract RemedyKind Kind { get; }
 
@@ -29,7 +29,7 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
     /// <summary>Last day to seek it, null while it is not known, and the article that says so.</summary>
     protected abstract (DateOnly? Day, string Article) LastDay(Case file, IReadOnlyList<DeadlineInstance> clocks);
 
-    protected virtual bool Simplified(TAsk request) => false;
+    protected virtual bool Simplified(TRequest request) => false;
 
     protected static DateOnly? DueOf(Case file, IReadOnlyList<DeadlineInstance> clocks, string key) =>
         clocks.LastOrDefault(clock => clock.Key == key && clock.PaperId == file.Decision!.PaperId)?.DueOn;
@@ -42,11 +42,11 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
             ),
         ];
 
-    protected override Rule<Sent<TAsk>>[] RequestRules =>
+    protected override Rule<CaseRequest<TRequest>>[] RequestRules =>
         [
             new("remedy-day", "申请日期在决定和前一次复议、诉讼以后，不晚于今天", "", it =>
                 (it.Case.Execution?.Contests.Max(each => each.Until) ?? it.Case.Decision!.On) is var earliest
-                && (it.Ask.AppliedOn < earliest || it.Ask.AppliedOn > it.Today)
+                && (it.Request.AppliedOn < earliest || it.Request.AppliedOn > it.Today)
                     ? $"申请日期应在{BeijingTime.InChinese(earliest)}以后、今天之前。"
                     : null
             )
@@ -57,7 +57,7 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
                 "remedy-day",
                 "收到副本的日期在申请之后，不晚于今天",
                 "",
-                it => it.Ask.CopyReceivedOn < it.Ask.AppliedOn || it.Ask.CopyReceivedOn > it.Today,
+                it => it.Request.CopyReceivedOn < it.Request.AppliedOn || it.Request.CopyReceivedOn > it.Today,
                 "收到副本的日期应在申请之后、今天之前。"
             )
             {
@@ -65,8 +65,8 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
             },
             new("remedy-late", "逾期申请而被受理的，写明理由", "", async it =>
                 LastDay(it.Case, await debts.ClocksOf(it.Case, it.Work.Cancellation)) is var (last, article)
-                && it.Ask.AppliedOn > last
-                && string.IsNullOrWhiteSpace(it.Ask.LateReason)
+                && it.Request.AppliedOn > last
+                && string.IsNullOrWhiteSpace(it.Request.LateReason)
                     ? $"{Kind.InChinese()}的期限已于{BeijingTime.InChinese(last!.Value)}届满（{article}）。请核对日期；确已受理的，写明逾期受理的理由，答复时可以提出异议。"
                     : null
             )
@@ -75,7 +75,7 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
             },
         ];
 
-    protected sealed override async Task<Refusal?> Do(CaseWork work, TAsk request)
+    protected sealed override async Task<Refusal?> Do(CaseWork work, TRequest request)
     {
         var (file, decision) = (work.Case, work.Case.Decision!);
         var late = request.AppliedOn > LastDay(file, await debts.ClocksOf(file, work.Cancellation)).Day;
@@ -105,6 +105,6 @@ internal abstract class BeginRemedy<TAsk>(CaseOffice office, Debts debts, FileSt
             await work.End(key, "当事人已提出", remedy.AppliedOn);
         await debts.Settle(work);
         work.Say(line);
-        return await work.Along<Remedy, AwaitAnswer, Plain>(remedy, new(remedy.Version));
+        return await work.Along<Remedy, AwaitAnswer, EmptyRequest>(remedy, new(remedy.Version));
     }
 }

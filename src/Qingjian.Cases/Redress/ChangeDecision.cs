@@ -17,7 +17,7 @@ internal sealed class ChangeDecision(CaseOffice office, Undoing undoing) : ActOn
         [Asks("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null,
         [Asks("减轻处罚的法定情形", Optional = true, Most = 500, Hint = "罚款低于法定最低额的填写，写入变更决定书")] string? Mitigation = null,
         [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
-    ) : ITicked, IReasoned;
+    ) : ITicked, IHasReason;
 
     protected override bool AfterArchive => true;
 
@@ -38,11 +38,11 @@ internal sealed class ChangeDecision(CaseOffice office, Undoing undoing) : ActOn
             },
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("not-lighter", "变更后的处罚轻于原决定", "", it => Undoing.Lighter(it.Case.Decision!, it.Ask.Fine, it.Ask.Confiscated).Fault()),
+            new("not-lighter", "变更后的处罚轻于原决定", "", it => Undoing.Lighter(it.Case.Decision!, it.Request.Fine, it.Request.Confiscated).Fault()),
             new("fine-under", "罚款低于法定最低额的，写明法定的减轻情形", "行政处罚法第三十二条", it =>
-                Undercut(it.Case, it.Ask) is { } least && string.IsNullOrWhiteSpace(it.Ask.Mitigation)
+                Undercut(it.Case, it.Request) is { } least && string.IsNullOrWhiteSpace(it.Request.Mitigation)
                     ? $"罚款低于法定最低额 {least} 元的属于减轻处罚，请写明法定的减轻情形；不应处罚的，请按撤销办理。"
                     : null
             )

@@ -20,7 +20,7 @@ internal sealed class ConcludeRemedy(CaseOffice office, Debts debts, FileStore f
         [Asks("纠错原因", Optional = true, Hint = "变更、撤销、确认违法或者无效的必填")] UndoneGround? Ground = null,
         [Asks("变更后的罚款（元）", Optional = true, Hint = "变更的才填；不再罚款的填0")] Money? Fine = null,
         [Asks("变更后没收的违法所得（元）", Optional = true, Hint = "不变的不填")] Money? Confiscated = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Do(Remedy track, Request request, CaseWork work)
     {

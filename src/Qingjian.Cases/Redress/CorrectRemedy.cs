@@ -71,7 +71,7 @@ internal sealed class CorrectRemedy(CaseOffice office, Debts debts, Rulebook boo
         if (track.Outcome == RemedyOutcome.Changed)
             slip.Follows("变更后的缴款通知", "作废；已经公开的，请按待办撤回公开");
         slip.Stays("此后的催告、强制执行申请和缴款", "不变；实际结果是撤销或者变更而已经申请执行的，请书面告知法院");
-        return slip.Work.Along<Remedy, ReopenRemedy, Plain>(track, new(track.Version));
+        return slip.Work.Along<Remedy, ReopenRemedy, EmptyRequest>(track, new(track.Version));
     }
 
     private static Refusal? Unfit(Correcting<Remedy> slip, Case file)

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>The application no longer waits for the bureau, and its times end.</summary>
-internal abstract class EndReviewApplication<TAsk>(CaseOffice office) : ActOnTrack<ReviewApplication, TAsk>(office)
+internal abstract class EndReviewApplication<TRequest>(CaseOffice office) : ActOnTrack<ReviewApplication, TRequest>(office)
 {
     protected static async Task<Refusal?> End(ReviewApplication track, CaseWork work, string result, DateOnly on)
     {
@@ -23,7 +23,7 @@ internal sealed class PassReviewOn(CaseOffice office) : EndReviewApplication<Pas
         long Version,
         [Asks("复议机关", Picks = Picker.Unit, Optional = true, Most = 100, Hint = "不填的，用本机关登记的复议机关")] string? Body,
         [Asks("维持决定的理由", Most = 2000)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Do(ReviewApplication track, Request request, CaseWork work)
     {
@@ -42,7 +42,7 @@ internal sealed class RecordOwnCorrection(CaseOffice office) : EndReviewApplicat
         long Version,
         [Asks("告知申请人和复议机关的日期", Past = true, Code = "remedy-day")] DateOnly On,
         [Asks("纠正和告知的情况", Most = 1000, Hint = "申请人仍坚持申请的，应当告知其向复议机关申请")] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Task<Refusal?> Not(ReviewApplication track, CaseWork work) =>
         Task.FromResult(
@@ -64,7 +64,7 @@ internal sealed class RecordOwnCorrection(CaseOffice office) : EndReviewApplicat
 }
 
 /// <summary>登记撤回: the party took it back, or it was entered by mistake.</summary>
-internal sealed class WithdrawReviewApplication(CaseOffice office) : EndReviewApplication<Reasoned>(office)
+internal sealed class WithdrawReviewApplication(CaseOffice office) : EndReviewApplication<ReasonRequest>(office)
 {
-    protected override Task<Refusal?> Do(ReviewApplication track, Reasoned request, CaseWork work) => End(track, work, "申请已撤回", work.Today);
+    protected override Task<Refusal?> Do(ReviewApplication track, ReasonRequest request, CaseWork work) => End(track, work, "申请已撤回", work.Today);
 }

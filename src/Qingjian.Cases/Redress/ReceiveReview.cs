@@ -12,7 +12,7 @@ internal sealed class ReceiveReview(CaseOffice office) : ActOnCase<ReceiveReview
         [Asks("收到申请的日期", Past = true, Code = "remedy-day", Hint = "当事人把申请交到本机关的用这里；复议机关已经受理的，用“登记行政复议”")] DateOnly On,
         [Asks<ReviewApplication>] string Claim,
         [Asks("复议申请书", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override bool AfterArchive => true;
 
@@ -28,10 +28,10 @@ internal sealed class ReceiveReview(CaseOffice office) : ActOnCase<ReceiveReview
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("remedy-day", "收到申请的日期不早于作出决定", "", it =>
-                it.Case.Decision is { } decision && it.Ask.On < decision.On ? $"收到申请的日期不能早于作出决定的{BeijingTime.InChinese(decision.On)}。" : null
+                it.Case.Decision is { } decision && it.Request.On < decision.On ? $"收到申请的日期不能早于作出决定的{BeijingTime.InChinese(decision.On)}。" : null
             )
             {
                 Field = "on",
@@ -56,14 +56,14 @@ internal sealed class ReceiveReview(CaseOffice office) : ActOnCase<ReceiveReview
         work.Begins(application, "receive", line);
         await work.Attach(work.Files, application.FileIds);
         work.Say(line);
-        return await work.Along<ReviewApplication, AwaitPassingOn, Plain>(application, new(application.Version));
+        return await work.Along<ReviewApplication, AwaitPassingOn, EmptyRequest>(application, new(application.Version));
     }
 }
 
 /// <summary>The bureau's times to pass it on and to correct begin (行政复议法 art 32, its 实施条例 art 38).</summary>
-internal sealed class AwaitPassingOn(CaseOffice office) : ActOnTrack<ReviewApplication, Plain>(office)
+internal sealed class AwaitPassingOn(CaseOffice office) : ActOnTrack<ReviewApplication, EmptyRequest>(office)
 {
-    protected override async Task<Refusal?> Do(ReviewApplication track, Plain request, CaseWork work)
+    protected override async Task<Refusal?> Do(ReviewApplication track, EmptyRequest request, CaseWork work)
     {
         foreach (var key in ReviewApplication.Limits)
         {

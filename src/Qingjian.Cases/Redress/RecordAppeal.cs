@@ -12,7 +12,7 @@ internal sealed class RecordAppeal(CaseOffice office) : ActOnTrack<Remedy, Recor
         [Asks("二审法院", Picks = Picker.Court, Most = 100)] string Body,
         [Asks("二审案号", Most = 60)] string Number,
         [Asks("一审结果和上诉人", Most = 500)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override async Task<bool> Useful(Remedy track, CaseWork work) => await Not(track, work) is null;
 

@@ -5,14 +5,14 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Redress;
 
 /// <summary>A result that was entered wrongly is taken back. All is as before it, and the right one can be entered.</summary>
-internal sealed class ReopenRemedy(CaseOffice office, Debts debts) : ActOnTrack<Remedy, Plain>(office)
+internal sealed class ReopenRemedy(CaseOffice office, Debts debts) : ActOnTrack<Remedy, EmptyRequest>(office)
 {
-    protected override async Task<Refusal?> Do(Remedy track, Plain request, CaseWork work)
+    protected override async Task<Refusal?> Do(Remedy track, EmptyRequest request, CaseWork work)
     {
         var file = work.Case;
         if (Unsafe(track, file) is { } why)
             return Refusal.Of("correction-barred", why);
-        if (!CorrectRemedy.LeftStanding(track) && await work.Along<Case, RestoreDecision, Plain>(file, new(file.Version)) is { } refused)
+        if (!CorrectRemedy.LeftStanding(track) && await work.Along<Case, RestoreDecision, EmptyRequest>(file, new(file.Version)) is { } refused)
             return refused;
         foreach (var clock in (await debts.ClocksOf(file, work.Cancellation)).Where(each => DeadlineInstance.Remedies.Contains(each.Key)))
             if (track.Kind == RemedyKind.Review && clock.Key == Remedy.SuitAfterReview && clock.StartOn == track.EndedOn)

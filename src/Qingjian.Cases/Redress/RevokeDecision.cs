@@ -13,7 +13,7 @@ internal sealed class RevokeDecision(CaseOffice office, Undoing undoing) : ActOn
         [Asks("纠错原因")] UndoneGround Ground,
         [Asks("撤销的事实和理由", Most = 2000)] string Reason,
         [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
-    ) : ITicked, IReasoned;
+    ) : ITicked, IHasReason;
 
     protected override bool AfterArchive => true;
 

@@ -10,7 +10,7 @@ internal sealed class StayExecution(CaseOffice office) : ActOnTrack<Remedy, Stay
         long Version,
         [Asks("停止执行的日期", Past = true, Code = "remedy-day")] DateOnly On,
         [Asks("决定或者裁定的文号和理由", Most = 500)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(Remedy track, CaseWork work) => Task.FromResult(track.StayedOn is null);
 

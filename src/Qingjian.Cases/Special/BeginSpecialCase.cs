@@ -10,7 +10,7 @@ internal sealed class BeginSpecialCase(CaseOffice office) : ActOnCase<BeginSpeci
         [Asks<SpecialCase>(Example = "例如：“9·08”丹江偷排专案")] string Name,
         [Asks<SpecialCase>] string Aim,
         [Asks("保密", Optional = true, Hint = "保密期间，专案组以外的人员查不到本案及其线索、任务和笔录；须派发、审查、审批的人员，请加入专案组")] bool Sealed
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
@@ -25,10 +25,10 @@ internal sealed class BeginSpecialCase(CaseOffice office) : ActOnCase<BeginSpeci
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("seal-barred", "保密的，案件可以保密，组长与当事人没有利害关系", "", async it =>
-                it.Ask.Sealed ? Sealing.Forbids(it.Case) ?? await it.Work.NoStake() : null
+                it.Request.Sealed ? Sealing.Forbids(it.Case) ?? await it.Work.NoStake() : null
             ),
         ];
 

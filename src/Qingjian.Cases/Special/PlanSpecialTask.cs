@@ -11,7 +11,7 @@ internal sealed class PlanSpecialTask(CaseOffice office) : ActOnTrack<SpecialCas
         [Asks("任务")] string What,
         [Asks("负责人")] string PersonId,
         [Asks("完成期限", DaysAhead = 365, Code = "task-due")] DateOnly DueOn
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<Refusal?> Not(SpecialCase track, CaseWork work) => Task.FromResult(track.NotMember(work.Caller));
 

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>设为保密. The head who seals it, and whoever handles the case now, stay able to see it.</summary>
-internal sealed class SealCase(CaseOffice office) : ActOnTrack<SpecialCase, Reasoned>(office)
+internal sealed class SealCase(CaseOffice office) : ActOnTrack<SpecialCase, ReasonRequest>(office)
 {
     protected override Task<bool> Useful(SpecialCase track, CaseWork work) => Task.FromResult(!track.IsSealed);
 
@@ -13,7 +13,7 @@ internal sealed class SealCase(CaseOffice office) : ActOnTrack<SpecialCase, Reas
         : Sealing.Open.Contains(work.Case.State) ? Sealing.Forbids(work.Case) ?? await work.NoStake()
         : Refusal.Of("seal-too-late", "案件已作出决定或者已经终结，不能再设为保密。");
 
-    protected override async Task<Refusal?> Do(SpecialCase track, Reasoned request, CaseWork work)
+    protected override async Task<Refusal?> Do(SpecialCase track, ReasonRequest request, CaseWork work)
     {
         SpecialMember[] needed =
         [

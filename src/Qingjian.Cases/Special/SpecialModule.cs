@@ -15,8 +15,8 @@ internal static class SpecialModule
         .Act<FinishSpecialTask, FinishSpecialTask.Request>("finish", "登记任务结果", Permission.ReadCases, From(Working))
         .Act<AddSpecialMember, AddSpecialMember.Request>("add-member", "增加成员", Permission.DecideCases, From(Working))
         .Act<RemoveSpecialMember, RemoveSpecialMember.Request>("remove-member", "调出成员", Permission.DecideCases, From(Working))
-        .Act<SealCase, Reasoned>("seal", "设为保密", Permission.DecideCases, From(Working))
-        .Act<UnsealCase, Reasoned>("unseal", "解除保密", Permission.DecideCases, From(Working))
+        .Act<SealCase, ReasonRequest>("seal", "设为保密", Permission.DecideCases, From(Working))
+        .Act<UnsealCase, ReasonRequest>("unseal", "解除保密", Permission.DecideCases, From(Working))
         .Act<EndSpecialCase, EndSpecialCase.Request>("end", "专案总结", Permission.DecideCases, From(Working).To(Ended));
 
     public static IServiceCollection AddSpecial(this IServiceCollection services) =>

@@ -4,14 +4,14 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Special;
 
 /// <summary>解除保密: everybody of the area finds the case again, with all that happened meanwhile.</summary>
-internal sealed class UnsealCase(CaseOffice office) : ActOnTrack<SpecialCase, Reasoned>(office)
+internal sealed class UnsealCase(CaseOffice office) : ActOnTrack<SpecialCase, ReasonRequest>(office)
 {
     protected override Task<bool> Useful(SpecialCase track, CaseWork work) => Task.FromResult(track.IsSealed);
 
     protected override async Task<Refusal?> Not(SpecialCase track, CaseWork work) =>
         track.IsSealed ? await work.NoStake() : Refusal.Of("not-sealed", "本案没有保密。");
 
-    protected override async Task<Refusal?> Do(SpecialCase track, Reasoned request, CaseWork work)
+    protected override async Task<Refusal?> Do(SpecialCase track, ReasonRequest request, CaseWork work)
     {
         track.IsSealed = false;
         await work.Reseal(track);

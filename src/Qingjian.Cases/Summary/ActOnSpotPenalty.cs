@@ -2,14 +2,14 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Summary;
 
-/// <summary>One act that only a penalty on the spot has; for those that it shares with cases see <see cref="AsOnCase{TAsk, TCaseAsk}"/>.</summary>
-internal abstract class ActOnSpotPenalty<TAsk>(Clocks clocks) : ActOn<SpotPenalty, TAsk>
+/// <summary>One act that only a penalty on the spot has; for those that it shares with cases see <see cref="AsOnCase{TRequest, TCaseRequest}"/>.</summary>
+internal abstract class ActOnSpotPenalty<TRequest>(Clocks clocks) : ActOn<SpotPenalty, TRequest>
 {
     protected Clocks Clocks => clocks;
 
-    public sealed override async Task<Refusal?> Do(SpotPenalty entity, TAsk ask, Work work)
+    public sealed override async Task<Refusal?> Do(SpotPenalty entity, TRequest request, Work work)
     {
-        if (await Change(entity, ask, work) is { } why)
+        if (await Change(entity, request, work) is { } why)
             return why;
         if (clocks.LateNow(entity.Id) is { } late)
             work.Say($"{work.Act.Title}（{late}）");
@@ -18,7 +18,7 @@ internal abstract class ActOnSpotPenalty<TAsk>(Clocks clocks) : ActOn<SpotPenalt
     }
 
     /// <summary>Does it, or says why not.</summary>
-    protected abstract Task<Refusal?> Change(SpotPenalty spot, TAsk ask, Work work);
+    protected abstract Task<Refusal?> Change(SpotPenalty spot, TRequest request, Work work);
 
     protected static bool ByOfficer(SpotPenalty spot, Work work) => spot.Officers.Any(each => work.Caller.Is(each.PersonId));
 }

@@ -9,7 +9,7 @@ internal sealed class BankCash(Clocks clocks) : ActOnSpotPenalty<BankCash.Reques
         long Version,
         [Asks("缴付日期", Past = true, Code = "cash-day")] DateOnly On,
         [Asks("银行凭证号", Most = 60)] string VoucherNo
-    ) : IAsk;
+    ) : IRequest;
 
     public override async Task<bool> Useful(SpotPenalty entity, Work work) => await Not(entity, work) is null;
 
@@ -20,13 +20,13 @@ internal sealed class BankCash(Clocks clocks) : ActOnSpotPenalty<BankCash.Reques
                 : Refusal.Of("no-cash", "机关没有收到待缴付的罚款，请先登记交款（行政处罚法第七十一条）。")
         );
 
-    protected override async Task<Refusal?> Change(SpotPenalty spot, Request ask, Work work)
+    protected override async Task<Refusal?> Change(SpotPenalty spot, Request request, Work work)
     {
-        if (ask.On < spot.Cash!.HandedInOn)
+        if (request.On < spot.Cash!.HandedInOn)
             return Refusal.OfField("cash-day", "on", "日期应在交到机关之后、今天之前。");
-        spot.Cash = spot.Cash with { BankedOn = ask.On };
-        await Clocks.End(spot.Id, "cash_bank", ask.On, "已缴付银行", work.Cancellation);
-        work.Say($"罚款缴付银行，凭证 {ask.VoucherNo.Trim()}");
+        spot.Cash = spot.Cash with { BankedOn = request.On };
+        await Clocks.End(spot.Id, "cash_bank", request.On, "已缴付银行", work.Cancellation);
+        work.Say($"罚款缴付银行，凭证 {request.VoucherNo.Trim()}");
         return null;
     }
 }

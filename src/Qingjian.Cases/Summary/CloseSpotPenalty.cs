@@ -38,9 +38,9 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
             : null;
     }
 
-    protected override async Task<Refusal?> Change(SpotPenalty spot, Request ask, Work work)
+    protected override async Task<Refusal?> Change(SpotPenalty spot, Request request, Work work)
     {
-        if (!(await approvals.Tick(ask, spot.Id, spot.Division, work)).Try(out var approval, out var why))
+        if (!(await approvals.Tick(request, spot.Id, spot.Division, work)).Try(out var approval, out var why))
             return why;
         var ticks = await approvals.Printed("DOC41", spot.Id, work);
         var paper = await work.Issue("DOC41", _ => [.. SpotPapers.Closing(spot, work.Caller.Name, work.Today), .. ticks]);

@@ -212,35 +212,35 @@ internal sealed class DecideOnSpot(
             Power = law.Power(basis, division, db.Today),
         };
 
-    private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request ask, CancellationToken ct)
+    private async Task<Outcome<SpotPenalty>> Make(Clue clue, Request request, CancellationToken ct)
     {
-        if (InFuture(ask.ActTo) is { } future)
+        if (InFuture(request.ActTo) is { } future)
             return future;
-        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, ct), ask.ActTo, ct), db.Today);
+        var (draft, today) = (await origin.Draft(clue, await db.VisitedWith(clue, ct), request.ActTo, ct), db.Today);
         var party = draft.Party;
-        if (ask.Party is { } entered && !entered.Read(draft.Party).Try(out party, out var faulty))
+        if (request.Party is { } entered && !entered.Read(draft.Party).Try(out party, out var faulty))
             return faulty;
-        var source = ask.Party is null || party.Is(draft.Party) ? clue.EnterpriseId : null;
+        var source = request.Party is null || party.Is(draft.Party) ? clue.EnterpriseId : null;
         var limits = summary.On(today);
         if (draft.Agency is null)
             return SpotCases.NoAgency;
-        var pair = new NamedOfficers(db, officers, [db.Caller.PersonId, ask.SecondOfficerId], clue.Division, clue.EnterpriseId, ct);
-        var spot = new SpotDraft(ask, draft, party, source, limits, today, ct);
-        if ((AskedFields.Fault(ask) ?? await db.Check(Rules, spot)) is { } unfit)
+        var pair = new NamedOfficers(db, officers, [db.Caller.PersonId, request.SecondOfficerId], clue.Division, clue.EnterpriseId, ct);
+        var spot = new SpotDraft(request, draft, party, source, limits, today, ct);
+        if ((AskedFields.Fault(request) ?? await db.Check(Rules, spot)) is { } unfit)
             return unfit;
-        if (!Articles(ask, draft, party, clue.Division).Try(out var articles, out var why))
+        if (!Articles(request, draft, party, clue.Division).Try(out var articles, out var why))
             return why;
         if (await db.Check(NamedOfficers.Rules, pair) is { } barred)
             return barred;
-        var basis = Bases(draft).FirstOrDefault(each => each.Key == ask.BasisKey);
-        if (ask.Fine is not null && Typed.Optional(ask.AnotherAct) is null)
+        var basis = Bases(draft).FirstOrDefault(each => each.Key == request.BasisKey);
+        if (request.Fine is not null && UserInput.Optional(request.AnotherAct) is null)
         {
             var typed = new LawCandidate("", "", "", null, null, articles.Violated, articles.Basis, null, null, "", "", false, true, "");
             var act = new Violation(
                 1,
                 basis?.Code ?? TypedBasis.Code,
                 basis?.Name ?? $"违反{CaseText.Article(articles.Violated)}",
-                ask.Facts,
+                request.Facts,
                 draft.Place,
                 draft.ActTo,
                 draft.ActTo,
@@ -264,30 +264,30 @@ internal sealed class DecideOnSpot(
             PartyName = party.Name,
             Party = party,
             Place = draft.Place,
-            Facts = ask.ActTo < today ? $"{Passages.Ended(ask.Facts.Trim())}该行为终了于{BeijingTime.InChinese(draft.ActTo)}。" : ask.Facts.Trim(),
+            Facts = request.ActTo < today ? $"{Passages.Ended(request.Facts.Trim())}该行为终了于{BeijingTime.InChinese(draft.ActTo)}。" : request.Facts.Trim(),
             Violated = articles.Violated,
             Basis = articles.Basis,
             CauseName = basis?.Name,
-            Warning = ask.Warning,
-            Fine = ask.Fine,
+            Warning = request.Warning,
+            Fine = request.Fine,
             Officers = await pair.Roles(),
-            Statement = $"{Passages.Ended(ask.Statement)}复核意见：{Passages.Ended(ask.Finding)}",
+            Statement = $"{Passages.Ended(request.Statement)}复核意见：{Passages.Ended(request.Finding)}",
             DecidedAt = db.Now,
-            Cash = ask.Cash is { } cash ? new(cash.Ground, cash.Note?.Trim() ?? "", cash.ReceiptNo.Trim()) { LandsOn = cash.LandsOn } : null,
-            Payments = ask.Cash is { } paid ? [new(today, ask.Fine!.Value, Money.Zero, paid.ReceiptNo.Trim(), "当场收缴", db.Caller.Name)] : [],
+            Cash = request.Cash is { } cash ? new(cash.Ground, cash.Note?.Trim() ?? "", cash.ReceiptNo.Trim()) { LandsOn = cash.LandsOn } : null,
+            Payments = request.Cash is { } paid ? [new(today, request.Fine!.Value, Money.Zero, paid.ReceiptNo.Trim(), "当场收缴", db.Caller.Name)] : [],
         };
     }
 
-    private async Task<Refusal?> HandOver(SpotPenalty spot, Clue clue, Request ask, Work work)
+    private async Task<Refusal?> HandOver(SpotPenalty spot, Clue clue, Request request, Work work)
     {
         if (spot.Cash is { } taken && await receipts.Claim(taken.ReceiptNo, spot.Id, "cash", work.Cancellation) is { } twice)
             return twice;
-        var receiver = ask.Receiver.Trim();
-        var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Cancellation), ask.ActTo, work.Cancellation);
-        var choice = ask.BasisKey is null ? null : Choice(Bases(draft).First(each => each.Key == ask.BasisKey), draft, clue.Division);
+        var receiver = request.Receiver.Trim();
+        var draft = await origin.Draft(clue, await db.VisitedWith(clue, work.Cancellation), request.ActTo, work.Cancellation);
+        var choice = request.BasisKey is null ? null : Choice(Bases(draft).First(each => each.Key == request.BasisKey), draft, clue.Division);
         var decision = await work.Issue("DOC27", head =>
             office.Quotation.Into(
-                spot.Party.Addressed(SpotPapers.Decision(spot, choice, head, ask.RefusedToSign, clocks.Limits(work.Today))),
+                spot.Party.Addressed(SpotPapers.Decision(spot, choice, head, request.RefusedToSign, clocks.Limits(work.Today))),
                 spot.Violated,
                 spot.Basis,
                 Statutes.DayFor(draft.ActTo, choice?.Chosen.ValidFrom, choice?.Chosen.ValidTo),
@@ -295,7 +295,7 @@ internal sealed class DecideOnSpot(
             )
         );
         (spot.Number, spot.PaperId) = (decision.Number!, decision.Id);
-        var record = await work.Issue("SPOT-RECORD", _ => SpotPapers.Record(spot, receiver, ask.RefusedToSign));
+        var record = await work.Issue("SPOT-RECORD", _ => SpotPapers.Record(spot, receiver, request.RefusedToSign));
         string[] names = [.. spot.Officers.Select(each => each.Name)];
         decision.Service = new(
             ServiceMethod.Direct,
@@ -304,7 +304,7 @@ internal sealed class DecideOnSpot(
             work.Today,
             names,
             null,
-            ask.RefusedToSign ? "拒绝签收" : null,
+            request.RefusedToSign ? "拒绝签收" : null,
             null,
             record.Id,
             work.Now,
@@ -324,8 +324,8 @@ internal sealed class DecideOnSpot(
         work.Say($"当场处罚：{CaseText.PenaltyLine(spot.Penalty())}{(spot.Cash is null ? "" : "，当场收缴")}").Fixed(decision.DocxSha256);
         string?[] reasons =
         [
-            choice is null ? $"自填依据规定的处罚：{ask.Provides!.InWords()}" : null,
-            Typed.Optional(ask.AnotherAct) is { } another ? $"{OneFine.Label}：{another}" : null,
+            choice is null ? $"自填依据规定的处罚：{request.Provides!.InWords()}" : null,
+            UserInput.Optional(request.AnotherAct) is { } another ? $"{OneFine.Label}：{another}" : null,
         ];
         if (string.Join('；', reasons.OfType<string>()) is { Length: > 0 } because)
             work.Because(because);
@@ -343,32 +343,32 @@ internal sealed class DecideOnSpot(
         : PaperHeading.Of(party, "请监控中心或者监管科室先在企业档案中补全。", $"/sources/{enterpriseId}?edit=basic")
             ?? await office.OnlyPlant(party, enterpriseId, "", $"/sources/{enterpriseId}?edit=basic", ct);
 
-    private Outcome<(string Violated, string Basis)> Articles(Request ask, CaseDraft draft, Party party, string division)
+    private Outcome<(string Violated, string Basis)> Articles(Request request, CaseDraft draft, Party party, string division)
     {
-        if (ask.BasisKey is null)
-            return TypedArticles(ask, draft.ActTo);
-        if (Bases(draft).FirstOrDefault(each => each.Key == ask.BasisKey) is not { } basis)
+        if (request.BasisKey is null)
+            return TypedArticles(request, draft.ActTo);
+        if (Bases(draft).FirstOrDefault(each => each.Key == request.BasisKey) is not { } basis)
             return Refusal.OfField("no-basis", "basisKey", "这项依据不能用于当场处罚，请重新选择（行政处罚法第五十一条）。");
         var choice = Choice(basis, draft, division);
-        var compared = OldOrLighter.Compare(choice, choice.Candidates, party, false, db.Today, SpotRules.Imposed(ask.Fine, ask.Warning));
+        var compared = OldOrLighter.Compare(choice, choice.Candidates, party, false, db.Today, SpotRules.Imposed(request.Fine, request.Warning));
         var applied = new AppliedBasis(choice, party, compared, law.NotOurs(basis, draft.Agency!.Division, db.Today))
         {
-            Fine = ask.Fine,
+            Fine = request.Fine,
             Unassigned = law.Unassigned(basis, division, db.Today),
         };
-        return db.CheckNow(SpotRules.OfBasis, (applied, ask.Warning)) is { } unlawful ? unlawful : (choice.Broken().ViolatedLaw, basis.PenaltyLaw);
+        return db.CheckNow(SpotRules.OfBasis, (applied, request.Warning)) is { } unlawful ? unlawful : (choice.Broken().ViolatedLaw, basis.PenaltyLaw);
     }
 
     // The form shows both articles in one field.
-    private Outcome<(string Violated, string Basis)> TypedArticles(Request ask, DateOnly actDay)
+    private Outcome<(string Violated, string Basis)> TypedArticles(Request request, DateOnly actDay)
     {
         List<Refusal> faults = [];
-        var duty = TypedBasis.Cited(faults, "basis", "违反的条款", ask.Violated ?? "", actDay, statutes);
-        var penalty = TypedBasis.CitedPenalty(faults, "basis", ask.Basis ?? "", actDay, book.Causes(db.Today), statutes);
-        var tier = (ask.Provides ?? new()).Read(faults, "provides");
+        var duty = TypedBasis.Cited(faults, "basis", "违反的条款", request.Violated ?? "", actDay, statutes);
+        var penalty = TypedBasis.CitedPenalty(faults, "basis", request.Basis ?? "", actDay, book.Causes(db.Today), statutes);
+        var tier = (request.Provides ?? new()).Read(faults, "provides");
         if (faults.Join() is { } refusal)
             return refusal with { Code = "no-basis" };
         var basis = TypedBasis.Candidate("", duty, penalty, tier);
-        return db.CheckNow(SpotRules.OfPenalty, (basis, ask.Fine, ask.Warning)) is { } unlawful ? unlawful : (basis.ViolatedLaw, basis.PenaltyLaw);
+        return db.CheckNow(SpotRules.OfPenalty, (basis, request.Fine, request.Warning)) is { } unlawful ? unlawful : (basis.ViolatedLaw, basis.PenaltyLaw);
     }
 }

@@ -12,18 +12,18 @@ internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb
     /// <param name="Outcome">What was decided.</param>
     internal sealed record Told(Case StandIn, FollowOutcome.Told Outcome);
 
-    public override async Task<Refusal?> Do(SpotPenalty entity, Told ask, Work work)
+    public override async Task<Refusal?> Do(SpotPenalty entity, Told request, Work work)
     {
-        if (await act.Do(ask.StandIn, ask.Outcome, work) is { } why)
+        if (await act.Do(request.StandIn, request.Outcome, work) is { } why)
             return why;
-        await cases.Keep(ask.StandIn, work.Cancellation);
-        if (ask.StandIn.State == CaseState.Revoked)
+        await cases.Keep(request.StandIn, work.Cancellation);
+        if (request.StandIn.State == CaseState.Revoked)
         {
             if (await RevokeSpotPenalty.WindUp(db, clocks, entity, work) is { } open)
                 return open;
             entity.State = SpotState.Revoked;
         }
-        else if (ask.StandIn.State == CaseState.Decided && entity.State != SpotState.Issued)
+        else if (request.StandIn.State == CaseState.Decided && entity.State != SpotState.Issued)
             entity.State = SpotState.Filed;
         return null;
     }

@@ -14,13 +14,13 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
         [Asks("票据号", Most = 60)] string ReceiptNo,
         [Asks("加处罚款（元）", Optional = true)] Money? LateFee = null,
         [Asks("缴款方式", Optional = true, Hint = "不填为银行")] string? Channel = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override async Task<Refusal?> Not(SpotPenalty entity, Work work) =>
         entity.Unsettled ? await base.Not(entity, work) : Refusal.Of("nothing-owed", "没有未缴的罚款。");
 
-    protected override RecordPayment.Request Asked(Request ask) =>
-        new(ask.On, ask.Principal, ask.LateFee ?? Money.Zero, ask.ReceiptNo, ask.Channel ?? "银行", ask.Version);
+    protected override RecordPayment.Request Asked(Request request) =>
+        new(request.On, request.Principal, request.LateFee ?? Money.Zero, request.ReceiptNo, request.Channel ?? "银行", request.Version);
 }
 
 /// <summary>Penalties on the spot as they take the payments of a list.</summary>

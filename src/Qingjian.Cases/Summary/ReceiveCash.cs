@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Summary;
 /// <summary>收到交来的罚款 (处罚法 art 71): somebody else than the two officers confirms that the agency has the cash.</summary>
 internal sealed class ReceiveCash(Clocks clocks) : ActOnSpotPenalty<ReceiveCash.Request>(clocks)
 {
-    internal sealed record Request(long Version, [Asks("交到机关的日期", Past = true, Code = "cash-day")] DateOnly On) : IAsk;
+    internal sealed record Request(long Version, [Asks("交到机关的日期", Past = true, Code = "cash-day")] DateOnly On) : IRequest;
 
     public override Task<bool> Useful(SpotPenalty entity, Work work) => Task.FromResult(entity.Cash is { HandedInOn: null });
 
@@ -16,13 +16,13 @@ internal sealed class ReceiveCash(Clocks clocks) : ActOnSpotPenalty<ReceiveCash.
             : null
         );
 
-    protected override async Task<Refusal?> Change(SpotPenalty spot, Request ask, Work work)
+    protected override async Task<Refusal?> Change(SpotPenalty spot, Request request, Work work)
     {
-        if (ask.On < BeijingTime.DayOf(spot.DecidedAt))
+        if (request.On < BeijingTime.DayOf(spot.DecidedAt))
             return Refusal.OfField("cash-day", "on", "日期应在收缴之后、今天之前。");
-        spot.Cash = spot.Cash! with { HandedInOn = ask.On };
-        await Clocks.End(spot.Id, "cash_handover", ask.On, "已交至机关", work.Cancellation);
-        await Clocks.Start(new(SummaryModule.Life.Type, spot.Id, spot.Division), "cash_bank", ask.On, null, null, work.Cancellation);
+        spot.Cash = spot.Cash! with { HandedInOn = request.On };
+        await Clocks.End(spot.Id, "cash_handover", request.On, "已交至机关", work.Cancellation);
+        await Clocks.Start(new(SummaryModule.Life.Type, spot.Id, spot.Division), "cash_bank", request.On, null, null, work.Cancellation);
         return null;
     }
 }

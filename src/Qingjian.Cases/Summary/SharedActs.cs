@@ -34,7 +34,7 @@ internal sealed class RefuseSpotDeferral(SpotCases cases, RefuseDeferral act) : 
 
 /// <summary>催告.</summary>
 [Issues("DOC39")]
-internal sealed class DemandSpotPayment(SpotCases cases, DemandPayment act) : AsOnCase<Plain>(cases, act);
+internal sealed class DemandSpotPayment(SpotCases cases, DemandPayment act) : AsOnCase<EmptyRequest>(cases, act);
 
 /// <summary>催告后陈述申辩, entered by an officer.</summary>
 internal sealed class ObjectToSpotDemand(SpotCases cases, ObjectToDemand act) : AsOnCase<ObjectToDemand.Request>(cases, act);
@@ -46,9 +46,9 @@ internal sealed class AnswerSpotObjection(SpotCases cases, AnswerObjectionToDema
 [Issues("DOC40")]
 internal sealed class ApplySpotToCourt(SpotCases cases, ApplyToCourt act) : AsOnCase<ApplySpotToCourt.Request, ApplyToCourt.Request>(cases, act)
 {
-    internal sealed record Request(long Version, [Asks("受理法院", Picks = Picker.Court, Most = 100)] string Court) : IAsk;
+    internal sealed record Request(long Version, [Asks("受理法院", Picks = Picker.Court, Most = 100)] string Court) : IRequest;
 
-    protected override ApplyToCourt.Request Asked(Request ask) => new(ask.Court, ask.Version);
+    protected override ApplyToCourt.Request Asked(Request request) => new(request.Court, request.Version);
 }
 
 /// <summary>登记法院受理.</summary>

@@ -5,9 +5,9 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Cases.Summary;
 
 /// <summary>What the handing over begins, as the service of any decision does: the times of review, suit and court, the ledger, the publication.</summary>
-internal sealed class TakeEffect(SpotCases cases, CaseOffice office, Debts debts) : ActOn<SpotPenalty, Plain>
+internal sealed class TakeEffect(SpotCases cases, CaseOffice office, Debts debts) : ActOn<SpotPenalty, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(SpotPenalty entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(SpotPenalty entity, EmptyRequest request, Work work)
     {
         if (await cases.Of(entity, work.Cancellation) is not { Decision: { } decision } file)
             return SpotCases.NoAgency;
@@ -30,6 +30,6 @@ internal sealed class CatchUpSpotPenalties(MattersDb db, Desk<SpotPenalty> desk)
             .Where(spot => spot.State != SpotState.Revoked && !db.Set<DeadlineInstance>().Any(clock => clock.OwnerId == spot.Id && clock.Key == "litigation"))
             .Select(spot => spot.Id)
             .ToListAsync(ct);
-        return await desk.Each<TakeEffect, Plain>(behind, spot => new(spot.Version), ct) == behind.Count;
+        return await desk.Each<TakeEffect, EmptyRequest>(behind, spot => new(spot.Version), ct) == behind.Count;
     }
 }

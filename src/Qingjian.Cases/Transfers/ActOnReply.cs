@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>What every answer of the other authority says.</summary>
-internal interface IReplying : IAsk
+internal interface IReplying : IRequest
 {
     string? Text { get; }
     string? Number { get; }
@@ -46,16 +46,16 @@ internal static class ReplyHints
 }
 
 /// <summary>What the other authority writes: it does so here, or an officer of the case enters it from its paper.</summary>
-internal abstract class ActOnReply<T, TAsk>(CaseOffice office, FileStore files) : ActOnTrack<T, TAsk>(office)
+internal abstract class ActOnReply<T, TRequest>(CaseOffice office, FileStore files) : ActOnTrack<T, TRequest>(office)
     where T : Correspondence
-    where TAsk : IReplying
+    where TRequest : IReplying
 {
     /// <summary>What follows from it.</summary>
-    protected abstract Task<Refusal?> Follow(T track, TAsk request, TransferReply reply, CaseWork work);
+    protected abstract Task<Refusal?> Follow(T track, TRequest request, TransferReply reply, CaseWork work);
 
     protected override Task<Refusal?> Not(T track, CaseWork work) => Task.FromResult(work.Caller.IsOutside ? null : work.NotHandler());
 
-    protected sealed override async Task<Refusal?> Do(T track, TAsk request, CaseWork work)
+    protected sealed override async Task<Refusal?> Do(T track, TRequest request, CaseWork work)
     {
         var fromPaper = !work.Caller.IsOutside;
         var told = fromPaper ? request.ToldOn ?? work.Today : work.Today;
@@ -75,7 +75,7 @@ internal abstract class ActOnReply<T, TAsk>(CaseOffice office, FileStore files) 
         var reply = new TransferReply(
             work.Act.Title,
             request.Text?.Trim() ?? "",
-            Typed.Optional(request.Number),
+            UserInput.Optional(request.Number),
             on,
             told,
             $"{work.Caller.Name}（{work.Caller.PostTitle}）",

@@ -5,11 +5,11 @@ using Qingjian.Cases.Ordinary.Papers;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>A transfer goes out: with every material that the law wants, and the letter that lists them.</summary>
-internal abstract class Deliver<T, TAsk>(CaseOffice office, Materials materials) : ActOnTrack<T, TAsk>(office)
+internal abstract class Deliver<T, TRequest>(CaseOffice office, Materials materials) : ActOnTrack<T, TRequest>(office)
     where T : Transfer
 {
     /// <summary>Addresses it and issues the letter.</summary>
-    protected abstract Task<Paper> Send(T track, TAsk request, IReadOnlyList<MaterialLine> lines, CaseWork work);
+    protected abstract Task<Paper> Send(T track, TRequest request, IReadOnlyList<MaterialLine> lines, CaseWork work);
 
     /// <summary>What the delivery ends and starts.</summary>
     protected virtual Task<Refusal?> Follow(T track, CaseWork work) => TransferGuards.Done;
@@ -24,7 +24,7 @@ internal abstract class Deliver<T, TAsk>(CaseOffice office, Materials materials)
             : Refusal.Of("materials-missing", $"移送材料尚缺{string.Join("、", missing)}（{CaseText.Article(materials.SetOf(track).Source)}）。请先补充材料。");
     }
 
-    protected sealed override async Task<Refusal?> Do(T track, TAsk request, CaseWork work)
+    protected sealed override async Task<Refusal?> Do(T track, TRequest request, CaseWork work)
     {
         var lines = await materials.Of(track, work.Cancellation);
         var letter = await Send(track, request, lines, work);

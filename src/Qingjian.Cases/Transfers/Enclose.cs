@@ -9,7 +9,7 @@ internal sealed record Enclosing(
     [Asks("材料")] TransferMaterial Material,
     [Asks("文件", Optional = true)] IReadOnlyList<string>? FileIds,
     [Asks("没有这项材料的原因", Optional = true, Most = 500, Hint = "确实没有的写明原因，随材料清单送出")] string? Excuse
-) : IAsk;
+) : IRequest;
 
 /// <summary>补充材料 before the delivery: what the file lacks, or why there is none.</summary>
 internal sealed class Enclose<T>(CaseOffice office, FileStore files, Materials materials) : ByHandler<T, Enclosing>(office)

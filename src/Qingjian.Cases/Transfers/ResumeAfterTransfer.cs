@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>恢复办理 (衔接办法 arts 16, 17): the case came back before it was closed, and goes on where it stood.</summary>
-internal sealed class ResumeAfterTransfer(CaseOffice office) : ActOnCase<Reasoned>(office)
+internal sealed class ResumeAfterTransfer(CaseOffice office) : ActOnCase<ReasonRequest>(office)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
@@ -20,7 +20,7 @@ internal sealed class ResumeAfterTransfer(CaseOffice office) : ActOnCase<Reasone
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
+    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
     {
         var before = await work
             .Db.Steps.Where(step => step.ObjectId == work.Case.Id && step.Kind == $"case.{EndByTransfer.Name}")

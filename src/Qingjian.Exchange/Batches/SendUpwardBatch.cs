@@ -5,7 +5,7 @@ namespace Qingjian.Exchange.Batches;
 
 /// <summary>登记上报: a person has handed the file to the platform. What it had refused of these matters is settled, and nobody
 /// has to type them in.</summary>
-internal class SendUpwardBatch(ExchangeDb db) : ActOn<UpwardBatch, Plain>
+internal class SendUpwardBatch(ExchangeDb db) : ActOn<UpwardBatch, EmptyRequest>
 {
     protected ExchangeDb Db => db;
 
@@ -14,7 +14,7 @@ internal class SendUpwardBatch(ExchangeDb db) : ActOn<UpwardBatch, Plain>
     public override async Task<Refusal?> Not(UpwardBatch entity, Work work) =>
         await Useful(entity, work) ? null : Refusal.Of("batch-for-partner", "这一批发给外地的协作单位，请点“制成交换包”。");
 
-    public override async Task<Refusal?> Do(UpwardBatch entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(UpwardBatch entity, EmptyRequest request, Work work)
     {
         var rows = await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == entity.Id && row.Ordinal != null).ToListAsync(work.Cancellation);
         rows.ForEach(row => row.State = UpwardRowState.Sent);

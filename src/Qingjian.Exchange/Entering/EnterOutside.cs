@@ -9,24 +9,24 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
         [Asks<OutsideEntry>(Optional = true, Hint = "对方系统不给编号的不填")] string? OutsideNumber = null,
         string? Seen = null,
         [Asks("回执截图", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override async Task<Refusal?> Do(OutsideEntry entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(OutsideEntry entity, Request request, Work work)
     {
         if (!(await sheets.Of(entity, work.Cancellation)).Try(out var sheet, out var why))
             return why;
-        if (ask.Seen is not null && ask.Seen != sheet.Digest)
+        if (request.Seen is not null && request.Seen != sheet.Digest)
             return Refusal.Of("sheet-changed", "这个事项刚刚有了改动。请核对标出的栏目，在对方系统里改好后再登记。");
-        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        var number = Typed.Optional(Typed.Narrow(ask.OutsideNumber ?? "")) ?? entity.OutsideNumber;
+        var number = UserInput.Optional(UserInput.Narrow(request.OutsideNumber ?? "")) ?? entity.OutsideNumber;
         if (await RenumberOutside.Taken(db, entity, number, work.Cancellation) is { } twice)
             return twice;
         work.Say((entity.State == OutsideEntryState.Changed ? $"已在对方系统更正{entity.Changes}" : "已录入") + (number is null ? "" : $"，对方编号{number}"));
         (entity.OutsideNumber, entity.Cells, entity.ByFile, entity.Changes) = (number, sheet.Cells, false, "");
-        (entity.EnteredBy, entity.EnteredAt, entity.FileIds) = (work.Caller.Name, work.Now, [.. entity.FileIds.Union(ask.FileIds ?? [])]);
+        (entity.EnteredBy, entity.EnteredAt, entity.FileIds) = (work.Caller.Name, work.Now, [.. entity.FileIds.Union(request.FileIds ?? [])]);
         return null;
     }
 }
@@ -34,13 +34,13 @@ internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore f
 /// <summary>Corrects the number that the other system gave, or enters it afterwards.</summary>
 internal sealed class RenumberOutside(ExchangeDb db) : ActOn<OutsideEntry, RenumberOutside.Request>
 {
-    internal sealed record Request(long Version, [Asks<OutsideEntry>(Optional = true)] string? OutsideNumber = null) : IAsk;
+    internal sealed record Request(long Version, [Asks<OutsideEntry>(Optional = true)] string? OutsideNumber = null) : IRequest;
 
     public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override async Task<Refusal?> Do(OutsideEntry entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(OutsideEntry entity, Request request, Work work)
     {
-        var number = Typed.Optional(Typed.Narrow(ask.OutsideNumber ?? ""));
+        var number = UserInput.Optional(UserInput.Narrow(request.OutsideNumber ?? ""));
         if (number == entity.OutsideNumber)
             return Refusal.OfField("outside-number-same", "outsideNumber", "编号没有改动。");
         if (await Taken(db, entity, number, work.Cancellation) is { } twice)
@@ -63,11 +63,11 @@ internal sealed class RenumberOutside(ExchangeDb db) : ActOn<OutsideEntry, Renum
 }
 
 /// <summary>It was marked by mistake, or the other system has lost it.</summary>
-internal sealed class ReopenOutside : ActOn<OutsideEntry, Reasoned>
+internal sealed class ReopenOutside : ActOn<OutsideEntry, ReasonRequest>
 {
     public override Task<Refusal?> Not(OutsideEntry entity, Work work) => Task.FromResult(entity.NotFor(work.Caller));
 
-    public override Task<Refusal?> Do(OutsideEntry entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(OutsideEntry entity, ReasonRequest request, Work work)
     {
         (entity.OutsideNumber, entity.Cells, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (null, null, "", null, null);
         entity.FileIds = [];
@@ -80,10 +80,10 @@ internal sealed class EnterByBatch : ActOn<OutsideEntry, EnterByBatch.Sent>
 {
     internal sealed record Sent(string Batch, Dictionary<string, string> Cells);
 
-    public override Task<Refusal?> Do(OutsideEntry entity, Sent ask, Work work)
+    public override Task<Refusal?> Do(OutsideEntry entity, Sent request, Work work)
     {
-        (entity.Cells, entity.ByFile, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (ask.Cells, true, "", work.Caller.Name, work.Now);
-        work.Say($"已随{ask.Batch}上传");
+        (entity.Cells, entity.ByFile, entity.Changes, entity.EnteredBy, entity.EnteredAt) = (request.Cells, true, "", work.Caller.Name, work.Now);
+        work.Say($"已随{request.Batch}上传");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -43,10 +43,10 @@ internal sealed class FollowMatter : ActOn<OutsideEntry, FollowMatter.Found>
         }
     }
 
-    public override Task<Refusal?> Do(OutsideEntry entity, Found ask, Work work)
+    public override Task<Refusal?> Do(OutsideEntry entity, Found request, Work work)
     {
-        work.Say(ask.Against(entity) ?? "随事项更正");
-        ask.Onto(entity);
+        work.Say(request.Against(entity) ?? "随事项更正");
+        request.Onto(entity);
         return Task.FromResult<Refusal?>(null);
     }
 }

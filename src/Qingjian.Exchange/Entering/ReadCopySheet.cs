@@ -89,7 +89,7 @@ internal static class ReadCopySheet
                 if (!(await Supplement.Give(db, entry.FormName, entry.Matter, sheet.Blanks, request.Heading, request.Text, ct)).Try(out var did, out var why))
                     return why;
                 await db.Commit(new Act("outside-entry.supply", OutsideEntry.Type, id, did), ct);
-                return new Whole(Typed.Text(request.Text));
+                return new Whole(UserInput.Text(request.Text));
             },
             ct
         );

@@ -39,12 +39,12 @@ internal static class AddUpwardForm
         if (!(await Read(new(request.Subject, request.FileIds), forms, files, ct)).Try(out var sheet, out var why))
             return why.ToProblem();
         var (rows, read) = sheet;
-        var name = Typed.Line(request.Name);
+        var name = UserInput.Line(request.Name);
         var last = await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(ct);
         if (last is null ? await IsTaken(name, senders, ct) : last.Area != db.Caller.DivisionCode || last.Form.Subject != rows.Subject)
             return Refusal.OfField("form-name", "name", "这个名称已经用于其他单位或者其他内容的报表，请换一个名称。").ToProblem();
         var edition = (last?.Edition ?? 0) + 1;
-        var form = new UpwardForm(name, rows.Subject, Typed.Line(request.Source), read.KnownBy, read.Columns, request.DateFormat, request.Since, edition);
+        var form = new UpwardForm(name, rows.Subject, UserInput.Line(request.Source), read.KnownBy, read.Columns, request.DateFormat, request.Since, edition);
         if (form.Fault(rows) is { } unfit)
             return unfit.ToProblem();
         var own = new OwnForm

@@ -46,7 +46,7 @@ internal sealed class Supplement
     {
         if (!blanks.Contains(heading))
             return Refusal.OfField("not-blank", "heading", "只能补填本系统没有的内容。已有的内容，请到事项的页面更正。");
-        var text = Typed.Text(typed);
+        var text = UserInput.Text(typed);
         if (await db.Supplements.FindAsync([form, matter.Id, heading], ct) is { } given)
             given.Text = text;
         else

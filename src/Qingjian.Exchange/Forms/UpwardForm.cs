@@ -67,7 +67,7 @@ internal sealed record UpwardForm(
             PersonalField => "",
             bool yes => yes ? "是" : "否",
             DateOnly day => day.ToString(DateFormat, CultureInfo.InvariantCulture),
-            decimal number => Typed.Trimmed(number).ToString(CultureInfo.InvariantCulture),
+            decimal number => UserInput.Trimmed(number).ToString(CultureInfo.InvariantCulture),
             _ => Convert.ToString(value, CultureInfo.InvariantCulture)?.Trim() ?? "",
         };
 

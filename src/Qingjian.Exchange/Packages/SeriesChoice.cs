@@ -31,11 +31,11 @@ internal sealed record SeriesChoice(string[] Places, string[] Factors)
         : null;
 
     private static bool Names(string word, Place place) =>
-        word == place.Id || word == place.Code || Typed.Narrow(place.Name).Contains(word, StringComparison.OrdinalIgnoreCase);
+        word == place.Id || word == place.Code || UserInput.Narrow(place.Name).Contains(word, StringComparison.OrdinalIgnoreCase);
 
     private static bool Names(string word, PlaceFactor factor) =>
-        word.Equals(factor.Code, StringComparison.OrdinalIgnoreCase) || word.Equals(Typed.Narrow(factor.Name), StringComparison.OrdinalIgnoreCase);
+        word.Equals(factor.Code, StringComparison.OrdinalIgnoreCase) || word.Equals(UserInput.Narrow(factor.Name), StringComparison.OrdinalIgnoreCase);
 
     private static string[] Listed(string? text) =>
-        Typed.Narrow(text ?? "").Split([',', '、', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        UserInput.Narrow(text ?? "").Split([',', '、', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 }

@@ -52,17 +52,17 @@ internal static class KnowSender
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var area = Typed.Narrow(request.Area);
+        var area = UserInput.Narrow(request.Area);
         if (divisions.Find(area) is null || !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("sender-area", "area", "请填写管辖范围内的区划代码。外地的单位，请点“登记协作单位”。").ToProblem();
-        return await Know(area, Typed.Line(request.Name), request.Keys, db, ct);
+        return await Know(area, UserInput.Line(request.Name), request.Keys, db, ct);
     }
 
     public static async Task<Results<NoContent, ProblemHttpResult>> Partner(OfPartner request, ExchangeDb db, Attestations attestations, CancellationToken ct)
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var (area, name) = (Typed.Narrow(request.Area), Typed.Line(request.Name));
+        var (area, name) = (UserInput.Narrow(request.Area), UserInput.Line(request.Name));
         if (area.Length != 6 || !area.All(char.IsAsciiDigit) || area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("sender-area", "area", "请填写对方的6位区划代码；它不在本局的管辖范围内。").ToProblem();
         if (Attestations.Checkable(request.Keys) is { Length: > 0 } keys && keys == attestations.Keys)

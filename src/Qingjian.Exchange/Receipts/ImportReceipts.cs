@@ -55,8 +55,8 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return async row =>
         {
             var cells = new Cells(columns, row);
-            var (reason, named) = (ReasonOf(cells), Typed.NameKey(cells.Text(Form)));
-            var (sender, form) = forms.Find(each => Typed.NameKey(each.Form.Name) == named);
+            var (reason, named) = (ReasonOf(cells), UserInput.NameKey(cells.Text(Form)));
+            var (sender, form) = forms.Find(each => UserInput.NameKey(each.Form.Name) == named);
             if (form is null)
             {
                 cells.Fault(Form, "请从列表中选择报表。");
@@ -176,7 +176,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
     private static CheckedRow Unchanged(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Act?>(null)) with { Changes = [] };
 
     // Platforms hand numbers back with other brackets than they were sent with.
-    private static string Plain(string key) => Brackets().Replace(Typed.NameKey(key), "|");
+    private static string Plain(string key) => Brackets().Replace(UserInput.NameKey(key), "|");
 
     [GeneratedRegex(@"[〔〕\[\]【】()]")]
     private static partial Regex Brackets();
@@ -194,7 +194,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
     private static partial Regex Undecided();
 
     // 未退回, 不予退回 and 未出现异常 hold a word of refusal, and are none.
-    private static bool Refuses(string result) => Refusing().Matches(result).Any(word => Typed.Mention(result, word.Value) >= 0);
+    private static bool Refuses(string result) => Refusing().Matches(result).Any(word => UserInput.Mention(result, word.Value) >= 0);
 
     [GeneratedRegex("失败|退回|驳回|拒|错误|异常|(不予?|未[予能被]?|没有)(成功|通过|接收|入库|合格|同意)")]
     private static partial Regex Refusing();

@@ -84,7 +84,7 @@ internal static class BackupSettings
         var room = Disk.SizeOf(trial.Data);
         if (!trial.Try(request.Folder, "folder", request.Folder == options.Value.Folder ? 0 : room).Try(out var first, out var why))
             return why.ToProblem();
-        if (Typed.Text(request.SecondFolder).Length == 0)
+        if (UserInput.Text(request.SecondFolder).Length == 0)
             return await desk.Save(Folders, new(request.Version, first.Folder) { Values = { ["Backup:Folder"] = first.Folder } }, ct);
         if (!trial.Try(request.SecondFolder, "secondFolder", request.SecondFolder == options.Value.SecondFolder ? 0 : room).Try(out var second, out why))
             return why.ToProblem();

@@ -66,7 +66,7 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, HouseStor
             return barred;
         if (house.Shared)
             return Refusal.Of("checkpoint-cluster", "集群的每台机器各有自己的第二存放处。请在各台机器的配置文件里设置。").ToProblem();
-        if (Typed.Text(request.Folder).Length == 0)
+        if (UserInput.Text(request.Folder).Length == 0)
             return await desk.Save(Group, new(request.Version, "不另存"), ct);
         if (!trial.Try(request.Folder, "folder", 0).Try(out var place, out var why))
             return why.ToProblem();

@@ -28,7 +28,7 @@ internal sealed class FolderTrial(HouseStore house, Disks disks, IConfiguration 
     /// <param name="room">Bytes that must be free.</param>
     public Outcome<Passed> Try(string? typed, string field, long room)
     {
-        var text = Typed.Text(typed);
+        var text = UserInput.Text(typed);
         if (text.Length > LongestPath || !Path.IsPathFullyQualified(text) || text.Any(char.IsControl))
             return Wrong($"请填写服务器上的完整路径，例如 {Proposed}。不能填本人电脑上的位置；网络存储要先挂载到服务器上。");
         var folder = Path.TrimEndingDirectorySeparator(Path.GetFullPath(text));

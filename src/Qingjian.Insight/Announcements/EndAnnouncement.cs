@@ -8,10 +8,10 @@ internal sealed class EndAnnouncement : ActOn<Announcement, EndAnnouncement.Why>
 {
     internal sealed record Why(AnnouncementState To, string Words);
 
-    public override Task<Refusal?> Do(Announcement entity, Why ask, Work work)
+    public override Task<Refusal?> Do(Announcement entity, Why request, Work work)
     {
-        entity.State = ask.To;
-        work.Say(ask.Words);
+        entity.State = request.To;
+        work.Say(request.Words);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -73,8 +73,8 @@ internal static class KeepBoards
 
     private static async Task<Ok<View>> Keep(Board board, Request request, string act, string word, InsightDb db, CancellationToken ct)
     {
-        (board.Title, board.Period) = (Typed.Line(request.Title), request.Period);
-        board.Pieces = [.. request.Pieces.Select(piece => piece with { Title = Typed.Line(piece.Title) })];
+        (board.Title, board.Period) = (UserInput.Line(request.Title), request.Period);
+        board.Pieces = [.. request.Pieces.Select(piece => piece with { Title = UserInput.Line(piece.Title) })];
         await db.Commit(new Act($"board.{act}", Board.Type, board.Id, $"{word}看板“{board.Title}”"), ct);
         return TypedResults.Ok(Show(board, db.Caller));
     }

@@ -7,14 +7,14 @@ internal sealed class RecordSending : ActOn<CreditBatch, RecordSending.Request>
         long Version,
         [Asks("报送日期", Past = true, Code = "sent-day")] DateOnly SentOn,
         [Asks<CreditBatch>("平台回执", Example = "例如：批次号、入库条数")] string Receipt
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(CreditBatch entity, Request ask, Work work)
+    public override Task<Refusal?> Do(CreditBatch entity, Request request, Work work)
     {
-        if (ask.SentOn < entity.SealedOn)
+        if (request.SentOn < entity.SealedOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("sent-day", "sentOn", "报送日期不能早于定稿之日，也不能晚于今天。"));
-        (entity.SentOn, entity.Receipt) = (ask.SentOn, ask.Receipt.Trim());
-        work.Say(entity.DueOn is { } due && ask.SentOn > due ? $"登记报送，逾期{ask.SentOn.DayNumber - due.DayNumber}日" : "登记报送");
+        (entity.SentOn, entity.Receipt) = (request.SentOn, request.Receipt.Trim());
+        work.Say(entity.DueOn is { } due && request.SentOn > due ? $"登记报送，逾期{request.SentOn.DayNumber - due.DayNumber}日" : "登记报送");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -1,11 +1,11 @@
 namespace Qingjian.Insight.Credit;
 
 /// <summary>不予修复: the party reads the reason, and may ask again.</summary>
-internal sealed class RefuseRepair : ActOn<CreditRepair, Reasoned>
+internal sealed class RefuseRepair : ActOn<CreditRepair, ReasonRequest>
 {
-    public override Task<Refusal?> Do(CreditRepair entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CreditRepair entity, ReasonRequest request, Work work)
     {
-        entity.Answer = ask.Reason.Trim();
+        entity.Answer = request.Reason.Trim();
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,14 +5,14 @@ namespace Qingjian.Insight.Credit;
 /// <summary>A decision is shown no longer before its batch was sealed: the platform never hears of it.</summary>
 internal sealed class TakeOutOfBatch(InsightDb db) : ActOn<CreditBatch, CreditEntry>
 {
-    public override async Task<Refusal?> Do(CreditBatch entity, CreditEntry ask, Work work)
+    public override async Task<Refusal?> Do(CreditBatch entity, CreditEntry request, Work work)
     {
-        db.Remove(ask);
-        var others = await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id && e.Id != ask.Id).Select(e => e.DueOn).ToListAsync(work.Cancellation);
+        db.Remove(request);
+        var others = await db.Set<CreditEntry>().Where(e => e.BatchId == entity.Id && e.Id != request.Id).Select(e => e.DueOn).ToListAsync(work.Cancellation);
         (entity.Count, entity.DueOn) = (others.Count, others.Min());
         if (entity.Count == 0)
             entity.State = CreditBatchState.Emptied;
-        work.Say($"撤出{ask.Facts.Number}").Tell(new PublicationMoved(ask.PublicationId));
+        work.Say($"撤出{request.Facts.Number}").Tell(new PublicationMoved(request.PublicationId));
         return null;
     }
 }

@@ -10,7 +10,7 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
     private const decimal Greatest = 1_000_000_000_000;
 
     /// <param name="Cells">One for each column.</param>
-    internal sealed record Request(long Version, IReadOnlyList<Cell> Cells) : IAsk;
+    internal sealed record Request(long Version, IReadOnlyList<Cell> Cells) : IRequest;
 
     /// <param name="Text">As typed; empty for no answer.</param>
     internal sealed record Cell(string Text, string Reason = "");
@@ -22,15 +22,15 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
                 : Refusal.OfCaller("canvass-own", $"这一行由{entity.Area}自己填报。")
         );
 
-    public override async Task<Refusal?> Do(CanvassReply entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(CanvassReply entity, Request request, Work work)
     {
         var canvass = await db.Set<Canvass>().AsNoTracking().FirstAsync(each => each.Id == entity.CanvassId, work.Cancellation);
-        if (ask.Cells.Count != canvass.Columns.Count || ask.Cells.Any(cell => cell is null))
+        if (request.Cells.Count != canvass.Columns.Count || request.Cells.Any(cell => cell is null))
             return Refusal.Of("canvass-cells", "填报的内容与调度表的列对不上，请刷新后重填。");
         var counts = await prefill.Of(canvass, entity.Division, work.Cancellation);
         var (cells, faults, said) = (new List<CanvassCell>(), new Dictionary<string, string[]>(), new List<string>());
         foreach (var (at, column) in canvass.Columns.Index())
-            if (Read(column, ask.Cells[at], counts[at]).Try(out var cell, out var why))
+            if (Read(column, request.Cells[at], counts[at]).Try(out var cell, out var why))
             {
                 cells.Add(cell);
                 if (cell.Reason.Length > 0)
@@ -49,7 +49,7 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
 
     private static Outcome<CanvassCell> Read(CanvassColumn column, Cell typed, CanvassCount? counted)
     {
-        var (text, reason) = (Typed.Text(typed.Text), Typed.Line(typed.Reason));
+        var (text, reason) = (UserInput.Text(typed.Text), UserInput.Line(typed.Reason));
         if (text.Length > Longest || reason.Length > Longest)
             return Refusal.Of("canvass-long", $"不超过{Longest}个字，请缩短。");
         if (column.Kind is CanvassKind.Text)
@@ -57,7 +57,7 @@ internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : ActOn<Canva
         decimal? value = null;
         if (text.Length > 0)
         {
-            if (!Typed.Number(text).Try(out var number, out _) || Math.Abs(number) >= Greatest)
+            if (!UserInput.Number(text).Try(out var number, out _) || Math.Abs(number) >= Greatest)
                 return Refusal.Of("canvass-number", "请只填一个数字，不带单位；没有就填0，不掌握就留空。");
             value = number;
         }

@@ -29,8 +29,8 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
     /// <summary>Whom the caller can ask.</summary>
     public static Ok<IReadOnlyList<Division>> Areas(InsightDb db, IDivisions divisions) => TypedResults.Ok(divisions.PartsOf(db.Caller.DivisionCode));
 
-    public static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCounties ask, CancellationToken ct) =>
-        (await ask.Ask(request, ct)).ToAnswer();
+    public static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCounties input, CancellationToken ct) =>
+        (await input.Ask(request, ct)).ToAnswer();
 
     private async Task<Outcome<Asked>> Ask(Request request, CancellationToken ct)
     {
@@ -62,8 +62,8 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
             Division = own,
             Guests = NameList.Of(areas.Select(area => area.Code)),
             Number = $"调度〔{today.Year}〕{await db.NextNumber("canvass", own, today.Year, ct)}号",
-            Title = Typed.Line(request.Title),
-            Note = Typed.Text(request.Note),
+            Title = UserInput.Line(request.Title),
+            Note = UserInput.Text(request.Note),
             FromDay = request.From,
             ToDay = request.To,
             Columns = columns,
@@ -91,9 +91,9 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
                 : null;
         return
             asked?.Kind is CanvassKind.Number or CanvassKind.Text
-            && Typed.Line(asked.Title) is { Length: > 0 } title
+            && UserInput.Line(asked.Title) is { Length: > 0 } title
             && title.Length + asked.Unit.Length <= LongestHead
-            ? new(title, asked.Kind, asked.Kind is CanvassKind.Number ? Typed.Line(asked.Unit) : "", "", "", "", Aggregate.Sum)
+            ? new(title, asked.Kind, asked.Kind is CanvassKind.Number ? UserInput.Line(asked.Unit) : "", "", "", "", Aggregate.Sum)
             : null;
     }
 

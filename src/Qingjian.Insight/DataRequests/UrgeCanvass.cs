@@ -1,16 +1,16 @@
 namespace Qingjian.Insight.DataRequests;
 
 /// <summary>催报 of all that have not answered.</summary>
-internal sealed class UrgeCanvass(InsightDb db) : ActOn<Canvass, Plain>
+internal sealed class UrgeCanvass(InsightDb db) : ActOn<Canvass, EmptyRequest>
 {
     public override async Task<Refusal?> Not(Canvass entity, Work work) =>
         await Waiting(entity).AnyAsync(work.Cancellation) ? null : Refusal.Of("canvass-answered", "各地都已填报，可以截止并汇总。");
 
-    public override async Task<Refusal?> Do(Canvass entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Canvass entity, EmptyRequest request, Work work)
     {
         var late = await Waiting(entity).OrderBy(reply => reply.Division).ToListAsync(work.Cancellation);
         foreach (var reply in late)
-            if (await work.Along<CanvassReply, UrgeReply, Plain>(reply, ask) is { } why)
+            if (await work.Along<CanvassReply, UrgeReply, EmptyRequest>(reply, request) is { } why)
                 return why;
         work.Say($"催报{string.Join('、', late.Select(reply => reply.Area))}");
         return null;
@@ -21,9 +21,9 @@ internal sealed class UrgeCanvass(InsightDb db) : ActOn<Canvass, Plain>
 }
 
 /// <summary>The reply lies in 督办 of its area from now on, and who subscribed there is told.</summary>
-internal sealed class UrgeReply : ActOn<CanvassReply, Plain>
+internal sealed class UrgeReply : ActOn<CanvassReply, EmptyRequest>
 {
-    public override Task<Refusal?> Do(CanvassReply entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(CanvassReply entity, EmptyRequest request, Work work)
     {
         entity.UrgedAt = work.Now;
         work.Tell(entity.Notice(CanvassLife.Urged));
@@ -44,6 +44,6 @@ internal sealed class UrgeLateReplies(InsightDb db, Desk<CanvassReply> desk) : I
             .Where(reply => reply.State == CanvassReplyState.Waiting && reply.DueAt < now && (reply.UrgedAt == null || reply.UrgedAt <= reply.DueAt))
             .Select(reply => reply.Id)
             .ToListAsync(ct);
-        await desk.Each<UrgeReply, Plain>(late, reply => reply.UrgedAt > reply.DueAt ? null : new(reply.Version), ct);
+        await desk.Each<UrgeReply, EmptyRequest>(late, reply => reply.UrgedAt > reply.DueAt ? null : new(reply.Version), ct);
     }
 }

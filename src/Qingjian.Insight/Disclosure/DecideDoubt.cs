@@ -9,7 +9,7 @@ internal sealed class DecideDoubt(IDecisions decisions) : ActOn<Publication, Dec
     /// <param name="Words">The doubtful words as they stand in the text.</param>
     /// <param name="Hidden">Whether they are hidden.</param>
     /// <param name="Version">Version the page was shown.</param>
-    internal sealed record Request(string Words, bool Hidden, long Version) : IAsk
+    internal sealed record Request(string Words, bool Hidden, long Version) : IRequest
     {
         /// <summary>Refuses words that are not for a person to decide.</summary>
         public Refusal? NoDoubt(List<PublicField> fields) =>
@@ -29,13 +29,13 @@ internal sealed class DecideDoubt(IDecisions decisions) : ActOn<Publication, Dec
 
     public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override async Task<Refusal?> Do(Publication entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Publication entity, Request request, Work work)
     {
         if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } text)
             return PublishDecision.Foreign;
-        if (ask.NoDoubt(entity.Fields) is { } why)
+        if (request.NoDoubt(entity.Fields) is { } why)
             return why;
-        entity.Decided = ask.Enter(entity.Decided, work);
+        entity.Decided = request.Enter(entity.Decided, work);
         entity.Fields = PublicText.Masked(entity.Fields, text, entity.Decided);
         return null;
     }

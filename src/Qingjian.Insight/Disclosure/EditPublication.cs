@@ -8,7 +8,7 @@ internal sealed class EditPublication(IDecisions decisions) : ActOn<Publication,
     /// <param name="Key">Field.</param>
     /// <param name="Text">Its public text.</param>
     /// <param name="Version">Version the page was shown.</param>
-    internal sealed record Request(string Key, string Text, long Version) : IAsk;
+    internal sealed record Request(string Key, string Text, long Version) : IRequest;
 
     internal sealed record Edited(long Version);
 
@@ -19,17 +19,17 @@ internal sealed class EditPublication(IDecisions decisions) : ActOn<Publication,
 
     public override Task<Refusal?> Not(Publication entity, Work work) => Task.FromResult(entity.Fell());
 
-    public override async Task<Refusal?> Do(Publication entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Publication entity, Request request, Work work)
     {
-        if (entity.Fields.Find(field => field.Key == ask.Key) is not { } field)
+        if (entity.Fields.Find(field => field.Key == request.Key) is not { } field)
             return Refusal.OfField("no-field", "key", "没有这个公开项目，请刷新后再试。");
-        if (Fixed.Contains(ask.Key))
+        if (Fixed.Contains(request.Key))
             return Refusal.OfField("fixed-field", "key", "文号、代码、机关、日期和处罚结果取自决定书，不能改写。");
-        if (string.IsNullOrWhiteSpace(ask.Text))
+        if (string.IsNullOrWhiteSpace(request.Text))
             return Refusal.OfField("required", "text", "公开内容不能为空。");
         if (await decisions.Find(entity.CaseId, work.Cancellation) is not { } text)
             return PublishDecision.Foreign;
-        var worded = entity.Fields.Select(each => each == field ? each with { Worded = ask.Text.Trim(), Edited = true } : each);
+        var worded = entity.Fields.Select(each => each == field ? each with { Worded = request.Text.Trim(), Edited = true } : each);
         entity.Fields = PublicText.Masked(worded, text, entity.Decided);
         work.Say($"修改公开文本：{field.Label}");
         return null;

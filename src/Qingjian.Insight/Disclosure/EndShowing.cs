@@ -6,13 +6,13 @@ internal sealed class EndShowing(InsightDb db) : ActOn<Publication, EndShowing.W
     /// <param name="Repaired">Before its term is over.</param>
     internal sealed record Why(bool Repaired);
 
-    public override async Task<Refusal?> Do(Publication entity, Why ask, Work work)
+    public override async Task<Refusal?> Do(Publication entity, Why request, Work work)
     {
         var shown = await db.Decisions.SingleAsync(decision => decision.Id == entity.Id, work.Cancellation);
-        (shown.EndedAt, shown.EndNote) = (work.Now, ask.Repaired ? "当事人已履行处罚决定，经申请完成信用修复，提前停止公示。" : "公示期已满，停止公示。");
-        if (ask.Repaired)
+        (shown.EndedAt, shown.EndNote) = (work.Now, request.Repaired ? "当事人已履行处罚决定，经申请完成信用修复，提前停止公示。" : "公示期已满，停止公示。");
+        if (request.Repaired)
             entity.State = PublicationState.Repaired;
-        work.Say(ask.Repaired ? "信用修复，提前停止公示" : "公示期满，停止公示").Tell(new PublicationMoved(entity.Id));
+        work.Say(request.Repaired ? "信用修复，提前停止公示" : "公示期满，停止公示").Tell(new PublicationMoved(entity.Id));
         work.Act.Enter(
             "publish",
             new

@@ -6,10 +6,10 @@ namespace Qingjian.Insight.Disclosure;
 /// never goes out.</summary>
 internal sealed class NoteFall(Rulebook book) : ActOn<Publication, CaseDecisionUndone>
 {
-    public override Task<Refusal?> Do(Publication entity, CaseDecisionUndone ask, Work work)
+    public override Task<Refusal?> Do(Publication entity, CaseDecisionUndone request, Work work)
     {
-        (entity.FellOn, entity.FellHow) = (ask.On, ask.How);
-        entity.FallReason = $"该决定已于{BeijingTime.InChinese(ask.On)}被{ask.By}依法{ask.How}{(ask.Ground.Length > 0 ? $"（{ask.Ground}）" : "")}。";
+        (entity.FellOn, entity.FellHow) = (request.On, request.How);
+        entity.FallReason = $"该决定已于{BeijingTime.InChinese(request.On)}被{request.By}依法{request.How}{(request.Ground.Length > 0 ? $"（{request.Ground}）" : "")}。";
         Clock(entity, book);
         entity.State = entity.State switch
         {
@@ -18,7 +18,7 @@ internal sealed class NoteFall(Rulebook book) : ActOn<Publication, CaseDecisionU
             PublicationState.Prepared or PublicationState.Withholding => PublicationState.NotPublished,
             var stays => stays,
         };
-        work.Say($"决定被{ask.How}").Because(entity.FallReason).Tell(new PublicationMoved(entity.Id));
+        work.Say($"决定被{request.How}").Because(entity.FallReason).Tell(new PublicationMoved(entity.Id));
         return Task.FromResult<Refusal?>(null);
     }
 

@@ -29,7 +29,7 @@ internal sealed class ProposeWithholding : ActOn<Publication, ProposeWithholding
         long Version,
         [Asks("情形", Hint = "限于《生态环境行政处罚办法》第六十三条所列情形；商业秘密和个人隐私隐去后仍应公开。")] WithholdingGround? Ground,
         [Asks("理由", Most = 500, Hint = "不要写入涉密内容本身。")] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Publication entity, Work work) => Task.FromResult(entity.FellOn is null);
 
@@ -38,10 +38,10 @@ internal sealed class ProposeWithholding : ActOn<Publication, ProposeWithholding
     public override Refusal? Closed(Publication entity) =>
         entity.State == PublicationState.Published ? Refusal.Of("publication-state", "决定已经公开，请先撤回公开，再提请不予公开。") : null;
 
-    public override Task<Refusal?> Do(Publication entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Publication entity, Request request, Work work)
     {
-        (entity.WithheldFor, entity.WithheldReason, entity.WithheldAskedBy) = (ask.Ground, ask.Reason.Trim(), work.Caller.PersonId);
-        work.Say($"提请不予公开：{ask.Ground!.Value.InChinese()}");
+        (entity.WithheldFor, entity.WithheldReason, entity.WithheldAskedBy) = (request.Ground, request.Reason.Trim(), work.Caller.PersonId);
+        work.Say($"提请不予公开：{request.Ground!.Value.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -65,7 +65,7 @@ internal static class PublicationLife
             From(Prepared, Withdrawn).To(Published),
             PublishDecision.Answer
         )
-        .Act<WithdrawDecision, Reasoned, WithdrawDecision.Done>(
+        .Act<WithdrawDecision, ReasonRequest, WithdrawDecision.Done>(
             "withdraw",
             "撤回公开",
             Permission.Publish,
@@ -73,10 +73,10 @@ internal static class PublicationLife
             WithdrawDecision.Answer
         )
         .Act<ProposeWithholding, ProposeWithholding.Request>("propose-withholding", "提请不予公开", Permission.Publish, From(Prepared, Withdrawn).To(Withholding))
-        .Act<WithholdDecision, Plain>("withhold", "批准不予公开", Permission.DecideCases, From(Withholding).To(PublicationState.Withheld))
-        .Act<EndWithholding, Reasoned>("release", "决定应予公开", Permission.DecideCases, From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn))
+        .Act<WithholdDecision, EmptyRequest>("withhold", "批准不予公开", Permission.DecideCases, From(Withholding).To(PublicationState.Withheld))
+        .Act<EndWithholding, ReasonRequest>("release", "决定应予公开", Permission.DecideCases, From(Withholding, PublicationState.Withheld).To(Prepared).Or(Withdrawn))
         .House<NoteFall, CaseDecisionUndone>("fall", "决定被变更、撤销", From(Enum.GetValues<PublicationState>()).Or(Fallen, Withdrawn, NotPublished))
-        .House<RestorePublication, Plain>(
+        .House<RestorePublication, EmptyRequest>(
             "restore",
             "决定恢复原状",
             From(Fallen, Withdrawn, NotPublished, PublicationState.Withheld, Expired, Repaired).Or(Published, Prepared, Withholding)

@@ -8,7 +8,7 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActO
 {
     /// <param name="Compared">The person has compared the text before and after, field by field.</param>
     /// <param name="Version">Version the page was shown.</param>
-    internal sealed record Request(bool Compared, long Version) : IAsk;
+    internal sealed record Request(bool Compared, long Version) : IRequest;
 
     internal sealed record Done(string Id, DateTimeOffset PublishedAt, string Sha256);
 
@@ -31,9 +31,9 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActO
             ? Refusal.Of("publication-state", $"该决定因“{ground.InChinese()}”{entity.State.InChinese()}，不能公开（《生态环境行政处罚办法》第六十三条）。")
             : null;
 
-    public override async Task<Refusal?> Do(Publication entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Publication entity, Request request, Work work)
     {
-        if (!ask.Compared)
+        if (!request.Compared)
             return Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再公开。");
         if (await WithdrawEarlier(entity, work) is { } why)
             return why;
@@ -63,7 +63,7 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : ActO
         {
             if (earlier.FallReason is not { } reason)
                 return Refusal.Of("earlier-shown", $"{earlier.Number}仍在公开，请先撤回，再公开新的决定（《行政处罚法》第四十八条）。");
-            if (await work.Along<Publication, WithdrawDecision, Reasoned>(earlier, new(earlier.Version, reason)) is { } why)
+            if (await work.Along<Publication, WithdrawDecision, ReasonRequest>(earlier, new(earlier.Version, reason)) is { } why)
                 return why;
         }
         return null;

@@ -3,9 +3,9 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Insight.Disclosure;
 
 /// <summary>The decision stands after all. What is still public stays so; what was withdrawn meanwhile can be published again by a person.</summary>
-internal sealed class RestorePublication : ActOn<Publication, Plain>
+internal sealed class RestorePublication : ActOn<Publication, EmptyRequest>
 {
-    public override Task<Refusal?> Do(Publication entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(Publication entity, EmptyRequest request, Work work)
     {
         (entity.FellOn, entity.FellHow, entity.FallReason, entity.WithdrawBy) = (null, null, null, null);
         entity.State = entity.State switch
@@ -33,6 +33,6 @@ internal sealed class HearRestoration(InsightDb db, IDecisions decisions, Desk<P
             return;
         if (publication.FellOn is null)
             throw new InvalidOperationException("“决定被变更、撤销后撤回公开”还没有处理，等它完成后再恢复。");
-        await desk.Take<RestorePublication, Plain>(publication, new(publication.Version), ct);
+        await desk.Take<RestorePublication, EmptyRequest>(publication, new(publication.Version), ct);
     }
 }

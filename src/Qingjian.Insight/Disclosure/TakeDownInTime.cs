@@ -10,7 +10,7 @@ internal sealed class TakeDownInTime(InsightDb db, Desk<Publication> desk) : IRe
     {
         var (today, soon) = (db.Today, BeijingTime.DayOf(db.Now.AddHours(1)));
         var fallen = await db.Publications.Where(p => p.State == PublicationState.Fallen && p.WithdrawBy < soon).Select(p => p.Id).ToListAsync(ct);
-        await desk.Each<WithdrawDecision, Reasoned>(fallen, p => new(p.Version, p.FallReason!), ct);
+        await desk.Each<WithdrawDecision, ReasonRequest>(fallen, p => new(p.Version, p.FallReason!), ct);
         var over = await db.Publications.Where(p => p.State == PublicationState.Published && p.ShownUntil < today).Select(p => p.Id).ToListAsync(ct);
         await desk.Each<EndShowing, EndShowing.Why>(over, _ => new(Repaired: false), ct);
     }

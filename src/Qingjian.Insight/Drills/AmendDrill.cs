@@ -11,11 +11,11 @@ internal sealed class AmendDrill(InsightDb db, DrillForm form) : ActOn<Drill, Am
         IReadOnlyList<DrillItem> Items,
         IReadOnlyList<string> PersonIds,
         string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(Drill entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Drill entity, Request request, Work work)
     {
-        if (await form.Fill(entity, new(ask.Title, ask.FromDay, ask.ToDay, ask.Items, ask.PersonIds), work.Cancellation) is { } why)
+        if (await form.Fill(entity, new(request.Title, request.FromDay, request.ToDay, request.Items, request.PersonIds), work.Cancellation) is { } why)
             return why;
         var scores = await db.Set<DrillScore>().AsNoTracking().Where(score => score.DrillId == entity.Id).ToListAsync(work.Cancellation);
         if (scores.Find(score => !entity.Items.Any(item => item.Title == score.Item && item.Measure is null && item.Most >= score.Score)) is { } lost)

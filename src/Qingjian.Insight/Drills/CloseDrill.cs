@@ -9,26 +9,26 @@ internal sealed class CloseDrill(InsightDb db, RankDrill rank) : ActOn<Drill, Cl
         [Asks("授予个人的前几名", Hint = "并列的一并授予；不授予的填0")] int Officers,
         [Asks("集体荣誉称号", Most = 30)] string UnitHonour,
         [Asks("授予集体的前几名")] int Units
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(Drill entity, Work work) =>
         Task.FromResult(
             work.Today < entity.ToDay ? Refusal.Of("drill-running", $"活动到{BeijingTime.InChinese(entity.ToDay)}结束。要提前结束，请先修改方案中的日期。") : null
         );
 
-    public override async Task<Refusal?> Do(Drill entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Drill entity, Request request, Work work)
     {
-        if (ask.Officers < 0 || ask.Units < 0)
-            return Refusal.OfField("drill-honours", ask.Officers < 0 ? "officers" : "units", "名额不能是负数，请改正。");
+        if (request.Officers < 0 || request.Units < 0)
+            return Refusal.OfField("drill-honours", request.Officers < 0 ? "officers" : "units", "名额不能是负数，请改正。");
         if (!(await rank.Of(entity, work.Cancellation)).Try(out var counted, out var why))
             return why;
         var ranks = counted with
         {
             Officers =
             [
-                .. counted.Officers.Select(one => one.Rank <= ask.Officers && one.Points > 0 ? one with { Honour = Typed.Line(ask.OfficerHonour) } : one),
+                .. counted.Officers.Select(one => one.Rank <= request.Officers && one.Points > 0 ? one with { Honour = UserInput.Line(request.OfficerHonour) } : one),
             ],
-            Units = [.. counted.Units.Select(one => one.Rank <= ask.Units && one.Points > 0 ? one with { Honour = Typed.Line(ask.UnitHonour) } : one)],
+            Units = [.. counted.Units.Select(one => one.Rank <= request.Units && one.Points > 0 ? one with { Honour = UserInput.Line(request.UnitHonour) } : one)],
         };
         db.Add(new KeptRanks { Id = entity.Id, Ranks = ranks });
         foreach (var one in ranks.Officers.Where(one => one.Honour is not null))

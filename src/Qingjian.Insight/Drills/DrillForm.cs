@@ -25,14 +25,14 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
 
     public async Task<Refusal?> Fill(Drill drill, DrillPlan plan, CancellationToken ct)
     {
-        var title = Typed.Line(plan.Title);
+        var title = UserInput.Line(plan.Title);
         if (title.Length is 0 or > 60)
             return Refusal.OfField("drill-title", "title", "请填写活动名称，不超过60个字。");
         if (plan.FromDay.Year is < 2000 or > 2100 || plan.ToDay < plan.FromDay || plan.ToDay >= plan.FromDay.AddYears(2))
             return Refusal.OfField("drill-days", "fromDay", "请选择活动的起止日期，最长两年。");
         List<DrillItem> items =
         [
-            .. plan.Items.Select(item => item with { Title = Typed.Line(item.Title), Measure = item.Measure is "" ? null : item.Measure }),
+            .. plan.Items.Select(item => item with { Title = UserInput.Line(item.Title), Measure = item.Measure is "" ? null : item.Measure }),
         ];
         if (Fault(items) is { } fault)
             return Refusal.OfField("drill-items", "items", fault);

@@ -12,7 +12,7 @@ internal static class DrillsModule
         .Act<EnterDrillScore, EnterDrillScore.Request>("score", "录入成绩", Permission.RunTraining, From(Running))
         .Act<CloseDrill, CloseDrill.Request>("close", "公布名次", Permission.RunTraining, From(Running).To(Closed))
         .Act<AmendDrill, AmendDrill.Request>("amend", "修改方案", Permission.RunTraining, From(Running))
-        .Act<Reasoned>("cancel", "取消活动", Permission.RunTraining, From(Running).To(Cancelled));
+        .Act<ReasonRequest>("cancel", "取消活动", Permission.RunTraining, From(Running).To(Cancelled));
 
     public static void AddDrills(this IServiceCollection services) =>
         services

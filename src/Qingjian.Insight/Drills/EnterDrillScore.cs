@@ -10,22 +10,22 @@ internal sealed class EnterDrillScore(InsightDb db) : ActOn<Drill, EnterDrillSco
         [Asks("参加人员")] string PersonId,
         [Asks("项目")] string Item,
         [Asks("成绩", Optional = true, Hint = "不填则清除已录入的成绩")] decimal? Score = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Drill entity, Work work) => Task.FromResult(entity.Items.Any(item => item.Measure is null));
 
-    public override async Task<Refusal?> Do(Drill entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Drill entity, Request request, Work work)
     {
-        if (entity.Participants.FirstOrDefault(one => one.Id == ask.PersonId) is not { } person)
+        if (entity.Participants.FirstOrDefault(one => one.Id == request.PersonId) is not { } person)
             return Refusal.OfField("drill-person", "personId", "请从参加人员中选择。");
-        if (entity.Items.FirstOrDefault(each => each.Title == ask.Item && each.Measure is null) is not { } item)
+        if (entity.Items.FirstOrDefault(each => each.Title == request.Item && each.Measure is null) is not { } item)
             return Refusal.OfField("drill-item", "item", "请选择一个需要录入成绩的项目。");
-        if (DrillScore.Unfit(item, person.Id, ask.Score, work.Caller) is { } unfit)
+        if (DrillScore.Unfit(item, person.Id, request.Score, work.Caller) is { } unfit)
             return unfit;
         var kept = await db.Set<DrillScore>()
             .SingleOrDefaultAsync(each => each.DrillId == entity.Id && each.PersonId == person.Id && each.Item == item.Title, work.Cancellation);
         var was = kept is null ? "" : $"（原为{Gauge.Number(kept.Score)}分）";
-        if (ask.Score is { } score)
+        if (request.Score is { } score)
         {
             (
                 kept

@@ -54,7 +54,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
         {
             var cells = new Cells(columns, row);
             if (cells.Optional(Activity) is { } named)
-                drill = drills.FindAll(each => Typed.NameKey(each.Title) == Typed.NameKey(named)) is [var one] ? one : null;
+                drill = drills.FindAll(each => UserInput.NameKey(each.Title) == UserInput.NameKey(named)) is [var one] ? one : null;
             if (drill is null)
                 cells.Fault(Activity, "请写明一项进行中的活动的全名；有同名活动的，请先修改其中一项的名称。");
             cells.Fills(Activity, drill?.Title, "没有填写，取上一行的或者唯一的活动。");
@@ -91,12 +91,12 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
 
     private static DrillParticipant? Participant(Drill drill, Cells cells)
     {
-        var (name, unit) = (Typed.NameKey(cells.Text(Person)), Typed.NameKey(cells.Text(Unit)));
-        var named = drill.Participants.Where(one => Typed.NameKey(one.Name) == name).ToList();
+        var (name, unit) = (UserInput.NameKey(cells.Text(Person)), UserInput.NameKey(cells.Text(Unit)));
+        var named = drill.Participants.Where(one => UserInput.NameKey(one.Name) == name).ToList();
         // A sheet may hold a namesake who takes no part; a unit is written in full or in short.
         if (
             named.FindAll(one =>
-                Typed.NameKey(one.Unit) is var his && (unit.EndsWith(his, StringComparison.Ordinal) || his.EndsWith(unit, StringComparison.Ordinal))
+                UserInput.NameKey(one.Unit) is var his && (unit.EndsWith(his, StringComparison.Ordinal) || his.EndsWith(unit, StringComparison.Ordinal))
             )
             is [var person]
         )

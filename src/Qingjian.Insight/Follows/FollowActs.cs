@@ -49,12 +49,12 @@ internal static class FollowActs
         if (PublicMail.Read(request.Address) is not { } address)
             return Refusal.OfField("follow-address", "address", "请填写完整的邮箱地址，如name@example.com。").ToProblem();
         await using var scope = scopes.AsHouse();
-        var ask = scope.ServiceProvider;
-        if (house.Value.Address.Length == 0 || !await ask.GetRequiredService<PublicMail>().IsThere(ct))
+        var input = scope.ServiceProvider;
+        if (house.Value.Address.Length == 0 || !await input.GetRequiredService<PublicMail>().IsThere(ct))
             return Refusal.Of("follow-no-mail", "现在不能用邮件关注，请改用订阅地址。").ToProblem();
         if (await sources.In(request.EnterpriseId, request.Division, ct) is not [var known, ..])
             return Problems.NotFound();
-        var (db, box) = (ask.GetRequiredService<InsightDb>(), ask.GetRequiredService<SecretBox>());
+        var (db, box) = (input.GetRequiredService<InsightDb>(), input.GetRequiredService<SecretBox>());
         var open = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt == null).Select(f => f.SealedAddress).ToListAsync(ct);
         if (open.Count >= MostOpen)
             return Refusal.Of("follow-many", "现在申请的人太多，请过一天再试，或者改用订阅地址。").ToProblem();
@@ -68,7 +68,7 @@ internal static class FollowActs
             SealedAddress = box.Seal(address),
             EnterpriseId = request.EnterpriseId,
             Division = request.EnterpriseId is null ? request.Division : null,
-            Name = request.EnterpriseId is null ? ask.GetRequiredService<Registry.Contract.IDivisions>().NameOf(request.Division!) : known.Name,
+            Name = request.EnterpriseId is null ? input.GetRequiredService<Registry.Contract.IDivisions>().NameOf(request.Division!) : known.Name,
             MadeAt = db.Now,
             ToldAt = db.Now,
         };

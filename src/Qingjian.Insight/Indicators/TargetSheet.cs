@@ -72,7 +72,7 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
         {
             if (cells.Optional(Counted) is not null)
                 return cells.Choice<Indicator?>(Counted, [.. countable.Select(each => (each.Name, (Indicator?)each)), (Uncounted, null)], null);
-            var same = countable.FirstOrDefault(each => Typed.NameKey(each.Name) == Typed.NameKey(name));
+            var same = countable.FirstOrDefault(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name));
             if (same is null)
                 cells.Note(Counted, "没有选统计口径：只列出目标，不统计完成值。");
             return same;
@@ -84,9 +84,9 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
                 cells.Fault(Target, "请填写目标值。");
             if (cells.Bounds(Target) is not { } bounds)
                 return default;
-            var typed = Typed.Narrow(cells.Text(Target));
+            var typed = UserInput.Narrow(cells.Text(Target));
             var target = bounds.Lower ?? bounds.Upper ?? 0;
-            var unit = Typed.Narrow(cells.Optional(Unit) ?? (typed.EndsWith('%') ? "%" : bounds.Unit));
+            var unit = UserInput.Narrow(cells.Optional(Unit) ?? (typed.EndsWith('%') ? "%" : bounds.Unit));
             if (
                 bounds is { Lower: not null, Upper: not null }
                 || typed[0] is '≤' or '<' or '≦'
@@ -96,7 +96,7 @@ internal sealed class TargetSheet(IndicatorLaw law) : IRuleSheet
                 cells.Fault(Target, "目标值应当是一个大于0、至少要达到的数；上限和范围不能作为目标。");
             else if (how is not null && unit.Length > 0 && unit != how.Unit)
                 cells.Fault(Unit, $"这一项按“{how.Unit}”统计，请把目标值换算成这个单位。");
-            else if (bounds.Unit.Length > 0 && Typed.Narrow(bounds.Unit) != unit)
+            else if (bounds.Unit.Length > 0 && UserInput.Narrow(bounds.Unit) != unit)
                 cells.Fault(Unit, $"单位是{unit}，目标值后面却写着{bounds.Unit}，请核对。");
             else if (how?.Unit == "%" && (target > 100 || (target <= 1 && !typed.EndsWith('%'))))
                 cells.Fault(Target, "请填写百分数，如95；表格软件可能去掉了百分号。");

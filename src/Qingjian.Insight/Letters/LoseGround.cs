@@ -7,14 +7,14 @@ internal sealed class LoseGround : ActOn<JointLetter, LoseGround.Why>
 {
     /// <param name="Reason">A whole sentence for the other authority.</param>
     /// <param name="By">Last day to tell it.</param>
-    internal sealed record Why(string Reason, DateOnly By) : IReasoned;
+    internal sealed record Why(string Reason, DateOnly By) : IHasReason;
 
-    public override Task<Refusal?> Do(JointLetter entity, Why ask, Work work)
+    public override Task<Refusal?> Do(JointLetter entity, Why request, Work work)
     {
         if (entity.State == JointLetterState.Drafted)
             entity.State = JointLetterState.Dropped;
         else
-            (entity.RecallReason, entity.RecallBy) = (ask.Reason, ask.By);
+            (entity.RecallReason, entity.RecallBy) = (request.Reason, request.By);
         // One letter is one commit: should the program die here, the others are told then.
         work.Tell(new PublicationMoved(entity.PublicationId));
         return Task.FromResult<Refusal?>(null);

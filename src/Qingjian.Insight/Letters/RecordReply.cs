@@ -8,16 +8,16 @@ internal sealed class RecordReply(FileStore files) : ActOn<JointLetter, RecordRe
         [Asks("回复日期", Past = true, Code = "reply-day")] DateOnly RepliedOn,
         [Asks<JointLetter>("对方采取的措施", Hint = "没有采取的，写明对方的理由。")] string Reply,
         [Asks("复函", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(JointLetter entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(JointLetter entity, Request request, Work work)
     {
-        if (ask.RepliedOn < BeijingTime.DayOf(entity.DraftedAt))
+        if (request.RepliedOn < BeijingTime.DayOf(entity.DraftedAt))
             return Refusal.OfField("reply-day", "repliedOn", "回复日期不能早于去函，也不能晚于今天。");
-        IReadOnlyList<string> proofs = [.. (ask.FileIds ?? []).Distinct()];
+        IReadOnlyList<string> proofs = [.. (request.FileIds ?? []).Distinct()];
         if ((await files.Find(proofs, work.Cancellation)).Count < proofs.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。");
-        (entity.RepliedOn, entity.Reply, entity.FileIds) = (ask.RepliedOn, ask.Reply.Trim(), proofs);
+        (entity.RepliedOn, entity.Reply, entity.FileIds) = (request.RepliedOn, request.Reply.Trim(), proofs);
         return null;
     }
 }

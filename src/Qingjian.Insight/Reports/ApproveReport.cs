@@ -8,13 +8,13 @@ internal sealed class ApproveReport(InsightDb db) : ActOn<Report, Opinion>
             !work.Caller.IsAmong(entity.Writers) ? entity.Incomplete() : Refusal.OfCaller("own-report", "报告不能由编制人或者提交人自己审批，请由另一人审批。")
         );
 
-    public override Task<Refusal?> Do(Report entity, Opinion ask, Work work)
+    public override Task<Refusal?> Do(Report entity, Opinion request, Work work)
     {
         (entity.ApprovedByName, entity.ApprovedAt, entity.StandsSince) = (work.Caller.Name, work.Now, work.Now);
         var docx = ReportPaper.Write(entity, work.Now, draft: false);
         entity.DocxSha256 = Convert.ToHexStringLower(SHA256.HashData(docx));
         db.ReportFiles.Add(new ReportFile { ReportId = entity.Id, Docx = docx });
-        work.Because(ask.Reason).Fixed(entity.DocxSha256).Act.Enter("evidence.add", entity.DocxSha256, docx.Length);
+        work.Because(request.Reason).Fixed(entity.DocxSha256).Act.Enter("evidence.add", entity.DocxSha256, docx.Length);
         return Task.FromResult<Refusal?>(null);
     }
 }

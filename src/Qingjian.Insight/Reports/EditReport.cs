@@ -5,13 +5,13 @@ internal sealed class EditReport : ActOn<Report, EditReport.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Sections">All sections in order.</param>
-    internal sealed record Request(long Version, IReadOnlyList<ReportSection> Sections) : IAsk;
+    internal sealed record Request(long Version, IReadOnlyList<ReportSection> Sections) : IRequest;
 
-    public override Task<Refusal?> Do(Report entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Report entity, Request request, Work work)
     {
-        if (Fault(ask.Sections) is { } fault)
+        if (Fault(request.Sections) is { } fault)
             return Task.FromResult<Refusal?>(fault);
-        entity.Sections = [.. ask.Sections.Select(each => new ReportSection(each.Heading.Trim(), each.Text.Trim()))];
+        entity.Sections = [.. request.Sections.Select(each => new ReportSection(each.Heading.Trim(), each.Text.Trim()))];
         return Task.FromResult<Refusal?>(null);
     }
 

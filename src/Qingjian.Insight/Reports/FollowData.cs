@@ -7,9 +7,9 @@ internal sealed class FollowData : ActOn<Report, FollowData.Counted>
     /// <param name="Sections">The words that say them.</param>
     internal sealed record Counted(SupervisionFigures Figures, List<ReportSection> Sections);
 
-    public override Task<Refusal?> Do(Report entity, Counted ask, Work work)
+    public override Task<Refusal?> Do(Report entity, Counted request, Work work)
     {
-        (entity.Figures, entity.Sections, entity.MadeAt) = (ask.Figures, ask.Sections, work.Now);
+        (entity.Figures, entity.Sections, entity.MadeAt) = (request.Figures, request.Sections, work.Now);
         work.Say("数据有补传或者变动，自动重新统计");
         return Task.FromResult<Refusal?>(null);
     }

@@ -33,7 +33,7 @@ internal static class MakeReport
                 .ToProblem();
         var there = await db.Reports.FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, ct);
         if (there is { State: ReportState.Approved or ReportState.Sent } && there.IsPartial())
-            return await desk.Take<RedoReport, Plain>(there, new(there.Version), ct) is { } why
+            return await desk.Take<RedoReport, EmptyRequest>(there, new(there.Version), ct) is { } why
                 ? why.ToProblem()
                 : TypedResults.Ok(new Changed(there.Id, there.Version));
         if (there is not null)

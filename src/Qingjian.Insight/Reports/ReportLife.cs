@@ -28,16 +28,16 @@ internal static class ReportLife
     /// <summary>Its acts.</summary>
     public static readonly Life<Report, ReportState> Table = new Life<Report, ReportState>("report", "报告", refusal: "report-act-not-allowed")
         .Act<EditReport, EditReport.Request>("edit", "修改文字", Permission.WriteReports, From(Draft), path: "", closed: NotDraft)
-        .Act<RecountReport, Plain>("recount", "重新统计", Permission.WriteReports, From(Draft), closed: NotDraft)
+        .Act<RecountReport, EmptyRequest>("recount", "重新统计", Permission.WriteReports, From(Draft), closed: NotDraft)
         .Act<SubmitReport, Opinion>("submit", "提交审批", Permission.WriteReports, From(Draft).To(Submitted))
         .Act<ApproveReport, Opinion>("approve", "审批通过", Permission.ApproveReports, From(Submitted).To(Approved))
         .Act<SendBackReport, SendBackReport.Request>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
         .Act<SendReport, Opinion>("send", "发送", Permission.WriteReports, From(Approved).To(Sent))
-        .House<RedoReport, Plain>("redo", "重新编制", From(Approved, Sent).To(Draft))
+        .House<RedoReport, EmptyRequest>("redo", "重新编制", From(Approved, Sent).To(Draft))
         .House<FollowData, FollowData.Counted>("recount", "重新统计", From(Draft));
 }
 
 /// <summary>What is sent with an act on a report.</summary>
 /// <param name="Version">Version the page was shown.</param>
 /// <param name="Reason">Opinion, kept on the time line; may be empty.</param>
-internal sealed record Opinion(long Version, string Reason = "") : IAsk;
+internal sealed record Opinion(long Version, string Reason = "") : IRequest;

@@ -5,9 +5,9 @@ internal sealed class SendBackReport : ActOn<Report, SendBackReport.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reason">What is to be changed.</param>
-    internal sealed record Request(long Version, string Reason = "") : IAsk, IReasoned;
+    internal sealed record Request(long Version, string Reason = "") : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(Report entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Report entity, Request request, Work work)
     {
         entity.StandsSince = work.Now;
         return Task.FromResult<Refusal?>(null);

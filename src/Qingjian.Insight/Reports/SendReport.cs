@@ -7,10 +7,10 @@ internal sealed class SendReport : ActOn<Report, Opinion>
 {
     public override Task<Refusal?> Not(Report entity, Work work) => Task.FromResult(entity.Incomplete());
 
-    public override Task<Refusal?> Do(Report entity, Opinion ask, Work work)
+    public override Task<Refusal?> Do(Report entity, Opinion request, Work work)
     {
         (entity.SentAt, entity.StandsSince) = (work.Now, work.Now);
-        work.Because(ask.Reason).Tell(new OutsideNotice("report.sent", "", entity.Number, entity.Division, null, ["county", "city", "province"]));
+        work.Because(request.Reason).Tell(new OutsideNotice("report.sent", "", entity.Number, entity.Division, null, ["county", "city", "province"]));
         return Task.FromResult<Refusal?>(null);
     }
 }

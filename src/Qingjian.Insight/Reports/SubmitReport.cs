@@ -5,10 +5,10 @@ internal sealed class SubmitReport : ActOn<Report, Opinion>
 {
     public override Task<Refusal?> Not(Report entity, Work work) => Task.FromResult(entity.Incomplete());
 
-    public override Task<Refusal?> Do(Report entity, Opinion ask, Work work)
+    public override Task<Refusal?> Do(Report entity, Opinion request, Work work)
     {
         (entity.SubmittedBy, entity.StandsSince) = (work.Caller.PersonId, work.Now);
-        work.Because(ask.Reason);
+        work.Because(request.Reason);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -46,14 +46,14 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
     private async Task<IReadOnlyList<Row>> Rows(DateOnly first, DateOnly until, CancellationToken ct)
     {
         await using var scope = scopes.AsHouse();
-        var (ask, start) = (scope.ServiceProvider, BeijingTime.StartOf(first));
-        var over = await ask.GetRequiredService<IPublicFigures>().Exceeding(first, until, ct);
-        var sources = await ask.GetRequiredService<ISources>().Enterprises([.. over.Select(each => each.EnterpriseId)], ct);
+        var (request, start) = (scope.ServiceProvider, BeijingTime.StartOf(first));
+        var over = await request.GetRequiredService<IPublicFigures>().Exceeding(first, until, ct);
+        var sources = await request.GetRequiredService<ISources>().Enterprises([.. over.Select(each => each.EnterpriseId)], ct);
         var (names, codes) = (
             sources.Values.SelectMany(each => new[] { each.Name, each.PartyName }).Distinct().ToList(),
             sources.Values.Select(each => each.CreditCode).OfType<string>().ToList()
         );
-        var db = ask.GetRequiredService<InsightDb>();
+        var db = request.GetRequiredService<InsightDb>();
         var decisions = await db
             .Decisions.AsNoTracking()
             .Where(d => d.WithdrawnAt == null && d.EndedAt == null && d.DecidedOn >= first)
@@ -68,7 +68,7 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
                 .Select(p => new { p.Id, p.PartyId })
                 .ToListAsync(ct)
         )
-            plants[one.Id] = (await ask.GetRequiredService<ISources>().Enterprise(one.PartyId!, ct))?.Id;
+            plants[one.Id] = (await request.GetRequiredService<ISources>().Enterprise(one.PartyId!, ct))?.Id;
         var cards = await db.Set<PublicCard>().AsNoTracking().Where(c => c.ListedAt >= start && names.Contains(c.EnterpriseName)).ToListAsync(ct);
         List<Row> rows = [];
         foreach (var each in over)

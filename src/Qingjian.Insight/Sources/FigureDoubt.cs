@@ -73,5 +73,5 @@ internal static class DoubtLife
 {
     public static readonly Life<FigureDoubt, DoubtState> Table = new Life<FigureDoubt, DoubtState>("doubt", "公众质疑")
         .Act<AnswerDoubt, AnswerDoubt.Request>("answer", "答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Answered))
-        .Act<Reasoned>("dismiss", "不予答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Dismissed));
+        .Act<ReasonRequest>("dismiss", "不予答复", Permission.ReviewData, Way.From(DoubtState.Raised).To(DoubtState.Dismissed));
 }

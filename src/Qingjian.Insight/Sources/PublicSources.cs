@@ -61,12 +61,12 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         if (!string.IsNullOrEmpty(near))
             return TypedResults.Ok(Around(await All(ct), near).ToPage(query));
         // Each word may stand anywhere: 水泥 山阳.
-        var words = (query.Text ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Typed.NameKey).ToList();
+        var words = (query.Text ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(UserInput.NameKey).ToList();
         var area = string.IsNullOrEmpty(query.Division) ? "" : DivisionScope.Prefix(query.Division);
         return TypedResults.Ok(
             (await All(ct))
                 .ById.Values.Where(row => row.Division.StartsWith(area, StringComparison.Ordinal))
-                .Where(row => words.Count == 0 || Typed.NameKey(row.Name + row.DivisionName + row.IndustryName) is var all && words.TrueForAll(all.Contains))
+                .Where(row => words.Count == 0 || UserInput.NameKey(row.Name + row.DivisionName + row.IndustryName) is var all && words.TrueForAll(all.Contains))
                 .OrderByDescending(row => row.Standing == "高于限值")
                 .ThenBy(row => row.Name, StringComparer.Ordinal)
                 .ToList()
@@ -102,10 +102,10 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
     {
         var (id, now) = (row.Id, clock.GetUtcNow());
         await using var scope = scopes.AsHouse();
-        var ask = scope.ServiceProvider;
-        if (await ask.GetRequiredService<ISources>().Enterprise(id, ct) is not { } source)
+        var request = scope.ServiceProvider;
+        if (await request.GetRequiredService<ISources>().Enterprise(id, ct) is not { } source)
             return null;
-        var figures = await ask.GetRequiredService<IPublicFigures>().Of(id, ct);
+        var figures = await request.GetRequiredService<IPublicFigures>().Of(id, ct);
         return new(
             id,
             row.Name,
@@ -114,8 +114,8 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
             source.Address,
             now,
             figures,
-            await Events(ask, source, ct),
-            new(source.Division[..6], ask.GetRequiredService<IDivisions>().NameOf(source.Division[..6]))
+            await Events(request, source, ct),
+            new(source.Division[..6], request.GetRequiredService<IDivisions>().NameOf(source.Division[..6]))
         );
     }
 
@@ -150,9 +150,9 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         );
     }
 
-    private static async Task<IReadOnlyList<Event>> Events(IServiceProvider ask, SourceEnterprise source, CancellationToken ct)
+    private static async Task<IReadOnlyList<Event>> Events(IServiceProvider request, SourceEnterprise source, CancellationToken ct)
     {
-        var db = ask.GetRequiredService<InsightDb>();
+        var db = request.GetRequiredService<InsightDb>();
         var decisions = await db
             .Decisions.AsNoTracking()
             .Where(d =>
@@ -162,7 +162,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
             )
             .ToListAsync(ct);
         var cards = await db.Set<PublicCard>().AsNoTracking().Where(c => c.EnterpriseName == source.Name).ToListAsync(ct);
-        var credits = await ask.GetRequiredService<ICredit>().Of(source.Id, ct);
+        var credits = await request.GetRequiredService<ICredit>().Of(source.Id, ct);
         var answers = await db.Doubts.AsNoTracking().Where(d => d.EnterpriseId == source.Id && d.State == DoubtState.Answered).ToListAsync(ct);
         return
         [

@@ -56,11 +56,11 @@ internal static class RaiseDoubt
         if (await sources.Find(request.EnterpriseId, ct) is not { } page)
             return Problems.NotFound();
         await using var scope = scopes.AsHouse();
-        var ask = scope.ServiceProvider;
-        var db = ask.GetRequiredService<InsightDb>();
+        var input = scope.ServiceProvider;
+        var db = input.GetRequiredService<InsightDb>();
         if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, ct) >= MostOpen)
             return Refusal.Of("doubt-many", $"对这家企业的数据已有{MostOpen}条质疑正在处理，请过几天再来看答复。").ToProblem();
-        var source = (await ask.GetRequiredService<ISources>().Enterprise(page.Id, ct))!;
+        var source = (await input.GetRequiredService<ISources>().Enterprise(page.Id, ct))!;
         var doubt = new FigureDoubt
         {
             Id = NewId.Make(),
@@ -73,8 +73,8 @@ internal static class RaiseDoubt
             Text = request.Text.Trim(),
             RaisedAt = db.Now,
         };
-        SetDue(doubt, ask.GetRequiredService<Rulebook>());
-        var desk = ask.GetRequiredService<Desk<FigureDoubt>>();
+        SetDue(doubt, input.GetRequiredService<Rulebook>());
+        var desk = input.GetRequiredService<Desk<FigureDoubt>>();
         await desk.Commit(doubt, desk.Begin(doubt, "raise", $"公众质疑“{doubt.Figure}”", ct));
         return TypedResults.Ok(new Raised(doubt.Code, doubt.DueAt));
     }

@@ -6,11 +6,11 @@ namespace Qingjian.Insight.Typical;
 /// <summary>决定存疑处, as in a publication.</summary>
 internal sealed class DecideTypicalDoubt(TypicalSource source) : ActOnTypical<DecideDoubt.Request>(source)
 {
-    protected override Task<Refusal?> Do(TypicalCase entity, DecideDoubt.Request ask, DecisionText text, Work work)
+    protected override Task<Refusal?> Do(TypicalCase entity, DecideDoubt.Request request, DecisionText text, Work work)
     {
-        if (ask.NoDoubt(entity.Fields) is { } why)
+        if (request.NoDoubt(entity.Fields) is { } why)
             return Task.FromResult<Refusal?>(why);
-        entity.Decided = ask.Enter(entity.Decided, work);
+        entity.Decided = request.Enter(entity.Decided, work);
         entity.Word(entity.Fields, text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);
     }

@@ -12,16 +12,16 @@ internal sealed class EditTypical(TypicalSource source) : ActOnTypical<EditTypic
         [Asks("基本案情", Most = 4000)] string Facts,
         [Asks("查处情况", Most = 4000)] string Handling,
         [Asks("案件启示", Most = 4000)] string Lesson
-    ) : IAsk;
+    ) : IRequest;
 
     public static IEnumerable<PublicField> Fields(string title, string facts, string handling, string lesson) =>
         new[] { ("title", "标题", title), ("facts", "基本案情", facts), ("handling", "查处情况", handling), ("lesson", "案件启示", lesson) }.Select(
             each => new PublicField(each.Item1, each.Item2, each.Item3.Trim(), "", [])
         );
 
-    protected override Task<Refusal?> Do(TypicalCase entity, Request ask, DecisionText text, Work work)
+    protected override Task<Refusal?> Do(TypicalCase entity, Request request, DecisionText text, Work work)
     {
-        entity.Word(Fields(ask.Title, ask.Facts, ask.Handling, ask.Lesson), text, work.Caller.PersonId);
+        entity.Word(Fields(request.Title, request.Facts, request.Handling, request.Lesson), text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);
     }
 }

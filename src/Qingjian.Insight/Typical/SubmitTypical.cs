@@ -7,14 +7,14 @@ namespace Qingjian.Insight.Typical;
 internal sealed class SubmitTypical(TypicalSource source) : ActOnTypical<SubmitTypical.Request>(source)
 {
     internal sealed record Request(long Version, [Asks("已逐项核对脱敏前后的文本", Hint = "简称、商标等仍能认出当事人的文字，请先改写。")] bool Compared)
-        : IAsk;
+        : IRequest;
 
     public override async Task<Refusal?> Not(TypicalCase entity, Work work) =>
         await base.Not(entity, work) ?? (entity.Fields.Said("lesson").Length == 0 ? Refusal.Of("typical-no-lesson", "请先编写案件启示。") : null);
 
-    protected override Task<Refusal?> Do(TypicalCase entity, Request ask, DecisionText text, Work work)
+    protected override Task<Refusal?> Do(TypicalCase entity, Request request, DecisionText text, Work work)
     {
-        if (!ask.Compared)
+        if (!request.Compared)
             return Task.FromResult<Refusal?>(Refusal.OfField("not-compared", "compared", "请逐项核对脱敏前后的文本，确认后再提交。"));
         entity.Word(entity.Fields, text, work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);

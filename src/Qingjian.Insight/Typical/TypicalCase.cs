@@ -92,7 +92,7 @@ internal static class TypicalLife
         .Act<EditTypical, EditTypical.Request>("edit", "编写", Permission.Publish, From(Drafted, Withdrawn).To(Drafted))
         .Act<DecideTypicalDoubt, DecideDoubt.Request>("decide", "决定存疑处", Permission.Publish, From(Drafted))
         .Act<SubmitTypical, SubmitTypical.Request>("submit", "提交审定", Permission.Publish, From(Drafted).To(Submitted))
-        .Act<ApproveTypical, Plain>("approve", "审定发布", Permission.ApproveReports, From(Submitted).To(Published))
-        .Act<Reasoned>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Drafted))
-        .Act<WithdrawTypical, Reasoned>("withdraw", "撤下", Permission.Publish, From(Drafted, Submitted, Published).To(Withdrawn));
+        .Act<ApproveTypical, EmptyRequest>("approve", "审定发布", Permission.ApproveReports, From(Submitted).To(Published))
+        .Act<ReasonRequest>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Drafted))
+        .Act<WithdrawTypical, ReasonRequest>("withdraw", "撤下", Permission.Publish, From(Drafted, Submitted, Published).To(Withdrawn));
 }

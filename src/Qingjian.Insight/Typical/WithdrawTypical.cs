@@ -3,9 +3,9 @@ using Qingjian.Insight.Disclosure;
 namespace Qingjian.Insight.Typical;
 
 /// <summary>撤下. The reason stays inside the house: it could tell whose case this was.</summary>
-internal sealed class WithdrawTypical(InsightDb db) : ActOn<TypicalCase, Reasoned>
+internal sealed class WithdrawTypical(InsightDb db) : ActOn<TypicalCase, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(TypicalCase entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(TypicalCase entity, ReasonRequest request, Work work)
     {
         var how = await db.Publications.Where(p => p.Id == entity.PublicationId).Select(p => p.FellHow).SingleOrDefaultAsync(work.Cancellation);
         if (await db.Set<PublicTypicalCase>().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation) is { } shown)
@@ -26,6 +26,6 @@ internal sealed class WatchTypical(InsightDb db, Desk<TypicalCase> desk) : IHear
             && await db.Set<TypicalCase>().SingleOrDefaultAsync(t => t.PublicationId == publication.Id && t.State != TypicalCaseState.Withdrawn, ct)
                 is { } typical
         )
-            await desk.Take<WithdrawTypical, Reasoned>(typical, new(typical.Version, reason), ct);
+            await desk.Take<WithdrawTypical, ReasonRequest>(typical, new(typical.Version, reason), ct);
     }
 }

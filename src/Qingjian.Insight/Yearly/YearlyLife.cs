@@ -14,11 +14,11 @@ internal static class YearlyLife
         .Act<EditYearly, EditYearly.Request>("edit", "补充文字", Permission.Publish, From(Draft))
         .Singly(OwnFigures)
         .Act<RecountYearly, RecountYearly.Request>("recount", "重新统计", Permission.Publish, From(Draft))
-        .Act<SubmitYearly, Plain>("submit", "提交批准", Permission.Publish, From(Draft).To(Submitted))
-        .Act<PublishYearly, Plain>("publish", "批准并公开", Permission.ApproveReports, From(Submitted).To(Published))
-        .Act<Reasoned>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
+        .Act<SubmitYearly, EmptyRequest>("submit", "提交批准", Permission.Publish, From(Draft).To(Submitted))
+        .Act<PublishYearly, EmptyRequest>("publish", "批准并公开", Permission.ApproveReports, From(Submitted).To(Published))
+        .Act<ReasonRequest>("send-back", "退回修改", Permission.ApproveReports, From(Submitted).To(Draft))
         .Act<SendYearly, SendYearly.Request>("send", "登记报送", Permission.Publish, From(Published))
-        .Act<WithdrawYearly, Reasoned>("withdraw", "撤下更正", Permission.ApproveReports, From(Published).To(Draft))
+        .Act<WithdrawYearly, ReasonRequest>("withdraw", "撤下更正", Permission.ApproveReports, From(Published).To(Draft))
         .House<RenameYearly, string>("rename", "更正编制机关", From(Draft, Submitted, Published).To(Draft));
 }
 
@@ -72,29 +72,29 @@ internal sealed class FillYearly(CountYear count) : ActOn<YearlyReport, FillYear
 
     /// <param name="Figures">By key; amounts in yuan.</param>
     internal sealed record Request(long Version, IReadOnlyDictionary<string, decimal> Figures, [Asks<YearlyReport>(Optional = true)] string? TypedNote = null)
-        : IAsk;
+        : IRequest;
 
-    public override async Task<Refusal?> Do(YearlyReport entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
     {
         var open = entity.Figures().Where(figure => figure.Parts.Count == 0).ToDictionary(figure => figure.Key);
-        foreach (var (key, value) in ask.Figures)
+        foreach (var (key, value) in request.Figures)
             if (!open.TryGetValue(key, out var figure))
                 return Refusal.Of("yearly-figure", "年报里没有这个可以填写的数字，请刷新后重新填写。");
             else if (value > Most || value + (figure.Counted ?? 0) < 0 || value != Math.Round(value, figure.Money ? 2 : 0))
                 return Refusal.Of("yearly-figure", $"“{figure.Title}”应当是{(figure.Money ? "精确到分的金额" : "整数")}，增减以后不小于0，请改正。");
-        var added = ask.Figures.Any(each => each.Value != 0 && open[each.Key].Counted is not null);
-        if (added && Typed.Optional(ask.TypedNote) is null)
+        var added = request.Figures.Any(each => each.Value != 0 && open[each.Key].Counted is not null);
+        if (added && UserInput.Optional(request.TypedNote) is null)
             return Refusal.OfField("yearly-note", "typedNote", "增减了系统统计的数字，请写明理由；这句话印在年报里。");
-        entity.TypedNote = added ? Typed.Line(ask.TypedNote) : null;
+        entity.TypedNote = added ? UserInput.Line(request.TypedNote) : null;
         entity.Tables = [.. entity.Tables.Select(table => table with { Figures = [.. table.Figures.Select(Filled)] })];
-        var told = ask.Figures.Where(each => each.Value != 0).Select(each => $"{open[each.Key].Title}{Typed.Trimmed(each.Value)}");
+        var told = request.Figures.Where(each => each.Value != 0).Select(each => $"{open[each.Key].Title}{UserInput.Trimmed(each.Value)}");
         work.Because(string.Join('、', told));
         return await count.Into(entity, work.Cancellation);
 
         YearFigure Filled(YearFigure figure) =>
             figure with
             {
-                Typed = ask.Figures.TryGetValue(figure.Key, out var value) && (value != 0 || figure is { Counted: null } or { Partial: true }) ? value : null,
+                Typed = request.Figures.TryGetValue(figure.Key, out var value) && (value != 0 || figure is { Counted: null } or { Partial: true }) ? value : null,
             };
     }
 }
@@ -105,11 +105,11 @@ internal sealed class EditYearly : ActOn<YearlyReport, EditYearly.Request>
     internal sealed record Request(
         long Version,
         [Asks<YearlyReport>(Optional = true, Hint = "接在系统起草的文字后面，例如主要做法、问题和下一步的打算")] string? Words = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(YearlyReport entity, Request ask, Work work)
+    public override Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
     {
-        entity.Words = Typed.Text(ask.Words);
+        entity.Words = UserInput.Text(request.Words);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -121,17 +121,17 @@ internal sealed class RecountYearly(CountYear count) : ActOn<YearlyReport, Recou
         long Version,
         [Asks<YearlyReport>(Optional = true)] bool WithRevoked = false,
         [Asks<YearlyReport>(Optional = true)] bool InYuan = false
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(YearlyReport entity, Request ask, Work work)
+    public override Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
     {
-        (entity.WithRevoked, entity.InYuan) = (ask.WithRevoked, ask.InYuan);
+        (entity.WithRevoked, entity.InYuan) = (request.WithRevoked, request.InYuan);
         return count.Into(entity, work.Cancellation);
     }
 }
 
 /// <summary>提交批准: the year is over, every figure is known and is today's, and the two procedures add up.</summary>
-internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, Plain>
+internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, EmptyRequest>
 {
     private static readonly Rule<(YearlyReport Report, DateOnly Today)>[] Rules =
     [
@@ -150,7 +150,7 @@ internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, Plain>
 
     public override Task<Refusal?> Not(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Today));
 
-    public override async Task<Refusal?> Do(YearlyReport entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(YearlyReport entity, EmptyRequest request, Work work)
     {
         if (!(await count.Tables(entity, work.Cancellation)).Try(out var now, out var why))
             return why;
@@ -162,7 +162,7 @@ internal sealed class SubmitYearly(CountYear count) : ActOn<YearlyReport, Plain>
 }
 
 /// <summary>批准并公开. Its Word file is kept as it is now, and its digest enters the evidence log.</summary>
-internal sealed class PublishYearly(InsightDb db) : ActOn<YearlyReport, Plain>
+internal sealed class PublishYearly(InsightDb db) : ActOn<YearlyReport, EmptyRequest>
 {
     private static readonly Rule<(YearlyReport Report, Caller Caller)>[] Rules =
     [
@@ -174,7 +174,7 @@ internal sealed class PublishYearly(InsightDb db) : ActOn<YearlyReport, Plain>
 
     public override Task<Refusal?> Not(YearlyReport entity, Work work) => work.Check(Rules, (entity, work.Caller));
 
-    public override Task<Refusal?> Do(YearlyReport entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(YearlyReport entity, EmptyRequest request, Work work)
     {
         entity.PublishedOn = work.Today;
         var docx = YearlyPaper.Write(entity);
@@ -191,20 +191,20 @@ internal sealed class SendYearly : ActOn<YearlyReport, SendYearly.Request>
         long Version,
         [Asks<YearlyReport>(Hint = "本级政府（司法局）和上一级生态环境部门")] string SentTo,
         [Asks("报送日期", Past = true)] DateOnly SentOn
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(YearlyReport entity, Request ask, Work work)
+    public override Task<Refusal?> Do(YearlyReport entity, Request request, Work work)
     {
-        (entity.SentTo, entity.SentOn) = (Typed.Line(ask.SentTo), ask.SentOn);
-        work.Say($"{BeijingTime.InChinese(ask.SentOn)}报送{entity.SentTo}");
+        (entity.SentTo, entity.SentOn) = (UserInput.Line(request.SentTo), request.SentOn);
+        work.Say($"{BeijingTime.InChinese(request.SentOn)}报送{entity.SentTo}");
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>撤下更正: it leaves the public site, and the corrected one has to be reported again.</summary>
-internal sealed class WithdrawYearly(InsightDb db) : ActOn<YearlyReport, Reasoned>
+internal sealed class WithdrawYearly(InsightDb db) : ActOn<YearlyReport, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(YearlyReport entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(YearlyReport entity, ReasonRequest request, Work work)
     {
         await TakeDown(entity, db, work.Cancellation);
         return null;

@@ -47,7 +47,7 @@ internal sealed partial class CauseSearch
     /// <param name="tooLate">Rows whose earlier wording the catalogue lacks. Where one of them fits better than the first hit, that hit is not sure.</param>
     public IReadOnlyList<CauseHit> Find(string typed, Func<Cause, bool> allowed, Func<Cause, bool> tooLate)
     {
-        var text = Typed.Narrow(typed).Trim().ToUpperInvariant();
+        var text = UserInput.Narrow(typed).Trim().ToUpperInvariant();
         if (Named(text, allowed) is { Count: > 0 } named)
             return named;
         var (scores, items) = (byCode.Scores(text), byItem.Scores(text));

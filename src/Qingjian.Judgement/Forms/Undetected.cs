@@ -8,7 +8,7 @@ internal sealed record Undetected(string? Limit)
 {
     /// <summary>Null for any other answer.</summary>
     public static Undetected? Read(string answer) =>
-        Typed.Reading(answer).Try(out var read, out _) && read is { Bound: Bound.Below, Unit: "", OrEqual: false, Value: null or >= 0 }
+        UserInput.Reading(answer).Try(out var read, out _) && read is { Bound: Bound.Below, Unit: "", OrEqual: false, Value: null or >= 0 }
             ? new(read.Value?.ToString(CultureInfo.InvariantCulture))
             : null;
 

@@ -16,7 +16,7 @@ public sealed partial record ToldPeriod(int Count, DeadlineUnit Unit, bool Worki
     /// <summary>Reads 六十日, 6个月 or 5个工作日内; null for anything else.</summary>
     public static ToldPeriod? Read(string? words)
     {
-        if (Whole.Match(Typed.Narrow(words ?? "")) is not { Success: true } match)
+        if (Whole.Match(UserInput.Narrow(words ?? "")) is not { Success: true } match)
             return null;
         if (!match.Groups["count"].Success)
             return new(6, DeadlineUnit.Month, false);

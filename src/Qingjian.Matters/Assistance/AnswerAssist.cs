@@ -11,28 +11,28 @@ internal sealed class AnswerAssist(FileStore files) : ActOn<AssistRequest, Answe
         [Asks("取证时间")] DateTimeOffset TakenAt,
         [Asks("取证地点")] string TakenWhere,
         [Asks("取证方式", Example = "例如：现场拍摄；复印件经核对与原件无误，原件存于该公司财务室")] string How
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(AssistRequest entity, Work work) => Task.FromResult(entity.NotHelper(work.Caller));
 
-    public override async Task<Refusal?> Do(AssistRequest entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(AssistRequest entity, Request request, Work work)
     {
-        if (ask.TakenAt > work.Now)
+        if (request.TakenAt > work.Now)
             return Refusal.OfField("assist-time", "takenAt", "取证时间不能晚于现在。");
-        var found = await files.Find([.. ask.FileIds], work.Cancellation);
-        if (found.Count < ask.FileIds.Distinct().Count())
+        var found = await files.Find([.. request.FileIds], work.Cancellation);
+        if (found.Count < request.FileIds.Distinct().Count())
             return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
         var custody = new Custody(
-            ask.TakenBy.Trim(),
-            ask.TakenAt,
-            ask.TakenWhere.Trim(),
-            ask.How.Trim(),
+            request.TakenBy.Trim(),
+            request.TakenAt,
+            request.TakenWhere.Trim(),
+            request.How.Trim(),
             work.Caller.Name,
             work.Now,
             [.. found.Select(file => new Exhibit(file.Id, file.Name, file.Sha256))]
         );
-        (entity.Answer, entity.Custodies) = (ask.Answer.Trim(), [.. entity.Custodies, custody]);
-        work.Say($"交回证据{found.Count}件").Because(ask.Answer).Keep(custody);
+        (entity.Answer, entity.Custodies) = (request.Answer.Trim(), [.. entity.Custodies, custody]);
+        work.Say($"交回证据{found.Count}件").Because(request.Answer).Keep(custody);
         return null;
     }
 }

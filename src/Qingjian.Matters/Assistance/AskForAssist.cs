@@ -29,14 +29,14 @@ internal static class AskForAssist
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == request.ClueId, ct) is not { } clue)
             return Problems.NotFound();
         var today = db.Today;
-        var (agencies, name) = (await officers.Agencies(ct), Typed.NameKey(request.Helper));
-        var helper = agencies.FirstOrDefault(each => Typed.NameKey(each.Name) == name || Typed.NameKey(each.ShortName) == name);
+        var (agencies, name) = (await officers.Agencies(ct), UserInput.NameKey(request.Helper));
+        var helper = agencies.FirstOrDefault(each => UserInput.NameKey(each.Name) == name || UserInput.NameKey(each.ShortName) == name);
         if (helper?.Division == db.Caller.DivisionCode)
             return Refusal.OfField("assist-self", "helper", "这是您自己的单位，请直接调查，或者填写其他单位。").ToProblem();
         // Half a name would be taken for a bureau outside, and nobody would hear of the request.
         if (
             helper is null
-            && agencies.FirstOrDefault(each => Typed.NameKey(each.Name).Contains(name.Replace("县", "", StringComparison.Ordinal), StringComparison.Ordinal))
+            && agencies.FirstOrDefault(each => UserInput.NameKey(each.Name).Contains(name.Replace("县", "", StringComparison.Ordinal), StringComparison.Ordinal))
                 is { } near
         )
             return Refusal.OfField("assist-unclear", "helper", $"是“{near.ShortName}”吗？请写它的名称；是其他单位的，请写全称。").ToProblem();

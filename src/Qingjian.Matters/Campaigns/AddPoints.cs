@@ -45,14 +45,14 @@ internal static partial class AddPoints
             return Problems.NotFound();
         if (campaign.State == CampaignState.Ended)
             return Refusal.Of("campaign-ended", "行动已经结束，不能再添加点位。").ToProblem();
-        var group = Typed.Text(request.Group) is { Length: > 0 } named ? named : null;
+        var group = UserInput.Text(request.Group) is { Length: > 0 } named ? named : null;
         if (campaign.Lacks(group, "group") is { } lacking)
             return lacking.ToProblem();
         var there = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).ToListAsync(ct);
         // A place that was removed may be pasted again; an enterprise comes back by RestorePoint, not with each label and ring.
         there.RemoveAll(each => each is { State: PointState.Removed, EnterpriseId: null });
         var found = new List<CampaignPoint>();
-        if (Typed.Text(request.Label) is { Length: > 0 } label)
+        if (UserInput.Text(request.Label) is { Length: > 0 } label)
         {
             IReadOnlySet<string> bearing =
                 label == "重点排污单位"
@@ -64,7 +64,7 @@ internal static partial class AddPoints
         }
         if (!ReadPlaces(request.Places, db.Caller, divisions).Try(out var places, out var unread))
             return unread.ToProblem();
-        var firms = (await sources.AllEnterprises(ct)).ToLookup(each => Typed.NameKey(each.Name));
+        var firms = (await sources.AllEnterprises(ct)).ToLookup(each => UserInput.NameKey(each.Name));
         var pasted = places.ConvertAll(Pasted);
         found.AddRange(pasted);
         if (request.Around is { } metres)
@@ -106,7 +106,7 @@ internal static partial class AddPoints
         CampaignPoint Pasted(Place place)
         {
             var here = new Coordinates(place.Longitude, place.Latitude);
-            var meant = firms[Typed.NameKey(place.Name)]
+            var meant = firms[UserInput.NameKey(place.Name)]
                 .OrderBy(each => each.State != EnterpriseState.Operating)
                 .ThenBy(each => each is { Longitude: { } east, Latitude: { } north } ? here.MetresTo(new(east, north)) : double.MaxValue)
                 .FirstOrDefault();
@@ -142,7 +142,7 @@ internal static partial class AddPoints
     public static Outcome<List<Place>> ReadPlaces(string? text, Caller caller, IDivisions divisions)
     {
         var (found, wrong) = (new List<Place>(), new List<string>());
-        foreach (var (line, at) in Typed.Narrow(text ?? "").Split('\n').Select((line, at) => (line.Trim(), at + 1)).Where(each => each.Item1.Length > 0))
+        foreach (var (line, at) in UserInput.Narrow(text ?? "").Split('\n').Select((line, at) => (line.Trim(), at + 1)).Where(each => each.Item1.Length > 0))
             if (Read(line).Try(out var place, out var why))
                 found.Add(place);
             // The heads of a table come along when it is copied.
@@ -157,8 +157,8 @@ internal static partial class AddPoints
             if (PointLine().Match(line) is not { Success: true } cells)
                 return Refusal.Of("campaign-place", "要有名称、经度、纬度三项。");
             if (
-                !Typed.Degrees(cells.Groups["east"].Value).Try(out var lon, out var why)
-                || !Typed.Degrees(cells.Groups["north"].Value).Try(out var lat, out why)
+                !UserInput.Degrees(cells.Groups["east"].Value).Try(out var lon, out var why)
+                || !UserInput.Degrees(cells.Groups["north"].Value).Try(out var lat, out why)
             )
                 return why;
             if (DivisionAt(lon, lat, caller, divisions) is not { } division)
@@ -195,7 +195,7 @@ internal static partial class AddPoints
         return fresh;
     }
 
-    private static string KeyOf(CampaignPoint point) => point.EnterpriseId ?? Typed.NameKey(point.Name);
+    private static string KeyOf(CampaignPoint point) => point.EnterpriseId ?? UserInput.NameKey(point.Name);
 
     private static double Distance(CampaignPoint centre, double longitude, double latitude) =>
         new Coordinates(centre.Longitude!.Value, centre.Latitude!.Value).MetresTo(new(longitude, latitude));

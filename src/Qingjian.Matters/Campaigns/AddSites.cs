@@ -14,7 +14,7 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
         [Asks<ExamSite>(Code = "campaign-around")] int Radius = ExamSite.UsualRadius,
         [Asks("圈内点位的检查组", Most = 30, Optional = true)] string? Group = null,
         [Asks("考试期间值守", Optional = true, Picks = Picker.Colleagues)] string? Keeper = null
-    ) : IAsk;
+    ) : IRequest;
 
     public static Refusal? Reversed(DateTimeOffset begins, DateTimeOffset ends) =>
         ends > begins ? null : Refusal.OfField("campaign-days", "endsAt", "考试结束时间应在开考以后。");
@@ -24,21 +24,21 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
     public override Task<Refusal?> Not(Campaign entity, Work work) =>
         Task.FromResult(entity.Kind == CampaignKind.Exams ? null : Refusal.Of("campaign-no-exam", "只有绿色护考有考点。"));
 
-    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
-        var group = Typed.Text(ask.Group) is { Length: > 0 } named ? named : null;
-        if ((Reversed(ask.BeginsAt, ask.EndsAt) ?? entity.Lacks(group, "group")) is { } unfit)
+        var group = UserInput.Text(request.Group) is { Length: > 0 } named ? named : null;
+        if ((Reversed(request.BeginsAt, request.EndsAt) ?? entity.Lacks(group, "group")) is { } unfit)
             return unfit;
         if (
-            !QuietTimes.Read(ask.QuietHours).Try(out var hours, out var why)
-            || !AddPoints.ReadPlaces(ask.Places, work.Caller, divisions).Try(out var places, out why)
+            !QuietTimes.Read(request.QuietHours).Try(out var hours, out var why)
+            || !AddPoints.ReadPlaces(request.Places, work.Caller, divisions).Try(out var places, out why)
         )
             return why;
         var there = await rings.Sites(entity.Id, work.Cancellation);
         if (places.Count == 0 || there.Count + places.Count > Most)
             return Refusal.OfField("campaign-places", "places", $"一次行动可以有1到{Most}个考点。");
-        var names = there.Select(site => Typed.NameKey(site.Name)).ToHashSet();
-        if (places.Find(place => !names.Add(Typed.NameKey(place.Name))) is { } twice)
+        var names = there.Select(site => UserInput.NameKey(site.Name)).ToHashSet();
+        if (places.Find(place => !names.Add(UserInput.NameKey(place.Name))) is { } twice)
             return Refusal.OfField("campaign-places", "places", $"已经有考点“{twice.Name}”；同名的请加上区县或者校区。");
         var sites = places.ConvertAll(place => new ExamSite
         {
@@ -48,11 +48,11 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
             Name = place.Name,
             Longitude = place.Longitude,
             Latitude = place.Latitude,
-            Radius = ask.Radius,
-            BeginsAt = ask.BeginsAt,
-            EndsAt = ask.EndsAt,
+            Radius = request.Radius,
+            BeginsAt = request.BeginsAt,
+            EndsAt = request.EndsAt,
             QuietHours = hours,
-            Keeper = Typed.Text(ask.Keeper) is { Length: > 0 } keeper ? keeper : null,
+            Keeper = UserInput.Text(request.Keeper) is { Length: > 0 } keeper ? keeper : null,
             AddedAt = work.Now,
         });
         foreach (var site in sites)
@@ -60,7 +60,7 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
         entity.Guests = NameList.Of([.. NameList.In(entity.Guests), .. sites.Select(site => site.Division[..6])]);
         if (!(await rings.Gather(entity, sites, group, work)).Try(out var added, out why))
             return why;
-        work.Say($"添加{sites.Count}个考点，周边{ask.Radius}米内新列入{added}个点位");
+        work.Say($"添加{sites.Count}个考点，周边{request.Radius}米内新列入{added}个点位");
         return null;
     }
 }
@@ -68,12 +68,12 @@ internal sealed class AddSites(ExamRings rings, IDivisions divisions) : ActOn<Ca
 /// <summary>排值守 at one site, or at many at once.</summary>
 internal sealed class StaffSite : ActOn<ExamSite, StaffSite.Request>
 {
-    internal sealed record Request(long Version, [Asks("考试期间值守", Picks = Picker.Colleagues)] string Keeper) : IAsk;
+    internal sealed record Request(long Version, [Asks("考试期间值守", Picks = Picker.Colleagues)] string Keeper) : IRequest;
 
-    public override Task<Refusal?> Do(ExamSite entity, Request ask, Work work)
+    public override Task<Refusal?> Do(ExamSite entity, Request request, Work work)
     {
-        work.Say(entity.Keeper is null ? $"值守：{ask.Keeper.Trim()}" : $"值守由{entity.Keeper}改为{ask.Keeper.Trim()}");
-        entity.Keeper = ask.Keeper.Trim();
+        work.Say(entity.Keeper is null ? $"值守：{request.Keeper.Trim()}" : $"值守由{entity.Keeper}改为{request.Keeper.Trim()}");
+        entity.Keeper = request.Keeper.Trim();
         return Task.FromResult<Refusal?>(null);
     }
 }

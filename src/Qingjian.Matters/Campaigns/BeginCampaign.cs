@@ -48,10 +48,10 @@ internal static class BeginCampaign
         if (request.Until < request.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。").ToProblem();
         var catalogue = law.Matters(db.Today).Body.Matters;
-        var matters = Typed
+        var matters = UserInput
             .Narrow(request.Matters ?? "")
             .Split(['、', ',', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(name => catalogue.FirstOrDefault(each => Typed.NameKey(each.Name) == Typed.NameKey(name)))
+            .Select(name => catalogue.FirstOrDefault(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name)))
             .Distinct()
             .ToList();
         if (matters.Contains(null))
@@ -66,7 +66,7 @@ internal static class BeginCampaign
             Scheme = request.Scheme.Trim(),
             Matters = matters.ConvertAll(each => each!.Code),
             Hours =
-                Typed.Text(request.Hours) is { Length: > 0 } hours ? hours
+                UserInput.Text(request.Hours) is { Length: > 0 } hours ? hours
                 : request.Kind == CampaignKind.Exams ? "22:00至次日6:00，考试当天全天"
                 : "",
             From = request.From,

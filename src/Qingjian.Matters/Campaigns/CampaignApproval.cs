@@ -12,7 +12,7 @@ internal sealed record CampaignFiling(string With, DateOnly On);
 internal sealed record CampaignNotice(string Text, DateOnly On);
 
 /// <summary>启动. A campaign of inspections has been approved before.</summary>
-internal sealed class StartCampaign : ActOn<Campaign, Plain>
+internal sealed class StartCampaign : ActOn<Campaign, EmptyRequest>
 {
     private static readonly Rule<Campaign>[] Rules =
     [
@@ -27,7 +27,7 @@ internal sealed class StartCampaign : ActOn<Campaign, Plain>
 
     public override Task<Refusal?> Not(Campaign entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Campaign entity, Plain ask, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Do(Campaign entity, EmptyRequest request, Work work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>登记批准; entered again, it corrects what stood there.</summary>
@@ -39,15 +39,15 @@ internal sealed class RecordApproval(IUnits units) : ActOn<Campaign, RecordAppro
         [Asks("批准文号", Most = 60)] string Number,
         [Asks("批准日期", Past = true)] DateOnly On,
         [Asks("是上级统一部署的，不计入本局当年的次数", Optional = true)] bool FromAbove = false
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
-        if (entity.Filing?.On < ask.On)
+        if (entity.Filing?.On < request.On)
             return Refusal.OfField("campaign-days", "on", "批准日期晚于已经登记的备案日期，请核对；备案日期有误的，先重新登记备案。");
-        if ((await units.Book(work.Cancellation)).Find(ask.By, entity.Division) is { Own: true } unit && unit.Division == entity.Division)
+        if ((await units.Book(work.Cancellation)).Find(request.By, entity.Division) is { Own: true } unit && unit.Division == entity.Division)
             return Refusal.OfField("campaign-own-approval", "by", "本机关不能批准自己的专项检查。请填写县级以上政府或者上一级机关。");
-        var (was, now) = (entity.Approval, entity.Approval = new(Typed.Line(ask.By), Typed.Line(ask.Number), ask.On, ask.FromAbove, entity.From, entity.Until));
+        var (was, now) = (entity.Approval, entity.Approval = new(UserInput.Line(request.By), UserInput.Line(request.Number), request.On, request.FromAbove, entity.From, entity.Until));
         work.Say($"{(was is null ? "" : "更正为")}{now.By}于{BeijingTime.InChinese(now.On)}{(now.FromAbove ? "部署" : "批准")}，{now.Number}");
         return null;
     }
@@ -60,17 +60,17 @@ internal sealed class RecordFiling : ActOn<Campaign, RecordFiling.Request>
         long Version,
         [Asks("备案机关", Most = 60, Example = "例如：县司法局")] string With,
         [Asks("备案日期", Past = true)] DateOnly On
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
 
     public override Task<Refusal?> Not(Campaign entity, Work work) => Task.FromResult(entity.Unapproved());
 
-    public override Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
-        if (ask.On < entity.Approval!.On)
+        if (request.On < entity.Approval!.On)
             return Task.FromResult<Refusal?>(Refusal.OfField("campaign-days", "on", "备案日期不能早于批准日期。"));
-        var (was, now) = (entity.Filing, entity.Filing = new(Typed.Line(ask.With), ask.On));
+        var (was, now) = (entity.Filing, entity.Filing = new(UserInput.Line(request.With), request.On));
         work.Say($"{(was is null ? "" : "更正为")}{BeijingTime.InChinese(now.On)}向{now.With}备案");
         return Task.FromResult<Refusal?>(null);
     }
@@ -79,29 +79,29 @@ internal sealed class RecordFiling : ActOn<Campaign, RecordFiling.Request>
 /// <summary>向社会公布: name, days, approval and these words stand on the public site. Done again, it changes the words.</summary>
 internal sealed class PublishCampaign : ActOn<Campaign, PublishCampaign.Request>
 {
-    internal sealed record Request(long Version, [Asks("公布的检查范围和内容", Most = 2000, Hint = "不要写企业名单和到场的时间")] string Text) : IAsk;
+    internal sealed record Request(long Version, [Asks("公布的检查范围和内容", Most = 2000, Hint = "不要写企业名单和到场的时间")] string Text) : IRequest;
 
     public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Approval is not null);
 
     public override Task<Refusal?> Not(Campaign entity, Work work) => Task.FromResult(entity.Unapproved());
 
-    public override Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
-        work.Say(entity.Notice is null ? "向社会公布" : "更正公布的内容").Because(ask.Text);
-        entity.Notice = new(Typed.Text(ask.Text), entity.Notice?.On ?? work.Today);
+        work.Say(entity.Notice is null ? "向社会公布" : "更正公布的内容").Because(request.Text);
+        entity.Notice = new(UserInput.Text(request.Text), entity.Notice?.On ?? work.Today);
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>撤下公布.</summary>
-internal sealed class UnpublishCampaign : ActOn<Campaign, Reasoned>
+internal sealed class UnpublishCampaign : ActOn<Campaign, ReasonRequest>
 {
     public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Notice is not null);
 
     public override Task<Refusal?> Not(Campaign entity, Work work) =>
         Task.FromResult(entity.Notice is null ? Refusal.Of("campaign-unpublished", "这次行动没有公布，不用撤下。") : null);
 
-    public override Task<Refusal?> Do(Campaign entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Campaign entity, ReasonRequest request, Work work)
     {
         entity.Notice = null;
         return Task.FromResult<Refusal?>(null);

@@ -25,7 +25,7 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : ActOn<Ca
         [Asks("人员", Hint = "先请安全管理员为他开设“外地参加人员”账号")] string PersonId,
         [Asks<CampaignGuest>] string Certificate,
         [Asks<CampaignGuest>(Optional = true, Hint = "他只看到这个组的点位；不选的，看到全部点位")] string? Group = null
-    ) : IAsk;
+    ) : IRequest;
 
     /// <summary>Those whose posts lie in the area of the campaign, or hold it.</summary>
     public async Task<List<PostHolder>> Offered(Campaign campaign, CancellationToken ct) =>
@@ -35,12 +35,12 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : ActOn<Ca
                 .DistinctBy(one => one.PersonId),
         ];
 
-    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
-        var (group, certificate) = (Typed.Optional(ask.Group), Typed.Narrow(ask.Certificate));
+        var (group, certificate) = (UserInput.Optional(request.Group), UserInput.Narrow(request.Certificate));
         if (entity.Lacks(group, "group") is { } lacking)
             return lacking;
-        if ((await Offered(entity, work.Cancellation)).Find(one => one.PersonId == ask.PersonId) is not { } person)
+        if ((await Offered(entity, work.Cancellation)).Find(one => one.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("guest-unknown", "personId", "请从列表中选择。还没有账号的，请安全管理员开设“外地参加人员”账号。");
         var guest = await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == person.PersonId, work.Cancellation);
         if (guest is null)
@@ -66,13 +66,13 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : ActOn<Ca
 /// <summary>取消邀请: he sees nothing of the campaign any more. What he has entered stays.</summary>
 internal sealed class EndGuest(MattersDb db) : ActOn<Campaign, EndGuest.Request>
 {
-    internal sealed record Request(long Version, [Asks("人员")] string PersonId) : IAsk;
+    internal sealed record Request(long Version, [Asks("人员")] string PersonId) : IRequest;
 
     public override Task<bool> Useful(Campaign entity, Work work) => db.Set<CampaignGuest>().AnyAsync(one => one.CampaignId == entity.Id, work.Cancellation);
 
-    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
-        if (await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == ask.PersonId, work.Cancellation) is not { } guest)
+        if (await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.Id && one.PersonId == request.PersonId, work.Cancellation) is not { } guest)
             return Refusal.OfField("guest-unknown", "personId", "他不在这次行动的外地人员里，请刷新后重新选择。");
         db.Remove(guest);
         work.Say($"取消邀请{guest.Unit}{guest.Name}");

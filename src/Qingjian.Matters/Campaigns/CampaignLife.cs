@@ -6,12 +6,12 @@ namespace Qingjian.Matters.Campaigns;
 internal static class CampaignLife
 {
     public static readonly Life<Campaign, CampaignState> Table = new Life<Campaign, CampaignState>("campaign", "行动")
-        .Act<StartCampaign, Plain>("start", "启动", Permission.DispatchTasks, From(CampaignState.Preparing).To(CampaignState.Running))
+        .Act<StartCampaign, EmptyRequest>("start", "启动", Permission.DispatchTasks, From(CampaignState.Preparing).To(CampaignState.Running))
         .Act<RecordApproval, RecordApproval.Request>("approve", "登记批准", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
         .Act<RecordFiling, RecordFiling.Request>("file", "登记备案", Permission.DispatchTasks, From(Enum.GetValues<CampaignState>()))
         .Act<PublishCampaign, PublishCampaign.Request>("publish", "向社会公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
         .Singly("每次行动公布的内容不同，请逐个公布。")
-        .Act<UnpublishCampaign, Reasoned>("unpublish", "撤下公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
+        .Act<UnpublishCampaign, ReasonRequest>("unpublish", "撤下公布", Permission.Publish, From(Enum.GetValues<CampaignState>()))
         .Act<InviteGuest, InviteGuest.Request>("invite", "邀请外地人员", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
         .Singly("每次行动有自己的分组，请逐个邀请。")
         .Act<EndGuest, EndGuest.Request>("end-guest", "取消邀请", Permission.DispatchTasks, From(CampaignState.Preparing, CampaignState.Running))
@@ -44,10 +44,10 @@ internal static class CampaignLife
             Permission.CheckOrders,
             From(PointState.Waiting, PointState.Missed, PointState.Clean, PointState.Found)
         )
-        .Act<InspectPoint, Plain>("inspect", "派发检查", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting))
-        .Act<Reasoned>("remove", "移除", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Removed))
-        .Act<RestorePoint, Plain>("restore", "重新列入", Permission.DispatchTasks, From(PointState.Removed).To(PointState.Waiting))
-        .Act<ReopenPoint, Reasoned>("reopen", "撤回结果", Permission.CheckOrders, From(PointState.Clean, PointState.Found, PointState.Missed).To(PointState.Waiting))
+        .Act<InspectPoint, EmptyRequest>("inspect", "派发检查", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Inspecting))
+        .Act<ReasonRequest>("remove", "移除", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed).To(PointState.Removed))
+        .Act<RestorePoint, EmptyRequest>("restore", "重新列入", Permission.DispatchTasks, From(PointState.Removed).To(PointState.Waiting))
+        .Act<ReopenPoint, ReasonRequest>("reopen", "撤回结果", Permission.CheckOrders, From(PointState.Clean, PointState.Found, PointState.Missed).To(PointState.Waiting))
         .Act<RegroupPoint, RegroupPoint.Request>("regroup", "改分组", Permission.DispatchTasks, From(PointState.Waiting, PointState.Missed))
         .Act<PledgePoint, PledgePoint.Request>(
             "pledge",
@@ -55,12 +55,12 @@ internal static class CampaignLife
             Permission.CheckOrders,
             From(PointState.Waiting, PointState.Inspecting, PointState.Missed, PointState.Clean, PointState.Found)
         )
-        .House<LeaveRing, Plain>("leave-ring", "不在禁噪范围内", From(PointState.Waiting).To(PointState.Removed))
+        .House<LeaveRing, EmptyRequest>("leave-ring", "不在禁噪范围内", From(PointState.Waiting).To(PointState.Removed))
         .House<MissPoint, MissPoint.For>("miss", "没有检查", From(PointState.Waiting).To(PointState.Missed))
         .House<DropPoint, DropPoint.Why>("drop", "自动移除", From(PointState.Waiting).To(PointState.Removed))
         .House<EndPoint, Visit>("inspected", "检查结果", From(PointState.Inspecting).To(PointState.Clean).Or(PointState.Found));
 
     public static readonly Life<ExamSite, ExamSiteState> Sites = new Life<ExamSite, ExamSiteState>("exam-site", "考点", topic: "campaigns")
         .Act<StaffSite, StaffSite.Request>("staff", "排值守", Permission.DispatchTasks, From(ExamSiteState.InUse))
-        .Act<DropSite, Reasoned>("drop", "撤回考点", Permission.DispatchTasks, From(ExamSiteState.InUse).To(ExamSiteState.Withdrawn));
+        .Act<DropSite, ReasonRequest>("drop", "撤回考点", Permission.DispatchTasks, From(ExamSiteState.InUse).To(ExamSiteState.Withdrawn));
 }

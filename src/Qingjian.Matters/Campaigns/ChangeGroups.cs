@@ -9,7 +9,7 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
         [Asks("成员", Most = 500, Picks = Picker.Colleagues)] string Members,
         [Asks("职责", Most = 200, Optional = true)] string? Duty = null,
         [Asks("参加的外部门", Most = 500, Optional = true, Picks = Picker.Units)] string? Partners = null
-    ) : IAsk;
+    ) : IRequest;
 
     private static readonly Rule<string?> Members = new("campaign-member", "成员都在人员名录里", "", stranger =>
         stranger is null ? null : $"人员名录里没有“{stranger}”，请从列表中选择；外单位的，选在“参加的外部门”里。"
@@ -18,20 +18,20 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
         Field = "members",
     };
 
-    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
-        if (await work.Check([Members], await Stranger(entity, ask.Members, work.Cancellation)) is { } stranger)
+        if (await work.Check([Members], await Stranger(entity, request.Members, work.Cancellation)) is { } stranger)
             return stranger;
         var book = await units.Book(work.Cancellation);
         if (
-            Names(ask.Partners).Select(partner => book.Unknown("partners", partner, entity.Division, work)).FirstOrDefault(why => why is not null) is { } unknown
+            Names(request.Partners).Select(partner => book.Unknown("partners", partner, entity.Division, work)).FirstOrDefault(why => why is not null) is { } unknown
         )
             return unknown;
-        var name = ask.Name.Trim();
+        var name = request.Name.Trim();
         var before = entity.Groups.FirstOrDefault(group => group.Name == name);
-        var group = new CampaignGroup(name, Typed.Text(ask.Duty) is { Length: > 0 } duty ? duty : before?.Duty ?? "", ask.Members.Trim())
+        var group = new CampaignGroup(name, UserInput.Text(request.Duty) is { Length: > 0 } duty ? duty : before?.Duty ?? "", request.Members.Trim())
         {
-            Partners = Typed.Text(ask.Partners) is { Length: > 0 } partners ? partners : null,
+            Partners = UserInput.Text(request.Partners) is { Length: > 0 } partners ? partners : null,
         };
         entity.Groups = before is null ? [.. entity.Groups, group] : [.. entity.Groups.Select(each => each == before ? group : each)];
         work.Say($"{name}：{group.Members}{(group.Partners is null ? "" : $"；{group.Partners}")}");
@@ -42,9 +42,9 @@ internal sealed class ChangeGroups(IOfficers officers, IUnits units) : ActOn<Cam
     {
         var known = (await officers.Colleagues(entity.Division, ct))
             .SelectMany(each => new[] { each.Name, $"{each.Name}（{each.Organisation.ShortName}）" })
-            .Select(Typed.NameKey)
+            .Select(UserInput.NameKey)
             .ToHashSet();
-        return Array.Find(Names(members), member => !known.Contains(Typed.NameKey(member)));
+        return Array.Find(Names(members), member => !known.Contains(UserInput.NameKey(member)));
     }
 
     private static string[] Names(string? text) =>
@@ -59,20 +59,20 @@ internal sealed class SharePoints(MattersDb db) : ActOn<Campaign, SharePoints.Re
         [Asks("调入的检查组", Most = 30)] string To,
         [Asks("点位数", From = 1, To = AddPoints.Most)] int Count,
         [Asks("调出的检查组", Most = 30, Optional = true, Hint = "不选为还没有分组的点位")] string? From = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Campaign entity, Work work) => Task.FromResult(entity.Groups.Count > 0);
 
-    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
-        var (from, to) = (Typed.Text(ask.From) is { Length: > 0 } named ? named : null, ask.To.Trim());
+        var (from, to) = (UserInput.Text(request.From) is { Length: > 0 } named ? named : null, request.To.Trim());
         if ((entity.Lacks(from, "from") ?? entity.Lacks(to, "to")) is { } lacking)
             return lacking;
         var points = await db.Set<CampaignPoint>()
             .Where(each => each.CampaignId == entity.Id && each.State == PointState.Waiting && each.Group == from)
             .OrderBy(each => each.Near ?? "")
             .ThenBy(each => each.Id)
-            .Take(ask.Count)
+            .Take(request.Count)
             .ToListAsync(work.Cancellation);
         if (points.Count == 0 || from == to)
             return Refusal.OfField("campaign-nothing", "from", from == to ? "请选择两个不同的组。" : "这个组没有待查的点位。");
@@ -87,16 +87,16 @@ internal sealed class SharePoints(MattersDb db) : ActOn<Campaign, SharePoints.Re
 /// <summary>改分组 of one point.</summary>
 internal sealed class RegroupPoint(MattersDb db) : ActOn<CampaignPoint, RegroupPoint.Request>
 {
-    internal sealed record Request(long Version, [Asks("检查组", Most = 30)] string Group) : IAsk;
+    internal sealed record Request(long Version, [Asks("检查组", Most = 30)] string Group) : IRequest;
 
-    public override async Task<Refusal?> Do(CampaignPoint entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, Request request, Work work)
     {
         if (await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
             return Refusal.Of("campaign-ended", "行动已经结束，不能再改分组。");
-        if (campaign.Lacks(ask.Group.Trim(), "group") is { } lacking)
+        if (campaign.Lacks(request.Group.Trim(), "group") is { } lacking)
             return lacking;
-        work.Say($"由{entity.Group ?? "未分组"}改分给{ask.Group.Trim()}");
-        entity.Group = ask.Group.Trim();
+        work.Say($"由{entity.Group ?? "未分组"}改分给{request.Group.Trim()}");
+        entity.Group = request.Group.Trim();
         return null;
     }
 }

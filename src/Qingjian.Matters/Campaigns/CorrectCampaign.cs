@@ -53,7 +53,7 @@ internal static class CorrectCampaign
             return why;
         if (AddPoints.DivisionAt(site.Longitude, site.Latitude, slip.Work.Caller, slip.Get<IDivisions>()) is not { } division)
             return Refusal.Of("campaign-place", AddPoints.Outside);
-        if ((await rings.Sites(site.CampaignId, slip.Work.Cancellation)).Exists(other => other.Id != site.Id && Typed.NameKey(other.Name) == Typed.NameKey(site.Name)))
+        if ((await rings.Sites(site.CampaignId, slip.Work.Cancellation)).Exists(other => other.Id != site.Id && UserInput.NameKey(other.Name) == UserInput.NameKey(site.Name)))
             return Refusal.Of("campaign-places", $"已经有考点“{site.Name}”；同名的请加上区县或者校区。");
         (site.QuietHours, site.Division) = (hours, division);
         if (!slip.Changed(nameof(ExamSite.Name), nameof(ExamSite.Longitude), nameof(ExamSite.Latitude), nameof(ExamSite.Radius)))
@@ -65,9 +65,9 @@ internal static class CorrectCampaign
 }
 
 /// <summary>撤回考点: the points that waited only for its sake wait no longer.</summary>
-internal sealed class DropSite(ExamRings rings) : ActOn<ExamSite, Reasoned>
+internal sealed class DropSite(ExamRings rings) : ActOn<ExamSite, ReasonRequest>
 {
-    public override Task<Refusal?> Do(ExamSite entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(ExamSite entity, ReasonRequest request, Work work)
     {
         entity.State = ExamSiteState.Withdrawn;
         return rings.Follow(entity, entity.Name, work);
@@ -75,7 +75,7 @@ internal sealed class DropSite(ExamRings rings) : ActOn<ExamSite, Reasoned>
 }
 
 /// <summary>撤回结果 that was entered at the wrong point: it waits again, and its problem leaves the list.</summary>
-internal sealed class ReopenPoint(MattersDb db) : ActOn<CampaignPoint, Reasoned>
+internal sealed class ReopenPoint(MattersDb db) : ActOn<CampaignPoint, ReasonRequest>
 {
     public override async Task<Refusal?> Not(CampaignPoint entity, Work work) =>
         entity.TaskId is not null ? Refusal.Of("point-inspected", "这个结果来自检查笔录，请在任务中办理。")
@@ -84,9 +84,9 @@ internal sealed class ReopenPoint(MattersDb db) : ActOn<CampaignPoint, Reasoned>
             ? Refusal.Of("point-problem", $"问题{problem.Number}已经交办，请先在它的页面撤回。")
         : null;
 
-    public override async Task<Refusal?> Do(CampaignPoint entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, ReasonRequest request, Work work)
     {
-        if (await ProblemOf(entity, work.Cancellation) is { } problem && await work.Along<Problem, DropProblem, Reasoned>(problem, ask) is { } refused)
+        if (await ProblemOf(entity, work.Cancellation) is { } problem && await work.Along<Problem, DropProblem, ReasonRequest>(problem, request) is { } refused)
             return refused;
         work.Say($"撤回结果：{entity.State.InChinese()}{(entity.Note is null ? "" : $"，{entity.Note}")}");
         (entity.Note, entity.VisitedBy, entity.VisitedAt, entity.ProblemId, entity.FileIds) = (null, null, null, null, []);

@@ -27,7 +27,7 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
         [Asks("纬度")] double Latitude,
         [Asks("照片")] IReadOnlyList<string> FileIds,
         [Asks("责任主体", Most = 100, Optional = true, Hint = "还不知道的留空，之后在档案里补")] string? Owner = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override async Task<bool> Useful(CampaignPoint entity, Work work) => await Not(entity, work) is null;
 
@@ -36,23 +36,23 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
             ? null
             : Refusal.Of("survey-not-running", "只有进行中的排查可以登记新发现的污染源。");
 
-    public override async Task<Refusal?> Do(CampaignPoint entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, Request request, Work work)
     {
         if (
-            divisions.AtOrIn(ask.Longitude, ask.Latitude, work.Caller.DivisionCode) is not { } division
+            divisions.AtOrIn(request.Longitude, request.Latitude, work.Caller.DivisionCode) is not { } division
             || !division.StartsWith(work.Caller.Division, StringComparison.Ordinal)
         )
             return Refusal.OfField("survey-place", "longitude", "位置不在管辖范围内，请核对经度和纬度是否填反。");
         if (
-            (await files.Find([.. ask.FileIds], work.Cancellation)).Count(file => file.Type.StartsWith("image/", StringComparison.Ordinal))
-            < ask.FileIds.Distinct().Count()
+            (await files.Find([.. request.FileIds], work.Cancellation)).Count(file => file.Type.StartsWith("image/", StringComparison.Ordinal))
+            < request.FileIds.Distinct().Count()
         )
             return Refusal.OfField("survey-photos", "fileIds", "请上传现场的照片，不要用其他文件。");
-        var (name, key) = (Typed.Line(ask.Name), Typed.NameKey(ask.Name));
+        var (name, key) = (UserInput.Line(request.Name), UserInput.NameKey(request.Name));
         var found = await db.Set<CampaignPoint>().Where(each => each.State == PointState.Discovered).Select(each => each.Name).ToListAsync(work.Cancellation);
-        if ((await sources.AllEnterprises(work.Cancellation)).Select(each => each.Name).Concat(found).Any(known => Typed.NameKey(known) == key))
+        if ((await sources.AllEnterprises(work.Cancellation)).Select(each => each.Name).Concat(found).Any(known => UserInput.NameKey(known) == key))
             return Refusal.OfField("survey-known", "name", $"“{name}”已经有档案；确是另一处的，请在名称里写明位置。");
-        var owner = $"责任主体：{(Typed.Text(ask.Owner) is { Length: > 0 } named ? named : "待查")}";
+        var owner = $"责任主体：{(UserInput.Text(request.Owner) is { Length: > 0 } named ? named : "待查")}";
         var point = new CampaignPoint
         {
             Id = NewId.Make(),
@@ -60,20 +60,20 @@ internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions 
             Division = division,
             Name = name,
             EnterpriseId = NewId.Make(),
-            Longitude = ask.Longitude,
-            Latitude = ask.Latitude,
+            Longitude = request.Longitude,
+            Latitude = request.Latitude,
             Near = entity.Name,
             Group = entity.Group,
             Note = owner,
-            FileIds = ask.FileIds,
+            FileIds = request.FileIds,
             VisitedBy = work.Caller.Name,
             VisitedAt = work.Now,
             State = PointState.Discovered,
         };
-        var kind = CodeOf(ask.Kind);
+        var kind = CodeOf(request.Kind);
         work.Say($"发现{name}")
             .Begins(point, "discover", $"在{entity.Name}排查发现，{owner}")
-            .Tell(new SourceFound(point.EnterpriseId, kind, name, division, ask.Longitude, ask.Latitude, $"{work.Caller.Name}在{entity.Name}排查发现。{owner}"));
+            .Tell(new SourceFound(point.EnterpriseId, kind, name, division, request.Longitude, request.Latitude, $"{work.Caller.Name}在{entity.Name}排查发现。{owner}"));
         return null;
     }
 

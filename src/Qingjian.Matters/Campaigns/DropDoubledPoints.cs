@@ -22,7 +22,7 @@ internal sealed class DropDoubledPoints(MattersDb db, Desk<CampaignPoint> desk) 
 /// <summary>Another point speaks for the same enterprise.</summary>
 internal sealed class DropPoint : ActOn<CampaignPoint, DropPoint.Why>
 {
-    internal sealed record Why(string Reason) : IReasoned;
+    internal sealed record Why(string Reason) : IHasReason;
 
-    public override Task<Refusal?> Do(CampaignPoint entity, Why ask, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Do(CampaignPoint entity, Why request, Work work) => Task.FromResult<Refusal?>(null);
 }

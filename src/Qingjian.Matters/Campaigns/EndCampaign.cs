@@ -7,18 +7,18 @@ internal sealed class EndCampaign(MattersDb db) : ActOn<Campaign, EndCampaign.Re
         long Version,
         [Asks<Campaign>] string Summary,
         [Asks("没有查的点位", Most = 500, Optional = true, Hint = "还有待查点位的，写明为什么不再查")] string? Unvisited = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
         var waiting = await db.Set<CampaignPoint>().Where(each => each.CampaignId == entity.Id && each.State == PointState.Waiting).ToListAsync(work.Cancellation);
-        var why = Typed.Text(ask.Unvisited);
+        var why = UserInput.Text(request.Unvisited);
         if (waiting.Count > 0 && why.Length == 0)
             return Refusal.OfField("campaign-unvisited", "unvisited", $"还有{waiting.Count}个点位没有查，请写明原因。");
         foreach (var point in waiting)
             if (await work.Along<CampaignPoint, MissPoint, MissPoint.For>(point, new(why)) is { } refused)
                 return refused;
-        entity.Summary = ask.Summary.Trim();
+        entity.Summary = request.Summary.Trim();
         return null;
     }
 }
@@ -28,9 +28,9 @@ internal sealed class MissPoint : ActOn<CampaignPoint, MissPoint.For>
 {
     internal sealed record For(string Reason);
 
-    public override Task<Refusal?> Do(CampaignPoint entity, For ask, Work work)
+    public override Task<Refusal?> Do(CampaignPoint entity, For request, Work work)
     {
-        entity.Note = ask.Reason;
+        entity.Note = request.Reason;
         return Task.FromResult<Refusal?>(null);
     }
 }

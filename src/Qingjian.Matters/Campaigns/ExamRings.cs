@@ -46,7 +46,7 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
             point.Near = ExamSite.Around(sites, point.Longitude, point.Latitude)?.Site.Name;
             if (
                 point is { Near: null, State: PointState.Waiting }
-                && await work.Along<CampaignPoint, LeaveRing, Plain>(point, new(point.Version)) is { } refused
+                && await work.Along<CampaignPoint, LeaveRing, EmptyRequest>(point, new(point.Version)) is { } refused
             )
                 return refused;
         }
@@ -56,11 +56,11 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
 }
 
 /// <summary>No ring holds the point any more. It is listed anew when one does.</summary>
-internal sealed class LeaveRing : ActOn<CampaignPoint, Plain>
+internal sealed class LeaveRing : ActOn<CampaignPoint, EmptyRequest>
 {
     public const string Note = "考点改动后不在禁噪范围内";
 
-    public override Task<Refusal?> Do(CampaignPoint entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(CampaignPoint entity, EmptyRequest request, Work work)
     {
         entity.Note = Note;
         return Task.FromResult<Refusal?>(null);
@@ -70,7 +70,7 @@ internal sealed class LeaveRing : ActOn<CampaignPoint, Plain>
 /// <summary>登记承诺停工 of a point for the days of the exam; without a day the entry is taken back.</summary>
 internal sealed class PledgePoint(MattersDb db) : ActOn<CampaignPoint, PledgePoint.Request>
 {
-    internal sealed record Request(long Version, [Asks("承诺的日期", Optional = true, Past = true, Hint = "登记错了的，清空日期")] DateOnly? On = null) : IAsk;
+    internal sealed record Request(long Version, [Asks("承诺的日期", Optional = true, Past = true, Hint = "登记错了的，清空日期")] DateOnly? On = null) : IRequest;
 
     public override async Task<bool> Useful(CampaignPoint entity, Work work) => await Not(entity, work) is null;
 
@@ -79,10 +79,10 @@ internal sealed class PledgePoint(MattersDb db) : ActOn<CampaignPoint, PledgePoi
             ? null
             : Refusal.Of("campaign-no-exam", "只有还没有结束的绿色护考可以登记承诺停工。");
 
-    public override Task<Refusal?> Do(CampaignPoint entity, Request ask, Work work)
+    public override Task<Refusal?> Do(CampaignPoint entity, Request request, Work work)
     {
-        entity.PledgedOn = ask.On;
-        work.Say(ask.On is { } day ? $"{BeijingTime.InChinese(day)}承诺考试期间停工" : "撤回承诺停工的登记");
+        entity.PledgedOn = request.On;
+        work.Say(request.On is { } day ? $"{BeijingTime.InChinese(day)}承诺考试期间停工" : "撤回承诺停工的登记");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -81,8 +81,8 @@ internal static partial class QuietTimes
     /// <summary>The hours in one spelling.</summary>
     public static Outcome<string> Read(string? typed)
     {
-        var spans = In(Typed.Narrow(typed ?? ""));
-        if (spans.Count == 0 || Span().Replace(Typed.Narrow(typed ?? ""), "").Any(char.IsLetterOrDigit) || spans.Exists(span => span.From == span.Until))
+        var spans = In(UserInput.Narrow(typed ?? ""));
+        if (spans.Count == 0 || Span().Replace(UserInput.Narrow(typed ?? ""), "").Any(char.IsLetterOrDigit) || spans.Exists(span => span.From == span.Until))
             return Refusal.OfField("exam-hours", "quietHours", "禁噪时段请写成“22:00-06:00、08:30-11:30”这样。");
         return string.Join('、', spans.Select(span => string.Create(CultureInfo.InvariantCulture, $"{span.From:HH:mm}-{span.Until:HH:mm}")));
     }

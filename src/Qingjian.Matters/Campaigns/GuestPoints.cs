@@ -106,7 +106,7 @@ internal static class GuestPoints
 /// <summary>登记协同情况: the guest went along with the officers of this bureau, and their task names him with what he found.</summary>
 internal sealed class AccompanyVisit(MattersDb db) : ActOn<CampaignPoint, NoteOnTask.Request>
 {
-    public override async Task<Refusal?> Do(CampaignPoint entity, NoteOnTask.Request ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, NoteOnTask.Request request, Work work)
     {
         var me = work.Caller.PersonId;
         if (
@@ -114,8 +114,8 @@ internal sealed class AccompanyVisit(MattersDb db) : ActOn<CampaignPoint, NoteOn
             || await db.Set<CampaignGuest>().SingleOrDefaultAsync(one => one.CampaignId == entity.CampaignId && one.PersonId == me, work.Cancellation) is not { } guest
         )
             return Refusal.Of("point-not-inspected", "本地执法人员还没有到这个点位检查。自己查看的，请点“登记结果”。");
-        work.Because(ask.Note);
-        var companion = new Companion(me, $"{guest.Name}（执法证号{guest.Certificate}）", guest.Unit, entity.Division, Joining.Partner, Typed.Text(ask.Note))
+        work.Because(request.Note);
+        var companion = new Companion(me, $"{guest.Name}（执法证号{guest.Certificate}）", guest.Unit, entity.Division, Joining.Partner, UserInput.Text(request.Note))
         {
             FromElsewhere = true,
         };

@@ -11,27 +11,27 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : A
         [Asks("从")] DateOnly From,
         [Asks("到")] DateOnly Until,
         [Asks("下一步安排", Most = 2000, Hint = "下周或者下月查哪些点位、要求是什么")] string Next
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(Campaign entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Campaign entity, Request request, Work work)
     {
-        if (ask.Until < ask.From)
+        if (request.Until < request.From)
             return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");
-        if (ask.From < entity.From || ask.Until > work.Today)
-            return Refusal.OfField("campaign-span", ask.Until > work.Today ? "until" : "from", $"通报的时间在行动开始（{entity.From:yyyy-MM-dd}）到今天之间。");
-        var (whole, span) = (await progress.Of(entity.Id, null, null, work.Cancellation), await progress.Of(entity.Id, ask.From, ask.Until, work.Cancellation));
+        if (request.From < entity.From || request.Until > work.Today)
+            return Refusal.OfField("campaign-span", request.Until > work.Today ? "until" : "from", $"通报的时间在行动开始（{entity.From:yyyy-MM-dd}）到今天之间。");
+        var (whole, span) = (await progress.Of(entity.Id, null, null, work.Cancellation), await progress.Of(entity.Id, request.From, request.Until, work.Cancellation));
         var worst = await db.Set<Problem>()
             .AsNoTracking()
-            .Where(each => each.CampaignId == entity.Id && each.FoundOn >= ask.From && each.FoundOn <= ask.Until && each.State != ProblemState.Withdrawn)
+            .Where(each => each.CampaignId == entity.Id && each.FoundOn >= request.From && each.FoundOn <= request.Until && each.State != ProblemState.Withdrawn)
             .OrderBy(each => each.ListedAt)
             .Take(30)
             .ToListAsync(work.Cancellation);
-        work.Say($"编发{ask.From:MM-dd}至{ask.Until:MM-dd}通报");
+        work.Say($"编发{request.From:MM-dd}至{request.Until:MM-dd}通报");
         return await work.Issue(
             "BULLETIN",
             [
                 new("行动名称", entity.Title),
-                new("时间", $"{PaperWords.Of(ask.From)}至{PaperWords.Of(ask.Until)}"),
+                new("时间", $"{PaperWords.Of(request.From)}至{PaperWords.Of(request.Until)}"),
                 new("本期检查", $"检查点位{span.Totals.Done}个，发现问题的{span.Totals.Found}个。"),
                 new(
                     "总体进展",
@@ -42,7 +42,7 @@ internal sealed class IssueBulletin(MattersDb db, CampaignProgress progress) : A
                     "主要问题",
                     worst.Count == 0 ? "本期没有发现问题。" : string.Join("\n", worst.Select((each, at) => $"{at + 1}．{each.Target}：{each.Matter}"))
                 ),
-                new("下一步安排", ask.Next.Trim()),
+                new("下一步安排", request.Next.Trim()),
             ]
         );
     }

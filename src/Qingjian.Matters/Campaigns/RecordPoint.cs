@@ -22,28 +22,28 @@ internal sealed class RecordPoint(MattersDb db, ListProblem list, FileStore file
         [Asks("结果")] PointResult Result,
         [Asks<CampaignPoint>(Optional = true, Hint = "有问题或者未能检查的必填")] string? Note = null,
         [Asks("照片", Optional = true, Hint = "更正结果时不再上传的，保留原来的照片")] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(CampaignPoint entity, Work work) =>
         Task.FromResult(
             work.Caller.IsOutside && entity.TaskId is not null ? Refusal.Of("point-inspected", "这个点位由本地执法人员检查，请点“登记协同情况”。") : null
         );
 
-    public override async Task<Refusal?> Do(CampaignPoint entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(CampaignPoint entity, Request request, Work work)
     {
-        var note = Typed.Text(ask.Note);
-        if (ask.Result != PointResult.Clean && note.Length == 0)
-            return Refusal.OfField("point-note", "note", ask.Result == PointResult.Found ? "请写明有什么问题。" : "请写明为什么没有查成。");
+        var note = UserInput.Text(request.Note);
+        if (request.Result != PointResult.Clean && note.Length == 0)
+            return Refusal.OfField("point-note", "note", request.Result == PointResult.Found ? "请写明有什么问题。" : "请写明为什么没有查成。");
         if ((await db.FindAsync<Campaign>([entity.CampaignId], work.Cancellation))?.State != CampaignState.Running)
             return Refusal.Of("campaign-not-running", "行动还没有启动，或者已经结束。");
-        if ((await files.Find([.. ask.FileIds ?? []], work.Cancellation)).Count < (ask.FileIds?.Distinct().Count() ?? 0))
+        if ((await files.Find([.. request.FileIds ?? []], work.Cancellation)).Count < (request.FileIds?.Distinct().Count() ?? 0))
             return Refusal.OfField("file-unknown", "fileIds", "有照片没有找到，请重新上传。");
-        var photos = ask.FileIds ?? (db.Entry(entity).Property(point => point.State).OriginalValue == PointState.Clean ? entity.FileIds : []);
+        var photos = request.FileIds ?? (db.Entry(entity).Property(point => point.State).OriginalValue == PointState.Clean ? entity.FileIds : []);
         (entity.Note, entity.FileIds, entity.VisitedBy, entity.VisitedAt) = (note.Length > 0 ? note : null, photos, work.Caller.Name, work.Now);
-        work.Say($"登记结果：{ask.Result.InChinese()}");
-        if (ask.Result == PointResult.Missed)
+        work.Say($"登记结果：{request.Result.InChinese()}");
+        if (request.Result == PointResult.Missed)
             entity.State = PointState.Missed;
-        if (ask.Result != PointResult.Found)
+        if (request.Result != PointResult.Found)
             return null;
         entity.State = PointState.Found;
         var problem = await list.Make(

@@ -14,7 +14,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
         [Asks<Complaint>("被反映的企业", Optional = true, Hint = "知道是哪家的填写")] string? EnterpriseId = null,
         [Asks<Clue>("检查地点", Optional = true, Hint = "企业会在笔录上看到，不要写举报人的住处；选了企业的不填，取企业地址")] string? Place = null,
         [Asks("并入的举报件", Optional = true, Hint = "已有人反映同一件事的，填它的编号，一起办理")] string? JoinNumber = null
-    ) : IAsk;
+    ) : IRequest;
 
     private static readonly Rule<(Complaint Other, Clue Clue, DateTimeOffset Received)>[] JoinRules =
     [
@@ -28,15 +28,15 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
         },
     ];
 
-    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
-        var firm = string.IsNullOrEmpty(ask.EnterpriseId) ? null : await sources.Enterprise(ask.EnterpriseId, work.Cancellation);
-        if (!string.IsNullOrEmpty(ask.EnterpriseId) && firm is null)
+        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, work.Cancellation);
+        if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
             return Refusal.OfField("complaint-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
         var (mask, _) = await seal.Recall(entity, firm?.Id, work.Cancellation);
-        ask = ask with { Matter = db.Seal(entity.Id, "受理时写的事项", ask.Matter, mask) };
-        var place = db.Seal(entity.Id, "受理时写的地点", Typed.Text(ask.Place), mask);
-        if (DocumentNumber.Read(ask.JoinNumber) is { Length: > 0 } number)
+        request = request with { Matter = db.Seal(entity.Id, "受理时写的事项", request.Matter, mask) };
+        var place = db.Seal(entity.Id, "受理时写的地点", UserInput.Text(request.Place), mask);
+        if (DocumentNumber.Read(request.JoinNumber) is { Length: > 0 } number)
         {
             var other = await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Number == number && each.Id != entity.Id, work.Cancellation);
             if (other?.ClueId is not { } shared)
@@ -46,11 +46,11 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
                 return ended;
             if (
                 ClueLife.Open.Contains(joined.State)
-                && await work.Along<Clue, AddToClue, AddToClue.Further>(joined, new(entity.Number, ask.Matter.Trim())) is { } why
+                && await work.Along<Clue, AddToClue, AddToClue.Further>(joined, new(entity.Number, request.Matter.Trim())) is { } why
             )
                 return why;
             (entity.ClueId, entity.EnterpriseId, entity.EnterpriseName) = (shared, other.EnterpriseId, other.EnterpriseName);
-            work.Because(ask.Matter).Say($"受理，与{other.Number}一并办理");
+            work.Because(request.Matter).Say($"受理，与{other.Number}一并办理");
         }
         else if (firm is null && place.Length == 0)
             return Refusal.OfField("complaint-site", "place", "没有选企业的，请写明到哪里检查。");
@@ -68,7 +68,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
                     // What the informant wrote of the place may tell who he is.
                     Place = place.Length > 0 ? place : Raised.Place(firm, null),
                     Element = entity.Kind.Element(),
-                    Content = ask.Matter.Trim(),
+                    Content = request.Matter.Trim(),
                 },
                 work.Cancellation
             );

@@ -8,10 +8,10 @@ internal sealed class AddToComplaint(MattersDb db) : ActOn<Complaint, AddToCompl
     /// <param name="SentName">The name that he gave it, which is sealed.</param>
     internal sealed record Further(string FileId, string SentName);
 
-    public override Task<Refusal?> Do(Complaint entity, Further ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Further request, Work work)
     {
-        db.KeepFileName(entity.Id, entity.FileIds.Count, ask.SentName);
-        entity.FileIds = [.. entity.FileIds, ask.FileId];
+        db.KeepFileName(entity.Id, entity.FileIds.Count, request.SentName);
+        entity.FileIds = [.. entity.FileIds, request.FileId];
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Complaints;
 internal sealed class CallBack : ActOn<Complaint, CallBack.Request>
 {
     internal sealed record Request(long Version, [Asks<Complaint>(In = nameof(Complaint.CalledBack), Hint = "哪里不满意、怎样解释或者补办")] string Result)
-        : IAsk;
+        : IRequest;
 
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.Satisfaction == Satisfaction.Discontent);
 
-    public override Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
-        entity.CalledBack = ask.Result.Trim();
+        entity.CalledBack = request.Result.Trim();
         work.Say($"回访：{entity.CalledBack}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -62,12 +62,12 @@ internal static partial class ComplaintKinds
             (["污水", "废水"], Nuisance.Sewage),
             (["噪声", "噪音"], Nuisance.Noise),
         ];
-        return spoken.Where(each => each.Words.Any(word => Typed.Mention(text, word) >= 0)).Select(each => each.Kind).Distinct().ToList() is [var only]
+        return spoken.Where(each => each.Words.Any(word => UserInput.Mention(text, word) >= 0)).Select(each => each.Kind).Distinct().ToList() is [var only]
             ? only
             : null;
     }
 
-    private static int Ending(string part, string word) => Typed.Mention(part, word) is >= 0 and var at ? at + word.Length : -1;
+    private static int Ending(string part, string word) => UserInput.Mention(part, word) is >= 0 and var at ? at + word.Length : -1;
 
     private static string[] Parts(string typed) => Plain(typed).Split(['、', '，', ',', '；', ';', '和', '及']);
 

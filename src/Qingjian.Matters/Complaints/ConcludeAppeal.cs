@@ -8,7 +8,7 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
         [Asks("结论")] AppealResult Result,
         [Asks("意见", Most = 2000, Hint = "举报人凭查询码看到全文")] string Opinion,
         [Asks("举报人收到的日期", Past = true, Code = "complaint-appeal-day")] DateOnly ToldOn
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.OpenAppeal is not null);
 
@@ -27,13 +27,13 @@ internal sealed class ConcludeAppeal : ActOn<Complaint, ConcludeAppeal.Request>
 
     public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
         var open = entity.OpenAppeal!;
-        if (work.CheckNow(RequestRules, (open.AskedOn, ask.ToldOn)) is { } why)
+        if (work.CheckNow(RequestRules, (open.AskedOn, request.ToldOn)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        entity.Appeals = [.. entity.Appeals.SkipLast(1), open with { Result = ask.Result, Opinion = ask.Opinion.Trim(), ToldOn = ask.ToldOn }];
-        work.Say($"{open.Body}{open.Stage.InChinese()}：{ask.Result.InChinese()}").Because(ask.Opinion);
+        entity.Appeals = [.. entity.Appeals.SkipLast(1), open with { Result = request.Result, Opinion = request.Opinion.Trim(), ToldOn = request.ToldOn }];
+        work.Say($"{open.Body}{open.Stage.InChinese()}：{request.Result.InChinese()}").Because(request.Opinion);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>不予受理, with the reason that the informant reads.</summary>
-internal sealed class DeclineComplaint : ActOn<Complaint, Reasoned>
+internal sealed class DeclineComplaint : ActOn<Complaint, ReasonRequest>
 {
-    public override Task<Refusal?> Do(Complaint entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, ReasonRequest request, Work work)
     {
-        (entity.Reply, entity.RepliedAt) = (ask.Reason.Trim(), work.Now);
+        (entity.Reply, entity.RepliedAt) = (request.Reason.Trim(), work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -24,7 +24,7 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         DateTimeOffset? FeedbackBy = null,
         string? Instruction = null,
         IReadOnlyList<string>? Matters = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override async Task<bool> Useful(Complaint entity, Work work) => entity.State == ComplaintState.Received || await WaitsForCrew(entity, work);
 
@@ -56,8 +56,8 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             {
                 Field = "feedbackBy",
             },
-            InTime("feedbackBy", (ask, last) => ask.FeedbackBy > last),
-            InTime("visitOn", (ask, last) => ask.VisitOn > BeijingTime.DayOf(last)),
+            InTime("feedbackBy", (request, last) => request.FeedbackBy > last),
+            InTime("visitOn", (request, last) => request.VisitOn > BeijingTime.DayOf(last)),
         ];
 
     private Rule<Sent> InTime(string field, Func<Request, DateTimeOffset, bool> later) =>
@@ -72,12 +72,12 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
 
     public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
         var fresh = entity.State == ComplaintState.Received;
-        if (work.CheckNow(RequestRules, new(entity, ask)) is { } unfit)
+        if (work.CheckNow(RequestRules, new(entity, request)) is { } unfit)
             return unfit;
-        if (fresh && await accept.Do(entity, new(ask.Version, ask.Matter!, ask.EnterpriseId, ask.Place), work) is { } refused)
+        if (fresh && await accept.Do(entity, new(request.Version, request.Matter!, request.EnterpriseId, request.Place), work) is { } refused)
             return refused;
         await lastDay.Carry(entity, work);
         var clue = (await db.ClueOf(entity.ClueId, work.Cancellation))!;
@@ -87,10 +87,10 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
         )
             return unverified;
         var task = (await db.TaskOf(clue.TaskId, work.Cancellation))!;
-        task.Matters = [.. task.Matters.Union(ask.Matters ?? [])];
-        task.FeedbackBy = ask.FeedbackBy ?? CountedBack(entity, ask, work);
+        task.Matters = [.. task.Matters.Union(request.Matters ?? [])];
+        task.FeedbackBy = request.FeedbackBy ?? CountedBack(entity, request, work);
         var (mask, _) = await seal.Recall(entity, entity.EnterpriseId, work.Cancellation);
-        var instruction = mask.Hide(Typed.Text(ask.Instruction));
+        var instruction = mask.Hide(UserInput.Text(request.Instruction));
         // Where the bureau asks for a form or another role at a step, the task waits there.
         if (
             task.State == TaskState.Initiated
@@ -106,11 +106,11 @@ internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, Ca
             return null;
         }
         work.Say(fresh ? $"受理，登记线索{clue.Number}，派员核查" : "派员核查");
-        return await work.Along<FieldTask, DispatchTask, DispatchTask.Request>(task, new(task.Version, ask.Lead, ask.Second, ask.VisitOn, instruction));
+        return await work.Along<FieldTask, DispatchTask, DispatchTask.Request>(task, new(task.Version, request.Lead, request.Second, request.VisitOn, instruction));
     }
 
-    private DateTimeOffset? CountedBack(Complaint entity, Request ask, Work work) =>
-        entity.OuterDueAt is { } last ? timetable.FeedbackBy(last, DispatchTask.Instant(ask.VisitOn ?? work.Today, work.Now)) : null;
+    private DateTimeOffset? CountedBack(Complaint entity, Request request, Work work) =>
+        entity.OuterDueAt is { } last ? timetable.FeedbackBy(last, DispatchTask.Instant(request.VisitOn ?? work.Today, work.Now)) : null;
 
     private async Task<bool> WaitsForCrew(Complaint entity, Work work)
     {

@@ -9,7 +9,7 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
         long Version,
         [Asks("延期后的期限", Hint = "先在热线平台申请，获准后在这里登记；线索和任务的期限随之顺延")] DateTimeOffset Until,
         [Asks("延期的理由", Most = 500)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.OuterDueAt is not null);
 
@@ -30,17 +30,17 @@ internal sealed class ExtendOuterDue : ActOn<Complaint, ExtendOuterDue.Request>
 
     public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
-        var (was, day) = (entity.OuterDueAt!.Value, BeijingTime.DayOf(ask.Until));
+        var (was, day) = (entity.OuterDueAt!.Value, BeijingTime.DayOf(request.Until));
         // A day without a time lasts to its end.
-        if (ask.Until == BeijingTime.StartOf(day) && ask.Until <= work.Now.AddYears(1))
-            ask = ask with { Until = BeijingTime.EndOf(day) };
-        if (work.CheckNow(RequestRules, (was, ask.Until, work.Now)) is { } why)
+        if (request.Until == BeijingTime.StartOf(day) && request.Until <= work.Now.AddYears(1))
+            request = request with { Until = BeijingTime.EndOf(day) };
+        if (work.CheckNow(RequestRules, (was, request.Until, work.Now)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        entity.OuterDueAt = ask.Until;
-        entity.DueAt = ReceiveComplaint.Nearer(entity.State == ComplaintState.Received ? entity.AcceptBy : entity.CloseBy, ask.Until);
-        work.Say($"{entity.Channel.InChinese()}的期限由{OuterLimit.Moment(was)}延至{OuterLimit.Moment(ask.Until)}");
+        entity.OuterDueAt = request.Until;
+        entity.DueAt = ReceiveComplaint.Nearer(entity.State == ComplaintState.Received ? entity.AcceptBy : entity.CloseBy, request.Until);
+        work.Say($"{entity.Channel.InChinese()}的期限由{OuterLimit.Moment(was)}延至{OuterLimit.Moment(request.Until)}");
         return Task.FromResult<Refusal?>(null);
     }
 }

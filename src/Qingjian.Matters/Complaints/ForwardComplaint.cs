@@ -9,7 +9,7 @@ internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardC
         long Version,
         [Asks<Complaint>(In = nameof(Complaint.ForwardedTo), Example = "例如：商州区城市管理局")] string To,
         [Asks<Complaint>("告知举报人的内容", Hint = "为什么转、怎样联系")] string Reply
-    ) : IAsk;
+    ) : IRequest;
 
     private static readonly Rule<Clue>[] Rules =
     [
@@ -18,16 +18,16 @@ internal sealed class ForwardComplaint(MattersDb db) : ActOn<Complaint, ForwardC
         ),
     ];
 
-    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
-        (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (ask.To.Trim(), ask.Reply.Trim(), work.Now);
-        work.Say($"转{entity.ForwardedTo}").Because(ask.Reply);
+        (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (request.To.Trim(), request.Reply.Trim(), work.Now);
+        work.Say($"转{entity.ForwardedTo}").Because(request.Reply);
         // The clue goes along, unless others complain of the same.
         if (await db.Clues.IgnoreQueryFilters().FirstOrDefaultAsync(clue => clue.Id == entity.ClueId, work.Cancellation) is not { } clue)
             return null;
         if (await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id && each.Id != entity.Id && each.State == ComplaintState.Accepted, work.Cancellation))
             return null;
         return work.CheckNow(Rules, clue)
-            ?? await work.Along<Clue, TransferClue, TransferClue.Request>(clue, new(clue.Version, entity.ForwardedTo, ask.Reply.Trim(), null));
+            ?? await work.Along<Clue, TransferClue, TransferClue.Request>(clue, new(clue.Version, entity.ForwardedTo, request.Reply.Trim(), null));
     }
 }

@@ -141,7 +141,7 @@ internal sealed class ImportComplaints(
     }
 
     private static DateTimeOffset? Instant(Cells cells, string title, Func<DateOnly, DateTimeOffset> ofDay) =>
-        Typed.HasClock(cells.Text(title)) ? (cells.Moment(title) is { } clock ? BeijingTime.InstantOf(clock) : null)
+        UserInput.HasClock(cells.Text(title)) ? (cells.Moment(title) is { } clock ? BeijingTime.InstantOf(clock) : null)
         : cells.Day(title) is { } day ? ofDay(day)
         : null;
 

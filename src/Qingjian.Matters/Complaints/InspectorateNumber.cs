@@ -8,7 +8,7 @@ internal static partial class InspectorateNumber
 
     /// <summary>The day on which it was taken; null for any other number.</summary>
     public static DateOnly? DayOf(string number) =>
-        Form().Match(Typed.NameKey(number)) is { Success: true } found
+        Form().Match(UserInput.NameKey(number)) is { Success: true } found
         && DateOnly.TryParseExact(found.Groups["day"].Value, "yyyyMMdd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
             ? day
             : null;

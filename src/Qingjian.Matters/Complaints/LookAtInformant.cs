@@ -4,7 +4,7 @@ using Qingjian.Platform.Secrets;
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>查看举报人: for a stated purpose, on the time line for good. Whoever investigates the matter does not learn it (法典 art 146).</summary>
-internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<Complaint, Reasoned>
+internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<Complaint, ReasonRequest>
 {
     /// <param name="Words">The texts in which something was hidden, as they came.</param>
     internal sealed record Person(string Name, string Phone, IReadOnlyList<OriginalWords> Words);
@@ -15,8 +15,8 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
         complaints.MapGet("/{id}/originals/{fileId}", Original).Requires(Permission.TriageClues).WithSummary("下载举报附件的原件，留下记录");
     }
 
-    private static async Task<Results<Ok<Person>, ProblemHttpResult>> Handle(string id, Reasoned request, Desk<Complaint> desk, CancellationToken ct) =>
-        (await desk.Ask<LookAtInformant, Reasoned>(id, request, ct)).Try(out var done, out var problem)
+    private static async Task<Results<Ok<Person>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Desk<Complaint> desk, CancellationToken ct) =>
+        (await desk.Ask<LookAtInformant, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
             ? TypedResults.Ok(done.Work.Born.OfType<Person>().Single())
             : problem;
 
@@ -41,7 +41,7 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : ActOn<C
 
     public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, ReasonRequest request, Work work)
     {
         var given = await db.Set<Informant>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == entity.Id, work.Cancellation);
         var (name, phone) = given is null ? ("", "") : (secrets.Open(given.SealedName), secrets.Open(given.SealedPhone));

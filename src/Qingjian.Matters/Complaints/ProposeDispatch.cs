@@ -112,12 +112,12 @@ internal sealed partial class ProposeDispatch(
 
     private async Task<List<Suspect>> Suspects(Complaint one, List<Complaint> like, CancellationToken ct)
     {
-        var (said, earlier) = (Typed.NameKey(one.Place + one.Text), like.Select(each => each.EnterpriseId).OfType<string>().CountBy(id => id).ToDictionary());
+        var (said, earlier) = (UserInput.NameKey(one.Place + one.Text), like.Select(each => each.EnterpriseId).OfType<string>().CountBy(id => id).ToDictionary());
         var pin = one is { Longitude: { } east, Latitude: { } north } ? new Coordinates(east, north) : (Coordinates?)null;
         var found = (
             from firm in await sources.AllEnterprises(ct)
             where firm.State != EnterpriseState.Closed
-            let core = LegalForm().Replace(Typed.NameKey(firm.Name), "")
+            let core = LegalForm().Replace(UserInput.NameKey(firm.Name), "")
             let named = core.Length >= ShortName && said.Contains(core, StringComparison.Ordinal)
             let hinted = core.Length > ShortName
                 && ListComplaints.CountyOf(firm.Division) == ListComplaints.CountyOf(one.Division)

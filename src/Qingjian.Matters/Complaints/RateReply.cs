@@ -9,10 +9,10 @@ internal sealed class RateReply : ActOn<Complaint, RateReply.Request>
 
     public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
-        (entity.Satisfaction, entity.Remark) = (ask.Satisfaction, Typed.Text(ask.Remark) is { Length: > 0 } said ? said : null);
-        work.Say($"举报人评价：{ask.Satisfaction.InChinese()}");
+        (entity.Satisfaction, entity.Remark) = (request.Satisfaction, UserInput.Text(request.Remark) is { Length: > 0 } said ? said : null);
+        work.Say($"举报人评价：{request.Satisfaction.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

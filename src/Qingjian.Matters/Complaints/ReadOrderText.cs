@@ -75,7 +75,7 @@ internal static partial class ReadOrderText
         if (NameAndPhone().Match(name ?? "") is { Success: true } both)
             (name, phone) = (both.Groups["name"].Value, phone ?? both.Groups["phone"].Value);
         name = name?.Split(Stops)[0];
-        if (phone is not null && !Typed.Phone(phone).Try(out _, out _))
+        if (phone is not null && !UserInput.Phone(phone).Try(out _, out _))
         {
             notes.Add("电话不完整，没有填入。");
             phone = null;
@@ -88,7 +88,7 @@ internal static partial class ReadOrderText
             origin.Contains("12345", StringComparison.Ordinal) ? Channel.CityLine
                 : origin.Contains("12369", StringComparison.Ordinal) ? Channel.Hotline
                 : null,
-            Line(OrderPart.Number) is { } number && Serial().Match(Typed.Narrow(number)) is { Success: true } serial ? serial.Value : null,
+            Line(OrderPart.Number) is { } number && Serial().Match(UserInput.Narrow(number)) is { Success: true } serial ? serial.Value : null,
             Instant(Line(OrderPart.Handed) ?? Line(OrderPart.Called), "收到时间", BeijingTime.StartOf),
             Instant(Line(OrderPart.Due), "办理期限", BeijingTime.EndOf),
             classed is [var kind] ? kind : ComplaintKinds.OfStory($"{Line(OrderPart.Title)}，{text}"),
@@ -122,9 +122,9 @@ internal static partial class ReadOrderText
             if (typed is null)
                 return null;
             var said = typed.TrimEnd('前');
-            if (Typed.HasClock(said) && Typed.Moment(said).Try(out var clock, out _))
+            if (UserInput.HasClock(said) && UserInput.Moment(said).Try(out var clock, out _))
                 return BeijingTime.InstantOf(clock);
-            if (!Typed.HasClock(said) && Typed.Day(said).Try(out var day, out _))
+            if (!UserInput.HasClock(said) && UserInput.Day(said).Try(out var day, out _))
                 return ofDay(day);
             notes.Add($"{word}“{typed}”不是完整的日期，请自己填写。");
             return null;

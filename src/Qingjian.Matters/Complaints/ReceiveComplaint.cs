@@ -119,7 +119,7 @@ internal sealed class ReceiveComplaint(
                 .Where(each =>
                     each.Metres is <= 500
                     || (each.Complaint.EnterpriseId is { } firm && firm == one.EnterpriseId)
-                    || Typed.NameKey(each.Complaint.Place) == Typed.NameKey(one.Place)
+                    || UserInput.NameKey(each.Complaint.Place) == UserInput.NameKey(one.Place)
                 )
                 .OrderBy(each => each.Metres ?? int.MaxValue)
                 .Take(20),

@@ -8,7 +8,7 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
         [Asks("收到请求的日期", Past = true, Code = "complaint-appeal-day")] DateOnly On,
         [Asks("受理机关", Picks = Picker.Unit, Most = 60, Hint = "作出答复或者复查意见的机关的上一级机关")] string Body,
         [Asks("请求的理由", Most = 1000)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.NextAppeal is not null);
 
@@ -44,13 +44,13 @@ internal sealed class RecordAppeal(ReceiveComplaint receive) : ActOn<Complaint, 
 
     public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
         var (stage, from) = entity.NextAppeal!.Value;
-        if (await work.Check(RequestRules, (stage, from, receive.AppealBy(entity), ask.On)) is { } why)
+        if (await work.Check(RequestRules, (stage, from, receive.AppealBy(entity), request.On)) is { } why)
             return why;
-        entity.Appeals = [.. entity.Appeals, new(stage, ask.Body.Trim(), ask.On, receive.Last($"{Appeal.LimitOf(stage)}_answer", ask.On))];
-        work.Say($"举报人向{ask.Body.Trim()}请求{stage.InChinese()}");
+        entity.Appeals = [.. entity.Appeals, new(stage, request.Body.Trim(), request.On, receive.Last($"{Appeal.LimitOf(stage)}_answer", request.On))];
+        work.Say($"举报人向{request.Body.Trim()}请求{stage.InChinese()}");
         return null;
     }
 }

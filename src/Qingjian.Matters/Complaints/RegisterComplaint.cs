@@ -40,7 +40,7 @@ internal static class RegisterComplaint
             return fault.ToProblem();
         if (await files.Lacking(request.FileIds, ct) is { } lacking)
             return lacking.ToProblem();
-        var outer = Typed.Optional(request.OuterNumber);
+        var outer = UserInput.Optional(request.OuterNumber);
         if (db.CheckNow(rules.All, new(request.Division, request.ReceivedAt ?? db.Now, request.OuterDueAt, db.Now)) is { } broken)
             return broken.ToProblem();
         if (await db.Check([rules.Once], (request.Channel, outer, null)) is { } known)
@@ -53,8 +53,8 @@ internal static class RegisterComplaint
                 request.Place.Trim(),
                 request.Text.Trim(),
                 request.Division,
-                Typed.Text(request.Name),
-                Typed.Text(request.Phone)
+                UserInput.Text(request.Name),
+                UserInput.Text(request.Phone)
             )
             {
                 OuterNumber = outer,

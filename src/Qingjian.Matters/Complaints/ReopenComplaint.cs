@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Complaints;
 
 /// <summary>撤销不予受理: it waits to be accepted again, by the day that it had, and keeps the files that it still has.</summary>
-internal sealed class ReopenComplaint : ActOn<Complaint, Reasoned>
+internal sealed class ReopenComplaint : ActOn<Complaint, ReasonRequest>
 {
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(entity.ImportedOn is null);
 
@@ -12,7 +12,7 @@ internal sealed class ReopenComplaint : ActOn<Complaint, Reasoned>
 
     public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Complaint entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, ReasonRequest request, Work work)
     {
         (entity.Reply, entity.RepliedAt) = (null, null);
         return Task.FromResult<Refusal?>(null);

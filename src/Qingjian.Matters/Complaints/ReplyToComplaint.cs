@@ -14,7 +14,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
         [Asks("一并答复同一件事的其他举报", Optional = true)] bool All = false,
         bool? Proved = null,
         long? TaskVersion = null
-    ) : IAsk;
+    ) : IRequest;
 
     private static readonly ClueState[] Unsettled = [ClueState.Registered, ClueState.Verified, ClueState.Inspecting];
 
@@ -29,20 +29,20 @@ internal sealed class ReplyToComplaint(MattersDb db) : ActOn<Complaint, ReplyToC
 
     public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
-        (entity.Reply, entity.RepliedAt) = (ask.Reply.Trim(), work.Now);
-        entity.Proved = ask.Proved ?? entity.Proved;
+        (entity.Reply, entity.RepliedAt) = (request.Reply.Trim(), work.Now);
+        entity.Proved = request.Proved ?? entity.Proved;
         // The words stay on the complaint, where they are corrected.
         if (await db.Clues.FirstOrDefaultAsync(each => each.Id == entity.ClueId, work.Cancellation) is { Reply: null } clue)
             clue.Tell($"已答复，见举报件{entity.Number}。", work);
-        if (ask.TaskVersion is { } read && await Review(entity, read, work) is { } unreviewed)
+        if (request.TaskVersion is { } read && await Review(entity, read, work) is { } unreviewed)
             return unreviewed;
-        if (!ask.All)
+        if (!request.All)
             return null;
         var others = db.Set<Complaint>().Where(each => each.ClueId == entity.ClueId && each.Id != entity.Id && each.State == ComplaintState.Accepted);
         foreach (var other in await others.ToListAsync(work.Cancellation))
-            if (await work.Along<Complaint, ReplyToComplaint, Request>(other, ask with { All = false, TaskVersion = null }) is { } why)
+            if (await work.Along<Complaint, ReplyToComplaint, Request>(other, request with { All = false, TaskVersion = null }) is { } why)
                 return why;
         return null;
     }

@@ -7,7 +7,7 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
         long Version,
         [Asks<Complaint>("转来的机关", In = nameof(Complaint.ForwardedTo), Hint = "经它核实同意后退回")] string To,
         [Asks<Complaint>("异议的理由", In = nameof(Complaint.Reply), Hint = "为什么不属于本机关的职权范围。举报人凭查询码看到全文")] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Complaint entity, Work work) => Task.FromResult(HandedOver(entity));
 
@@ -25,9 +25,9 @@ internal sealed class ReturnComplaint(ReceiveComplaint receive) : ActOn<Complain
 
     public override Task<Refusal?> Not(Complaint entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(Complaint entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Complaint entity, Request request, Work work)
     {
-        (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (ask.To.Trim(), ask.Reason.Trim(), work.Now);
+        (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (request.To.Trim(), request.Reason.Trim(), work.Now);
         work.Say($"提出异议，退回{entity.ForwardedTo}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -112,7 +112,7 @@ internal static class SendComplaint
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (Typed.Text(request.Phone) is { Length: > 0 and < 10 })
+        if (UserInput.Text(request.Phone) is { Length: > 0 and < 10 })
             return Refusal.OfField("complaint-phone", "phone", "请填写11位手机号，或者带区号的座机号；不留电话的请清空。").ToProblem();
         if (!string.IsNullOrEmpty(request.Website))
             return Refusal.Of("complaint-program", "没有收下。请重新打开页面填写，或者拨打12369。").ToProblem();
@@ -137,8 +137,8 @@ internal static class SendComplaint
                 request.Place.Trim(),
                 request.Text.Trim(),
                 code,
-                Typed.Text(request.Name),
-                Typed.Text(request.Phone)
+                UserInput.Text(request.Name),
+                UserInput.Text(request.Phone)
             )
             {
                 Id = id,

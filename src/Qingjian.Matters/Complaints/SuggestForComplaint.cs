@@ -99,7 +99,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
 
     private static Choice? Among(List<Choice> offered, string? said) =>
         said is null or "" or "null" or "0" or "无" or "未知" or "不详" ? null
-        : offered.FindAll(each => Typed.NameKey(each.Word) == Typed.NameKey(said)) is [var only] ? only
+        : offered.FindAll(each => UserInput.NameKey(each.Word) == UserInput.NameKey(said)) is [var only] ? only
         : new(null, string.Concat(said.EnumerateRunes().Take(MostShown)));
 
     // The sources of the caller's area whose names share pairs of characters with the complaint. A rare pair counts for more.
@@ -122,7 +122,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
         ];
     }
 
-    private static IEnumerable<(char, char)> Pairs(string text) => NoName().Split(Typed.NameKey(text)).SelectMany(part => part.Zip(part.Skip(1)));
+    private static IEnumerable<(char, char)> Pairs(string text) => NoName().Split(UserInput.NameKey(text)).SelectMany(part => part.Zip(part.Skip(1)));
 
     [GeneratedRegex(@"股份|有限|责任|公司|\W")]
     private static partial Regex NoName();

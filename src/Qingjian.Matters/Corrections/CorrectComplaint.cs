@@ -144,7 +144,7 @@ internal sealed class CorrectComplaint(
             slip.Follows("逾期", "办理期限不重新起算，已经过去，这一件会显示为逾期；热线另给了期限的，请更正来源平台的期限");
         await Renew(slip, clue);
         // Every act on a complaint masks its texts, which a preview must not do.
-        return slip.IsPreview ? null : await slip.Work.Along<Complaint, ResumeComplaint, Plain>(one, new(one.Version));
+        return slip.IsPreview ? null : await slip.Work.Along<Complaint, ResumeComplaint, EmptyRequest>(one, new(one.Version));
     }
 
     private static Task<Refusal?> DropDismissed(Correcting<Complaint> slip, Clue clue)

@@ -39,7 +39,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
         var one = slip.Entity;
         if (one.Owner is { } owner)
             slip.Follows(owner, "问题从它的待办和月调度表里撤下；已经发给它的文书请另行告知作废");
-        return await slip.Work.Along<Problem, WithdrawProblem, Plain>(one, new(one.Version));
+        return await slip.Work.Along<Problem, WithdrawProblem, EmptyRequest>(one, new(one.Version));
     }
 
     private async Task<Refusal?> Correct(Correcting<Problem> slip)
@@ -74,7 +74,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
             if (slip.Decide($"已经{one.State.InChinese().TrimStart('已')}", "这一步是按原来的单位或期限作出的", "恢复为整改中"))
             {
                 one.PressedOn = null;
-                if (await work.Along<Problem, RelieveProblem, Plain>(one, new(one.Version)) is { } why)
+                if (await work.Along<Problem, RelieveProblem, EmptyRequest>(one, new(one.Version)) is { } why)
                     return why;
             }
         return await Reissue(slip);

@@ -144,7 +144,7 @@ internal sealed class CorrectTask(
             slip.Stays($"对专家{invitation.Expert}的邀请", "不随任务撤回；不再需要的，请邀请人到“专家咨询”点“撤回邀请”");
         slip.Withdraw(listed: IsOrdered(task));
         var reason = slip.Reason.Length > 0 ? slip.Reason : "登记有误";
-        return task.State == TaskState.Dismissed ? null : await work.Along<FieldTask, DismissTask, Reasoned>(task, new(task.Version, reason));
+        return task.State == TaskState.Dismissed ? null : await work.Along<FieldTask, DismissTask, ReasonRequest>(task, new(task.Version, reason));
     }
 
     /// <summary>How a consequence names a task: without its number for whoever may not know of the visit. What is kept is read by others too.</summary>

@@ -28,7 +28,7 @@ internal static class MatterDoubles
             .Where(each => each.Division == what.Division || (what.EnterpriseId != null && each.EnterpriseId == what.EnterpriseId))
             .Where(each => each.ReceivedAt >= since || each.State == ComplaintState.Received || each.State == ComplaintState.Accepted);
         // Each order of a hotline is entered and answered, also where it repeats another.
-        if (Typed.Text(what.OuterNumber) is { Length: > 0 } number)
+        if (UserInput.Text(what.OuterNumber) is { Length: > 0 } number)
             near = near.Where(each => each.OuterNumber == null || each.OuterNumber == number);
         return (await near.OrderByDescending(each => each.ReceivedAt).Take(Most).ToListAsync(ct)).ConvertAll(each => new LikelyDouble(
             each.Number,

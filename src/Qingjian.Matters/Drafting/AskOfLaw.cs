@@ -26,7 +26,7 @@ internal static class AskOfLaw
         Drafter drafter
     )
     {
-        var (question, day) = (Typed.Text(request.Question), request.Day ?? db.Today);
+        var (question, day) = (UserInput.Text(request.Question), request.Day ?? db.Today);
         if (question.Length is 0 or > Longest)
             return Refusal.OfField("question", "question", $"请写出问题，不超过{Longest}个字。").ToProblem();
         var (articles, absent) = ArticlesForQuestion.Find(question, day, statutes, book.Causes(db.Today).In(db.Caller.DivisionCode));

@@ -81,7 +81,7 @@ internal static class TakeDraft
             if ((struck.Contains(mark.Sentence) ? MarkChoice.StrikeSentence : decided.GetValueOrDefault(at)?.Choice) is not { } choice)
                 return Refusal.Of("draft-marks-open", $"“{mark.Text}”没有核对上，还没有处理。请删去、改正，或者核实后确认。");
             if (choice != MarkChoice.Confirm)
-                texts[at] = choice == MarkChoice.Correct ? Typed.Text(decided[at].Text) : "";
+                texts[at] = choice == MarkChoice.Correct ? UserInput.Text(decided[at].Text) : "";
             if (choice == MarkChoice.Correct && (texts[at].Length is 0 or > LongestCorrection || VisibleText.Of(texts[at]) == mark.Text))
                 return Refusal.Of("draft-correction", $"请写出“{mark.Text}”应当改成什么，不超过{LongestCorrection}个字；原文没有错的，请选“确认无误”。");
             // The new words are not recorded here: they may name an informant, and the form that receives them masks him.

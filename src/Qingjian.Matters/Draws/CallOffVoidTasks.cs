@@ -13,6 +13,6 @@ internal sealed class CallOffVoidTasks(MattersDb db, Desk<FieldTask> desk) : IDa
             where draw.State == DrawState.Voided && CallOffDrawnTask.Coming.Contains(task.State)
             select task.Id
         ).ToListAsync(ct);
-        return await desk.Each<CallOffDrawnTask, Reasoned>(open, task => new(task.Version, "抽查已经作废"), ct) == open.Count;
+        return await desk.Each<CallOffDrawnTask, ReasonRequest>(open, task => new(task.Version, "抽查已经作废"), ct) == open.Count;
     }
 }

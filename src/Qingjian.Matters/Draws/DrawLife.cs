@@ -10,11 +10,11 @@ internal static class DrawLife
         .AllSingly("双随机抽查须逐件办理。")
         .Act<EnterValue, EnterValue.Request>("enter", "录入公开随机数", Permission.TriageClues, From(Sealed).To(Entered))
         .Act<RunDraw, EnterValue.Request>("draw", "复核并抽取", Permission.TriageClues, From(Entered).To(Drawn))
-        .Act<Reasoned>("retype", "退回重录", Permission.TriageClues, From(Entered).To(Sealed))
-        .Act<VoidDraw, Reasoned>("void", "作废", Permission.DispatchTasks, From(Sealed, Entered).To(Voided))
-        .Act<PublishDraw, Plain>("publish", "公开", Permission.DispatchTasks, From(Drawn).To(Published))
-        .Act<PublishFinished, Plain>("publish-finished", "先公开已办结的", Permission.DispatchTasks, From(Drawn))
+        .Act<ReasonRequest>("retype", "退回重录", Permission.TriageClues, From(Entered).To(Sealed))
+        .Act<VoidDraw, ReasonRequest>("void", "作废", Permission.DispatchTasks, From(Sealed, Entered).To(Voided))
+        .Act<PublishDraw, EmptyRequest>("publish", "公开", Permission.DispatchTasks, From(Drawn).To(Published))
+        .Act<PublishFinished, EmptyRequest>("publish-finished", "先公开已办结的", Permission.DispatchTasks, From(Drawn))
         .Act<DrawSubstitutes, DrawSubstitutes.Request>("substitute", "递补", Permission.DispatchTasks, From(Drawn))
-        .Act<VoidDraw, Reasoned>("annul", "作废", Permission.ApproveFiling, From(Drawn).To(Voided))
+        .Act<VoidDraw, ReasonRequest>("annul", "作废", Permission.ApproveFiling, From(Drawn).To(Voided))
         .House<NoteBlocked, NoteBlocked.Found>("check", "核对排期", From(Drawn));
 }

@@ -11,13 +11,13 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Cause">Key of a cause, as the draw's progress lists it.</param>
-    internal sealed record Request(long Version, string Cause) : IAsk;
+    internal sealed record Request(long Version, string Cause) : IRequest;
 
-    public override async Task<Refusal?> Do(Draw entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Draw entity, Request request, Work work)
     {
         var schedule = await schedules.Of(entity, null, work.Cancellation);
         var causes = schedule.Causes();
-        if (causes.Find(each => each.Key == ask.Cause) is not { Remedy: DrawRemedy.Inspector or DrawRemedy.Firm or DrawRemedy.Replan } cause)
+        if (causes.Find(each => each.Key == request.Cause) is not { Remedy: DrawRemedy.Inspector or DrawRemedy.Firm or DrawRemedy.Replan } cause)
             return Refusal.Of("draw-cause-gone", "这个原因已经不存在，或者不用递补，请刷新后再看。");
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         var round = new Round(
@@ -34,7 +34,7 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
             var source = round.Drawn.Single(each => each.TaskId == task.Id);
             if (cause.Remedy == DrawRemedy.Firm)
             {
-                if (await work.Along<FieldTask, CallOffDrawnTask, Reasoned>(task, new(task.Version, cause.Words)) is { } refused)
+                if (await work.Along<FieldTask, CallOffDrawnTask, ReasonRequest>(task, new(task.Version, cause.Words)) is { } refused)
                     return refused;
                 done += await NextObject(round, source, task.Partners, cause.Code, work) ? 1 : 0;
                 continue;

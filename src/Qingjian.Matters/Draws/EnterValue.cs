@@ -6,7 +6,7 @@ internal sealed class EnterValue : ActOn<Draw, EnterValue.Request>
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Value">The value as it was published.</param>
     internal sealed record Request(long Version, [Asks("公开随机数", Most = 200, Hint = "照公告录入，各数之间空一格，例如：04 11 17 22 28 31 09")] string Value)
-        : IAsk;
+        : IRequest;
 
     public override Task<Refusal?> Not(Draw entity, Work work) =>
         Task.FromResult(
@@ -18,9 +18,9 @@ internal sealed class EnterValue : ActOn<Draw, EnterValue.Request>
                 : null
         );
 
-    public override Task<Refusal?> Do(Draw entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Draw entity, Request request, Work work)
     {
-        (entity.Value, entity.EnteredBy, entity.EnteredAt) = (Plain(ask.Value), work.Caller.PersonId, work.Now);
+        (entity.Value, entity.EnteredBy, entity.EnteredAt) = (Plain(request.Value), work.Caller.PersonId, work.Now);
         work.Say($"录入{entity.ValueName}：{entity.Value}");
         return Task.FromResult<Refusal?>(null);
     }

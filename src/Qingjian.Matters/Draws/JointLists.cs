@@ -50,7 +50,7 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
         var known = firms
             .SelectMany(
                 firm => new[] { firm.Name, firm.PartyName, firm.CreditCode, firm.PermitNo }.OfType<string>().Distinct(),
-                (firm, name) => (Key: Typed.NameKey(name), firm)
+                (firm, name) => (Key: UserInput.NameKey(name), firm)
             )
             .ToLookup(each => each.Key, each => each.firm);
         var ids = named.ConvertAll(row => (Row: row, Ids: Meant(row, known)));
@@ -90,7 +90,7 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
     // A line that names only the company means all of its plants.
     private static List<string> Meant(string[] row, ILookup<string, SourceEnterprise> known) =>
         [
-            .. row.SelectMany(cell => known[Typed.NameKey(cell)])
+            .. row.SelectMany(cell => known[UserInput.NameKey(cell)])
                 .DistinctBy(firm => firm.Id)
                 .GroupBy(firm => firm.CreditCode ?? firm.Id, (_, plants) => plants.ToList())
                 .SelectMany(plants =>
@@ -113,7 +113,7 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
                 .Split('\n')
                 .Select(line =>
                     line.Split(['\t', ',', '，', ';', '；', ' ', '　'])
-                        .Select(Typed.Text)
+                        .Select(UserInput.Text)
                         .Where(cell => cell.Length > 0)
                         .SkipWhile(cell => cell.Length < 6 && cell.All(char.IsDigit))
                         .ToArray()

@@ -40,7 +40,7 @@ internal sealed class JointPartners(MattersDb db, IUnits units)
         {
             if (book.Find(partner?.Department, db.Caller.DivisionCode) is not { Own: false } unit)
                 return Refusal.OfField("unit-unknown", "jointInspectors", "请从部门名录中选择本局以外的部门；名录里没有的，先把它加入名录。");
-            List<string> names = [.. (partner!.Inspectors ?? []).Select(name => Typed.Line(name)).Where(name => name.Length > 0).DistinctBy(Typed.NameKey)];
+            List<string> names = [.. (partner!.Inspectors ?? []).Select(name => UserInput.Line(name)).Where(name => name.Length > 0).DistinctBy(UserInput.NameKey)];
             if (names.Count is 0 or > MostPeople || names.Exists(name => name.Length > LongestName))
                 return Refusal.OfField("joint-inspectors", "jointInspectors", $"请逐个选择{unit.Name}的检查人员，每个姓名不超过{LongestName}个字。");
             read.Add(new(unit.Name, names));

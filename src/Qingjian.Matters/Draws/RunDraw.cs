@@ -10,9 +10,9 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask make
     public override Task<Refusal?> Not(Draw entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.EnteredBy) ? Refusal.OfCaller("draw-same-person", "公开随机数由您录入，请由另一人复核。") : null);
 
-    public override async Task<Refusal?> Do(Draw entity, EnterValue.Request ask, Work work)
+    public override async Task<Refusal?> Do(Draw entity, EnterValue.Request request, Work work)
     {
-        if (EnterValue.Plain(ask.Value) != entity.Value)
+        if (EnterValue.Plain(request.Value) != entity.Value)
             return Refusal.OfField("draw-value-differs", "value", "与第一人录入的不一致，请对照公告核对；第一人录错的，请退回重录。");
         var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         var people = lists.Inspectors.ToDictionary(each => each.Number);

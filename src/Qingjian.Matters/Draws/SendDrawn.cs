@@ -53,7 +53,7 @@ internal static class SendDrawn
             .Values.ExceptBy(placed.Select(each => each.Id), task => task.Id)
             .Select(task => new LeftOut(task.Target, $"{schedule.Unplaced(task).Words}。"))
             .ToList();
-        var remote = await desk.Each<CheckRemotely, Plain>(waiting.Where(schedule.IsOffSite).Select(task => task.Id), task => new(task.Version), ct);
+        var remote = await desk.Each<CheckRemotely, EmptyRequest>(waiting.Where(schedule.IsOffSite).Select(task => task.Id), task => new(task.Version), ct);
         var (sent, tried) = (0, 0);
         foreach (var (each, day) in placed.TakeWhile(_ => !(sent >= request.Most)))
         {
@@ -61,8 +61,8 @@ internal static class SendDrawn
             var version = onSite[each].Version;
             if (await db.Tasks.SingleOrDefaultAsync(row => row.Id == each && row.Version == version, ct) is not { } task)
                 continue;
-            var ask = new DispatchTask.Request(version, task.DrawnCrew[0], task.DrawnCrew[1], day, null, task.Partners);
-            if (await desk.Take<DispatchTask, DispatchTask.Request>(task, ask, ct) is { } why)
+            var input = new DispatchTask.Request(version, task.DrawnCrew[0], task.DrawnCrew[1], day, null, task.Partners);
+            if (await desk.Take<DispatchTask, DispatchTask.Request>(task, input, ct) is { } why)
                 left.Add(new(task.Target, why.Fields is { Count: > 0 } fields ? string.Join("；", fields.Values.SelectMany(texts => texts)) : why.Message));
             else
                 sent++;

@@ -3,17 +3,17 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Draws;
 
 /// <summary>作废: the draw stays on the public page, with the reason. Its visits that are still to come are called off; those that were begun go on.</summary>
-internal sealed class VoidDraw(MattersDb db) : ActOn<Draw, Reasoned>
+internal sealed class VoidDraw(MattersDb db) : ActOn<Draw, ReasonRequest>
 {
     public override Task<Refusal?> Not(Draw entity, Work work) =>
         Task.FromResult(entity.PartlyAt is null ? null : Refusal.Of("draw-partly-public", "部分结果已经公开，不能作废；不再检查的，请逐项撤销任务。"));
 
-    public override async Task<Refusal?> Do(Draw entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Draw entity, ReasonRequest request, Work work)
     {
-        (entity.VoidedFor, entity.BlockedSince) = (ask.Reason.Trim(), null);
+        (entity.VoidedFor, entity.BlockedSince) = (request.Reason.Trim(), null);
         var coming = await db.Tasks.Where(task => task.DrawId == entity.Id && CallOffDrawnTask.Coming.Contains(task.State)).ToListAsync(work.Cancellation);
         foreach (var task in coming)
-            if (await work.Along<FieldTask, CallOffDrawnTask, Reasoned>(task, new(task.Version, $"{entity.Number}作废：{entity.VoidedFor}")) is { } why)
+            if (await work.Along<FieldTask, CallOffDrawnTask, ReasonRequest>(task, new(task.Version, $"{entity.Number}作废：{entity.VoidedFor}")) is { } why)
                 return why;
         if (coming.Count > 0)
             work.Say($"作废，撤销{coming.Count}项还没有检查的任务");

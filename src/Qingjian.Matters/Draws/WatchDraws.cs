@@ -8,9 +8,9 @@ internal sealed class WatchDraws(MattersDb db, Desk<Draw> desk) : IRecurring
     {
         foreach (var draw in await db.Set<Draw>().AsNoTracking().Where(draw => draw.State == DrawState.Drawn).ToListAsync(ct))
             if (await PublishDraw.OpenVisits(db, draw.Id, ct) == 0)
-                await desk.Each<PublishDraw, Plain>([draw.Id], each => new(each.Version), ct);
+                await desk.Each<PublishDraw, EmptyRequest>([draw.Id], each => new(each.Version), ct);
             else if (draw.PartlyAt is null && db.Today >= draw.PublishBy)
-                await desk.Each<PublishFinished, Plain>([draw.Id], each => new(each.Version), ct);
+                await desk.Each<PublishFinished, EmptyRequest>([draw.Id], each => new(each.Version), ct);
     }
 }
 
@@ -34,10 +34,10 @@ internal sealed class NoteBlocked : ActOn<Draw, NoteBlocked.Found>
 {
     internal sealed record Found(int Visits);
 
-    public override Task<Refusal?> Do(Draw entity, Found ask, Work work)
+    public override Task<Refusal?> Do(Draw entity, Found request, Work work)
     {
-        entity.BlockedSince = ask.Visits > 0 ? work.Now : null;
-        work.Say(ask.Visits > 0 ? $"{ask.Visits}家不能按排期检查，需要递补或重新排期" : "已派发的都能按排期检查");
+        entity.BlockedSince = request.Visits > 0 ? work.Now : null;
+        work.Say(request.Visits > 0 ? $"{request.Visits}家不能按排期检查，需要递补或重新排期" : "已派发的都能按排期检查");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -46,7 +46,7 @@ internal static class BeginDuties
         if (AskedFields.Fault(request, db.Today) is { } fault)
             return fault.ToProblem();
         var today = db.Today;
-        var name = Typed.Text(request.Name);
+        var name = UserInput.Text(request.Name);
         List<DutyLine> lines;
         if (request.Template == Template.Own)
         {
@@ -58,7 +58,7 @@ internal static class BeginDuties
                 return Refusal
                     .OfField("duty-lines", name.Length == 0 ? "name" : "lines", name.Length == 0 ? "请填写清单名称。" : "请粘贴任务，每行一项。")
                     .ToProblem();
-            var cells = rows.ConvertAll(line => line.Split(['\t', '，', ',', ';', '；']).Select(Typed.Text).ToList());
+            var cells = rows.ConvertAll(line => line.Split(['\t', '，', ',', ';', '；']).Select(UserInput.Text).ToList());
             if (cells.FindIndex(line => line.Count < 2 || line[0].Length == 0 || line[1].Length == 0) is >= 0 and var wrong)
                 return Refusal.OfField("duty-lines", "lines", $"第{wrong + 1}行要有任务和牵头单位两项。").ToProblem();
             lines = cells.ConvertAll(line => new DutyLine("", line[0], "", line[1], line.Count > 2 ? line[2] : ""));

@@ -8,14 +8,14 @@ internal static class DutyLife
 {
     public static readonly Life<DutyItem, DutyState> Table = new Life<DutyItem, DutyState>("duty-item", "任务", topic: "duties")
         .Act<ReportProgress, ReportProgress.Request>("progress", "报进展", Permission.CheckOrders, From(Running).To(Running).Or(Reported))
-        .Act<ReachMilestone, Plain>("reach", "完成节点", Permission.CheckOrders, From(Running))
+        .Act<ReachMilestone, EmptyRequest>("reach", "完成节点", Permission.CheckOrders, From(Running))
         .Act<AddMilestone, AddMilestone.Request>("milestone", "添加节点", Permission.TriageClues, From(Running))
         .Act<MeasureDuty, MeasureDuty.Request>("measure", "按系统数据计算", Permission.TriageClues, From(Running).Or(Reported))
         .House<RecountDuty, CountDuty.Counted>("recount", "重新计算", From(Running).Or(Reported))
-        .Act<Plain>("confirm", "确认完成", Permission.TriageClues, From(Reported).To(Done), NotHis)
-        .Act<Reasoned>("reopen", "退回", Permission.TriageClues, From(Reported, Done).To(Running))
+        .Act<EmptyRequest>("confirm", "确认完成", Permission.TriageClues, From(Reported).To(Done), NotHis)
+        .Act<ReasonRequest>("reopen", "退回", Permission.TriageClues, From(Reported, Done).To(Running))
         .Act<Postpone, Postpone.Request>("postpone", "调整期限", Permission.TriageClues, From(Running))
-        .Act<Reasoned>("drop", "终止", Permission.TriageClues, From(Running).To(Dropped));
+        .Act<ReasonRequest>("drop", "终止", Permission.TriageClues, From(Running).To(Dropped));
 
     private static Refusal? NotHis(DutyItem item, Caller caller) =>
         caller.Is(item.ReportedBy) ? Refusal.Of("duty-own", "报进展的人不能自己确认，请由另一人确认。") : null;
@@ -29,19 +29,19 @@ internal sealed class ReportProgress(FileStore files) : ActOn<DutyItem, ReportPr
         [Asks("完成比例（%）", To = 100, Code = "duty-percent")] int Percent,
         [Asks<DutyItem>] string Progress,
         [Asks("佐证材料", Optional = true, Hint = "完成的必须附上")] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(DutyItem entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(DutyItem entity, Request request, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        var proofs = entity.FileIds.Concat(ask.FileIds ?? []).Distinct().ToList();
-        if (ask.Percent == 100 && proofs.Count == 0)
+        var proofs = entity.FileIds.Concat(request.FileIds ?? []).Distinct().ToList();
+        if (request.Percent == 100 && proofs.Count == 0)
             return Refusal.OfField("duty-proof", "fileIds", "完成的任务请附上佐证材料。");
-        (entity.Percent, entity.Progress, entity.FileIds, entity.ChangedAt) = (ask.Percent, ask.Progress.Trim(), proofs, work.Now);
-        if (ask.Percent == 100)
+        (entity.Percent, entity.Progress, entity.FileIds, entity.ChangedAt) = (request.Percent, request.Progress.Trim(), proofs, work.Now);
+        if (request.Percent == 100)
             (entity.ReportedBy, entity.State) = (work.Caller.PersonId, Reported);
-        work.Say($"进展{ask.Percent}%：{entity.Progress}");
+        work.Say($"进展{request.Percent}%：{entity.Progress}");
         return null;
     }
 }
@@ -49,12 +49,12 @@ internal sealed class ReportProgress(FileStore files) : ActOn<DutyItem, ReportPr
 /// <summary>调整期限, with its reason on the time line.</summary>
 internal sealed class Postpone : ActOn<DutyItem, Postpone.Request>
 {
-    internal sealed record Request(long Version, [Asks("新的期限")] DateOnly DueOn, [Asks("理由", Most = 500)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, [Asks("新的期限")] DateOnly DueOn, [Asks("理由", Most = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(DutyItem entity, Request ask, Work work)
+    public override Task<Refusal?> Do(DutyItem entity, Request request, Work work)
     {
-        work.Say($"期限由{entity.DueOn:yyyy-MM-dd}调整为{ask.DueOn:yyyy-MM-dd}");
-        entity.DueOn = ask.DueOn;
+        work.Say($"期限由{entity.DueOn:yyyy-MM-dd}调整为{request.DueOn:yyyy-MM-dd}");
+        entity.DueOn = request.DueOn;
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -23,14 +23,14 @@ internal enum DutyMeasure
 internal sealed class MeasureDuty(CountDuty count) : ActOn<DutyItem, MeasureDuty.Request>
 {
     internal sealed record Request(long Version, [Asks("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null)
-        : IAsk;
+        : IRequest;
 
-    public override async Task<Refusal?> Do(DutyItem entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(DutyItem entity, Request request, Work work)
     {
-        entity.Measure = ask.Measure;
+        entity.Measure = request.Measure;
         if (await count.Of(entity, work.Cancellation) is { } counted)
             counted.Enter(entity, work);
-        work.Say(ask.Measure is { } measure ? $"按{measure.InChinese()}计算进展" : "改回人工报进展");
+        work.Say(request.Measure is { } measure ? $"按{measure.InChinese()}计算进展" : "改回人工报进展");
         return null;
     }
 }
@@ -38,9 +38,9 @@ internal sealed class MeasureDuty(CountDuty count) : ActOn<DutyItem, MeasureDuty
 /// <summary>The count has changed.</summary>
 internal sealed class RecountDuty : ActOn<DutyItem, CountDuty.Counted>
 {
-    public override Task<Refusal?> Do(DutyItem entity, CountDuty.Counted ask, Work work)
+    public override Task<Refusal?> Do(DutyItem entity, CountDuty.Counted request, Work work)
     {
-        ask.Enter(entity, work);
+        request.Enter(entity, work);
         work.Say($"进展{entity.Percent}%：{entity.Progress}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -6,24 +6,24 @@ internal sealed record Milestone(string Name, DateOnly DueOn, DateOnly? DoneOn =
 /// <summary>添加节点.</summary>
 internal sealed class AddMilestone : ActOn<DutyItem, AddMilestone.Request>
 {
-    internal sealed record Request(long Version, [Asks("节点", Most = 100, Example = "例如：完成招标")] string Name, [Asks("期限")] DateOnly DueOn) : IAsk;
+    internal sealed record Request(long Version, [Asks("节点", Most = 100, Example = "例如：完成招标")] string Name, [Asks("期限")] DateOnly DueOn) : IRequest;
 
-    public override Task<Refusal?> Do(DutyItem entity, Request ask, Work work)
+    public override Task<Refusal?> Do(DutyItem entity, Request request, Work work)
     {
-        if (ask.DueOn < work.Today || ask.DueOn > entity.DueOn)
+        if (request.DueOn < work.Today || request.DueOn > entity.DueOn)
             return Task.FromResult<Refusal?>(Refusal.OfField("milestone-day", "dueOn", $"节点的期限在今天和任务的期限{entity.DueOn:yyyy-MM-dd}之间。"));
-        entity.Milestones = [.. entity.Milestones.Append(new(ask.Name.Trim(), ask.DueOn)).OrderBy(each => each.DueOn)];
-        work.Say($"添加节点：{ask.DueOn:yyyy-MM-dd}前{ask.Name.Trim()}");
+        entity.Milestones = [.. entity.Milestones.Append(new(request.Name.Trim(), request.DueOn)).OrderBy(each => each.DueOn)];
+        work.Say($"添加节点：{request.DueOn:yyyy-MM-dd}前{request.Name.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>完成节点: the next open one.</summary>
-internal sealed class ReachMilestone : ActOn<DutyItem, Plain>
+internal sealed class ReachMilestone : ActOn<DutyItem, EmptyRequest>
 {
     public override Task<bool> Useful(DutyItem entity, Work work) => Task.FromResult(entity.Milestones.Any(each => each.DoneOn is null));
 
-    public override Task<Refusal?> Do(DutyItem entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(DutyItem entity, EmptyRequest request, Work work)
     {
         if (entity.Milestones.FirstOrDefault(each => each.DoneOn is null) is not { } next)
             return Task.FromResult<Refusal?>(Refusal.Of("milestone-none", "没有未完成的节点。"));

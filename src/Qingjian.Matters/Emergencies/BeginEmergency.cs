@@ -51,7 +51,7 @@ internal static class BeginEmergency
             Title = request.Title.Trim(),
             Drill = request.Drill,
             Level = request.Level,
-            Place = Typed.Text(request.Place) is { Length: > 0 } place ? place : firm?.Address ?? divisions.NameOf(division),
+            Place = UserInput.Text(request.Place) is { Length: > 0 } place ? place : firm?.Address ?? divisions.NameOf(division),
             Longitude = request.Longitude ?? firm?.Longitude,
             Latitude = request.Latitude ?? firm?.Latitude,
             EnterpriseId = firm?.Id,

@@ -17,6 +17,6 @@ internal static class EmergencyLife
         .Act<RecordDrill, RecordDrill.Request>("drill", "填写演练记录", Permission.StandDuty, From(Responding, Over, Reviewed))
         .Act<ChangeLevel, ChangeLevel.Request>("level", "调整级别", Permission.DispatchTasks, From(Responding))
         .Act<ReportEmergency, ReportEmergency.Request>("report", "编发快报", Permission.StandDuty, From(Responding, Over))
-        .Act<EndResponse, Reasoned>("end", "终止响应", Permission.DispatchTasks, From(Responding).To(Over))
+        .Act<EndResponse, ReasonRequest>("end", "终止响应", Permission.DispatchTasks, From(Responding).To(Over))
         .Act<ReviewEmergency, ReviewEmergency.Request>("review", "总结", Permission.DispatchTasks, From(Over).To(Reviewed));
 }

@@ -66,7 +66,7 @@ internal sealed class EmergencyLimits(IOptions<HouseOptions> house)
     }
 
     /// <summary>One key for all the names of a factor, such as COD and 化学需氧量.</summary>
-    public string KeyOf(string factor, DateOnly day) => Named(factor, day).FirstOrDefault()?.Code ?? Typed.NameKey(factor);
+    public string KeyOf(string factor, DateOnly day) => Named(factor, day).FirstOrDefault()?.Code ?? UserInput.NameKey(factor);
 
     /// <summary>Judges every value anew, after a point or a limit has changed.</summary>
     public void Judge(Emergency entity) => entity.Values = [.. entity.Values.Select(value => Judged(entity, value))];
@@ -76,7 +76,7 @@ internal sealed class EmergencyLimits(IOptions<HouseOptions> house)
         var (point, said) = (entity.Points.First(each => each.Name == value.Point), value.Said ?? value.Over);
         var limit = Of(entity, point, value.Factor, BeijingTime.DayOf(value.At));
         var open = value with { Over = said, Said = said, Limit = limit, Number = null };
-        if (!Typed.Reading(value.Value).Try(out var read, out _))
+        if (!UserInput.Reading(value.Value).Try(out var read, out _))
             return open with { Open = "数值读不懂" };
         if (limit is null)
             return open with { Number = read.Bound == Bound.Exact ? read.Value : null, Open = point.Standard is null ? "点位没有选评价标准" : "没有限值" };
@@ -147,14 +147,14 @@ internal sealed class EmergencyLimits(IOptions<HouseOptions> house)
         string UnitOf(string code) => known.First(each => each.Code == code).Unit;
     }
 
-    private static string Figure(decimal number) => Typed.Trimmed(number).ToString(CultureInfo.InvariantCulture);
+    private static string Figure(decimal number) => UserInput.Trimmed(number).ToString(CultureInfo.InvariantCulture);
 
     private IEnumerable<KnownFactor> Named(string factor, DateOnly day)
     {
-        var key = Typed.NameKey(factor);
+        var key = UserInput.NameKey(factor);
         return factors
             .On(day)
             .Body.Sites.SelectMany(kind => kind.Factors)
-            .Where(each => (each.Names ?? []).Append(each.Name).Any(name => Typed.NameKey(name) == key));
+            .Where(each => (each.Names ?? []).Append(each.Name).Any(name => UserInput.NameKey(name) == key));
     }
 }

@@ -10,24 +10,24 @@ internal sealed class DraftWatchPlan : ActOn<Emergency, DraftWatchPlan.Request>
         [Asks("监测间隔（小时）", From = 0.25, To = 168, Hint = "初期加密，摸清变化规律后再调整")] double EveryHours,
         [Asks("采样单位或人员", Picks = Picker.People, Most = 100)] string Who,
         [Asks("是湖泊或者水库", Optional = true)] bool Lake = false
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Points.Count == 0);
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
         if (entity.Points.Count > 0)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-planned", "已经有监测点，请用“布设监测点”增加，或者调整已有的点位。"));
-        string[] names = ask.Standard switch
+        string[] names = request.Standard switch
         {
             WatchStandard.Air1 or WatchStandard.Air2 => ["上风向对照点", "事发点", "下风向监测点", "下风向敏感点"],
             WatchStandard.Groundwater3 => ["上游对照井", "事发点监测井", "下游监测井"],
             WatchStandard.Other => ["对照点", "事发点"],
-            _ => ask.Lake ? ["对照点", "事发点", "出水口"] : ["上游对照断面", "控制断面", "下游削减断面"],
+            _ => request.Lake ? ["对照点", "事发点", "出水口"] : ["上游对照断面", "控制断面", "下游削减断面"],
         };
         entity.Points =
         [
-            .. names.Select(name => new WatchPoint(name, null, null, ask.Factors.Trim(), ask.Standard, ask.Lake, ask.EveryHours, ask.Who.Trim(), work.Now)),
+            .. names.Select(name => new WatchPoint(name, null, null, request.Factors.Trim(), request.Standard, request.Lake, request.EveryHours, request.Who.Trim(), work.Now)),
         ];
         work.Say($"制定监测方案：{string.Join('、', names)}；{AdjustWatchPoint.Words(entity.Points[0])}");
         return Task.FromResult<Refusal?>(null);
@@ -51,7 +51,7 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
         [Asks("经度", Optional = true, To = 180)] double? Longitude = null,
         [Asks("纬度", Optional = true, To = 90)] double? Latitude = null,
         [Asks("停止监测", Optional = true, Hint = "没有结果的点位，停止后从方案中去掉")] bool Stopped = false
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public static string Words(WatchPoint point) =>
         string.Join(
@@ -67,28 +67,28 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
             }.Where(each => !string.IsNullOrEmpty(each))
         );
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
-        if (entity.Points.FirstOrDefault(each => each.Name == ask.Point) is not { } old)
+        if (entity.Points.FirstOrDefault(each => each.Name == request.Point) is not { } old)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个点位，请刷新页面。"));
-        var stopped = ask.Stopped || entity.State != EmergencyState.Responding;
+        var stopped = request.Stopped || entity.State != EmergencyState.Responding;
         var now = old with
         {
-            Name = ask.Name.Trim(),
-            Factors = ask.Factors.Trim(),
-            Standard = ask.Standard,
-            Lake = ask.Lake,
-            EveryHours = ask.EveryHours,
-            Who = ask.Who?.Trim(),
-            Longitude = ask.Longitude,
-            Latitude = ask.Latitude,
+            Name = request.Name.Trim(),
+            Factors = request.Factors.Trim(),
+            Standard = request.Standard,
+            Lake = request.Lake,
+            EveryHours = request.EveryHours,
+            Who = request.Who?.Trim(),
+            Longitude = request.Longitude,
+            Latitude = request.Latitude,
             Stopped = stopped,
         };
         if (AddWatchPoint.Fault(entity, now, old, divisions) is { } why)
             return Task.FromResult<Refusal?>(why);
         if ((now.Factors, now.EveryHours, now.Stopped) != (old.Factors, old.EveryHours, old.Stopped))
             now = now with { Since = work.Now, MissedBefore = WatchPlan.MissedAt(entity, old, work.Now) };
-        var gone = ask.Stopped && !entity.Values.Any(value => value.Point == old.Name);
+        var gone = request.Stopped && !entity.Values.Any(value => value.Point == old.Name);
         entity.Points = [.. entity.Points.Where(each => !gone || each != old).Select(each => each == old ? now : each)];
         entity.Values = [.. entity.Values.Select(value => value.Point == old.Name ? value with { Point = now.Name } : value)];
         limits.Judge(entity);
@@ -106,15 +106,15 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : ActOn<Emergency, S
         [Asks("限值", Optional = true, From = 0.000000001, To = 1_000_000_000, Hint = "不填就是取消已经设定的")] decimal? Upper,
         [Asks("单位", Most = 20, Example = "例如：mg/m³")] string Unit,
         [Asks("依据", Most = 200, Hint = "参照的标准及其条款，或者专家组的意见")] string Basis
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
-        var (factor, key) = (ask.Factor.Trim(), limits.KeyOf(ask.Factor, work.Today));
+        var (factor, key) = (request.Factor.Trim(), limits.KeyOf(request.Factor, work.Today));
         var old = entity.Limits.FirstOrDefault(each => limits.KeyOf(each.Factor, work.Today) == key);
-        if (ask.Upper is null && old is null)
+        if (request.Upper is null && old is null)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-limit", "upper", "请填写限值。"));
-        WatchLimit[] set = ask.Upper is null ? [] : [new(factor, null, ask.Upper, ask.Unit.Trim(), $"参照{ask.Basis.Trim()}")];
+        WatchLimit[] set = request.Upper is null ? [] : [new(factor, null, request.Upper, request.Unit.Trim(), $"参照{request.Basis.Trim()}")];
         entity.Limits = [.. entity.Limits.Where(each => each != old), .. set];
         limits.Judge(entity);
         var was = old is null ? "" : $"（原{EmergencyLimits.Words(old)}）";
@@ -126,11 +126,11 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : ActOn<Emergency, S
 /// <summary>撤销监测结果 that was entered for the wrong point, factor or round. The time line keeps it.</summary>
 internal sealed class StrikeValue : ActOn<Emergency, StrikeValue.Request>
 {
-    internal sealed record Request(long Version, int Round, string Point, string Factor, [Asks("理由", Most = 500)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, int Round, string Point, string Factor, [Asks("理由", Most = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
-        if (entity.Values.FirstOrDefault(each => (each.Round, each.Point, each.Factor) == (ask.Round, ask.Point, ask.Factor)) is not { } wrong)
+        if (entity.Values.FirstOrDefault(each => (each.Round, each.Point, each.Factor) == (request.Round, request.Point, request.Factor)) is not { } wrong)
             return Task.FromResult<Refusal?>(Refusal.Of("watch-unknown", "没有这个结果，请刷新页面。"));
         entity.Values = [.. entity.Values.Where(each => each != wrong)];
         work.Say($"撤销第{wrong.Round}轮的结果：{wrong.Point} {wrong.Factor} {wrong.Value}{wrong.Unit}");
@@ -139,9 +139,9 @@ internal sealed class StrikeValue : ActOn<Emergency, StrikeValue.Request>
 }
 
 /// <summary>终止响应: no more samples are due, and what was missed until now stays on record.</summary>
-internal sealed class EndResponse : ActOn<Emergency, Reasoned>
+internal sealed class EndResponse : ActOn<Emergency, ReasonRequest>
 {
-    public override Task<Refusal?> Do(Emergency entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, ReasonRequest request, Work work)
     {
         entity.Points = [.. entity.Points.Select(point => point with { MissedBefore = WatchPlan.MissedAt(entity, point, work.Now), Stopped = true })];
         return Task.FromResult<Refusal?>(null);

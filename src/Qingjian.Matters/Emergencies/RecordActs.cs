@@ -9,11 +9,11 @@ internal sealed class RecordSupply : ActOn<Emergency, RecordSupply.Request>
         [Asks("累计数量", To = 100_000_000, Hint = "同一来源的同一物资再次登记，以新的数量为准；填0就是去掉")] decimal Amount,
         [Asks("单位", Most = 10, Example = "例如：箱")] string Unit,
         [Asks("来源", Most = 100, Example = "例如：市应急物资库")] string From
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
-        var now = new UsedSupply(ask.Name.Trim(), ask.Amount, ask.Unit.Trim(), ask.From.Trim(), work.Now);
+        var now = new UsedSupply(request.Name.Trim(), request.Amount, request.Unit.Trim(), request.From.Trim(), work.Now);
         var old = entity.Supplies.FirstOrDefault(each => (each.Name, each.From) == (now.Name, now.From));
         if (old is null && now.Amount == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("supply-amount", "amount", "请填写数量。"));
@@ -33,17 +33,17 @@ internal sealed class RecordDrill : ActOn<Emergency, RecordDrill.Request>
         [Asks("参加人数", From = 1, To = 100_000)] int People,
         [Asks("演练科目", Most = 1000)] string Subjects,
         [Asks("评估和发现的问题", Most = 2000)] string Findings
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Drill);
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
         if (!entity.Drill)
             return Task.FromResult<Refusal?>(Refusal.Of("not-a-drill", "这是真实的事件，没有演练记录。"));
-        work.Say($"{(entity.DrillNotes is null ? "填写" : "更正")}演练记录：{ask.Way.InChinese()}，{ask.People}人参加");
-        entity.DrillNotes = new(ask.Way, ask.Units.Trim(), ask.People, ask.Subjects.Trim(), ask.Findings.Trim());
-        work.Because($"参加单位：{ask.Units.Trim()}；科目：{ask.Subjects.Trim()}；评估：{ask.Findings.Trim()}");
+        work.Say($"{(entity.DrillNotes is null ? "填写" : "更正")}演练记录：{request.Way.InChinese()}，{request.People}人参加");
+        entity.DrillNotes = new(request.Way, request.Units.Trim(), request.People, request.Subjects.Trim(), request.Findings.Trim());
+        work.Because($"参加单位：{request.Units.Trim()}；科目：{request.Subjects.Trim()}；评估：{request.Findings.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

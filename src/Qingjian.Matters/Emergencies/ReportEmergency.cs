@@ -21,19 +21,19 @@ internal sealed class ReportEmergency(MattersDb db) : ActOn<Emergency, ReportEme
         [Asks("种类")] ReportKind Kind,
         [Asks("报送单位", Picks = Picker.Units, Most = 100, Example = "例如：市政府、省生态环境厅")] string To,
         [Asks("处置情况和下一步", Most = 3000)] string Text
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
         entity.Reports++;
         var rounds = entity.Values.GroupBy(each => each.Round).OrderByDescending(of => of.Key).Take(2).ToList();
-        entity.Complete(ask.Kind.InChinese(), work, $"第{entity.Reports}期快报");
-        work.Say($"第{entity.Reports}期快报（{ask.Kind.InChinese()}），报{ask.To.Trim()}");
+        entity.Complete(request.Kind.InChinese(), work, $"第{entity.Reports}期快报");
+        work.Say($"第{entity.Reports}期快报（{request.Kind.InChinese()}），报{request.To.Trim()}");
         return await work.Issue(
             "EMERGENCY",
             [
-                new("报送单位", ask.To.Trim()),
-                new("期次", $"第{entity.Reports}期，{ask.Kind.InChinese()}{(entity.Drill ? "（演练）" : "")}"),
+                new("报送单位", request.To.Trim()),
+                new("期次", $"第{entity.Reports}期，{request.Kind.InChinese()}{(entity.Drill ? "（演练）" : "")}"),
                 new("事件", entity.Named),
                 new("级别", entity.Level.InChinese()),
                 new("时间和地点", $"{PaperWords.Of(entity.HappenedAt)}，{entity.Place}"),
@@ -53,7 +53,7 @@ internal sealed class ReportEmergency(MattersDb db) : ActOn<Emergency, ReportEme
                             )
                         )
                 ),
-                new("处置情况和下一步", ask.Text.Trim()),
+                new("处置情况和下一步", request.Text.Trim()),
             ],
             // A drill leaves no gap in the numbers of real reports.
             entity.Drill

@@ -3,19 +3,19 @@ namespace Qingjian.Matters.Emergencies;
 /// <summary>完成步骤: one that is named, so that two people who do the same do not complete two.</summary>
 internal sealed class DoStep : ActOn<Emergency, DoStep.Request>
 {
-    internal sealed record Request(long Version, [Asks("步骤", Most = 40)] string Name, [Asks("完成情况", Most = 500)] string Note) : IAsk;
+    internal sealed record Request(long Version, [Asks("步骤", Most = 40)] string Name, [Asks("完成情况", Most = 500)] string Note) : IRequest;
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
-        var name = Typed.Text(ask.Name);
+        var name = UserInput.Text(request.Name);
         if (entity.Steps.FirstOrDefault(each => each.Name == name) is not { } step)
             return Task.FromResult<Refusal?>(
                 Refusal.OfField("step-unknown", "name", $"没有这个步骤，步骤有：{string.Join("、", entity.Steps.Select(each => each.Name))}。")
             );
         if (step.DoneAt is not null)
             return Task.FromResult<Refusal?>(Refusal.OfField("step-done", "name", $"{name}已由{step.By}完成。"));
-        entity.Complete(name, work, ask.Note.Trim());
-        work.Say($"{name}：{ask.Note.Trim()}");
+        entity.Complete(name, work, request.Note.Trim());
+        work.Say($"{name}：{request.Note.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -33,7 +33,7 @@ internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, Add
         [Asks("是湖泊或者水库", Optional = true)] bool Lake = false,
         [Asks("经度", Optional = true, To = 180)] double? Longitude = null,
         [Asks("纬度", Optional = true, To = 90)] double? Latitude = null
-    ) : IAsk;
+    ) : IRequest;
 
     /// <param name="old">What the point was before; null for a new one.</param>
     public static Refusal? Fault(Emergency entity, WatchPoint point, WatchPoint? old, IDivisions divisions)
@@ -47,10 +47,10 @@ internal sealed class AddWatchPoint(IDivisions divisions) : ActOn<Emergency, Add
             : null;
     }
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
-        var (name, factors) = (ask.Name.Trim(), ask.Factors.Trim());
-        var point = new WatchPoint(name, ask.Longitude, ask.Latitude, factors, ask.Standard, ask.Lake, ask.EveryHours, ask.Who?.Trim(), work.Now);
+        var (name, factors) = (request.Name.Trim(), request.Factors.Trim());
+        var point = new WatchPoint(name, request.Longitude, request.Latitude, factors, request.Standard, request.Lake, request.EveryHours, request.Who?.Trim(), work.Now);
         if (Fault(entity, point, null, divisions) is { } why)
             return Task.FromResult<Refusal?>(why);
         entity.Points = [.. entity.Points, point];
@@ -66,7 +66,7 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
         "watch-line",
         "监测结果是数值或者未检出",
         "",
-        value => !Typed.Reading(value).Try(out _, out _),
+        value => !UserInput.Reading(value).Try(out _, out _),
         "数值看不懂。"
     );
 
@@ -75,20 +75,20 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
         [Asks("采样时间")] DateTimeOffset At,
         [Asks("结果", Most = 5000, Hint = "每行一个：点位、项目、数值、单位，可从表格复制；水样不写单位的按mg/L。是否超标按点位的标准判定")] string Lines,
         [Asks("第几轮", Optional = true, Hint = "不填就是新的一轮")] int? Round = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Emergency entity, Work work) => Task.FromResult(entity.Points.Count > 0);
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
         var last = entity.Values.Count == 0 ? 0 : entity.Values.Max(each => each.Round);
-        var round = ask.Round ?? last + 1;
+        var round = request.Round ?? last + 1;
         if (round < 1 || round > last + 1)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-round", "round", $"现在到第{last}轮，可以补录以前的，或者录第{last + 1}轮。"));
-        if (ask.At > work.Now)
+        if (request.At > work.Now)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-time", "at", "采样时间不能晚于现在。"));
         var values = new List<WatchValue>();
-        foreach (var line in ask.Lines.Split('\n').Select(each => each.Trim()).Where(each => each.Length > 0))
+        foreach (var line in request.Lines.Split('\n').Select(each => each.Trim()).Where(each => each.Length > 0))
         {
             // The name of a point may hold blanks.
             var point = entity.Points.Where(each => Begins(line, each.Name)).MaxBy(each => each.Name.Length);
@@ -107,7 +107,7 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
             var (key, unit) = (limits.KeyOf(cells[0], work.Today), cells.Count > 2 && cells[2] != "超标" ? cells[2] : "");
             var factor = WatchPlan.FactorsOf(point).FirstOrDefault(each => limits.KeyOf(each, work.Today) == key) ?? cells[0];
             values.RemoveAll(each => each.Point == point.Name && each.Factor == factor);
-            values.Add(limits.Judged(entity, new(round, point.Name, factor, cells[1], unit, cells[^1] == "超标", ask.At, work.Caller.Name)));
+            values.Add(limits.Judged(entity, new(round, point.Name, factor, cells[1], unit, cells[^1] == "超标", request.At, work.Caller.Name)));
         }
         if (values.Count == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-line", "lines", "请在点位和项目后面填上数值。"));
@@ -127,22 +127,22 @@ internal sealed class EnterRound(EmergencyLimits limits) : ActOn<Emergency, Ente
         && line.Length > name.Length
         && (char.IsWhiteSpace(line[name.Length]) || line[name.Length] is ',' or '，' or '、');
 
-    private static List<string> Cells(string text) => [.. WatchPlan.Between().Split(text).Select(Typed.Text).Where(cell => cell.Length > 0)];
+    private static List<string> Cells(string text) => [.. WatchPlan.Between().Split(text).Select(UserInput.Text).Where(cell => cell.Length > 0)];
 }
 
 /// <summary>调整级别: open steps take the times of the new one, counted from the same moment.</summary>
 internal sealed class ChangeLevel(EmergencyLaw law) : ActOn<Emergency, ChangeLevel.Request>
 {
-    internal sealed record Request(long Version, [Asks("级别")] EmergencyLevel Level, [Asks("依据", Most = 500)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, [Asks("级别")] EmergencyLevel Level, [Asks("依据", Most = 500)] string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
-        if (entity.Level == ask.Level)
+        if (entity.Level == request.Level)
             return Task.FromResult<Refusal?>(Refusal.OfField("level-same", "level", "已经是这个级别。"));
-        var times = law.For(ask.Level, entity.ReportedAt, BeijingTime.DayOf(entity.ReportedAt)).ToDictionary(each => each.Name, each => each.DueAt);
+        var times = law.For(request.Level, entity.ReportedAt, BeijingTime.DayOf(entity.ReportedAt)).ToDictionary(each => each.Name, each => each.DueAt);
         entity.Steps = [.. entity.Steps.Select(each => each.DoneAt is null && times.TryGetValue(each.Name, out var due) ? each with { DueAt = due } : each)];
-        work.Say($"级别由{entity.Level.InChinese()}调整为{ask.Level.InChinese()}");
-        entity.Level = ask.Level;
+        work.Say($"级别由{entity.Level.InChinese()}调整为{request.Level.InChinese()}");
+        entity.Level = request.Level;
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -154,12 +154,12 @@ internal sealed class ReviewEmergency : ActOn<Emergency, ReviewEmergency.Request
         long Version,
         [Asks<Emergency>("总结", Hint = "原因、处置中的得失、预案要改什么")] string Lessons,
         [Asks("损害评估", Optional = true, Most = 2000, Hint = "评估机构、报告编号和直接经济损失；没有评估的不填")] string? Assessment = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(Emergency entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Emergency entity, Request request, Work work)
     {
-        entity.Lessons = ask.Lessons.Trim();
-        entity.Assessment = Typed.Optional(ask.Assessment);
+        entity.Lessons = request.Lessons.Trim();
+        entity.Assessment = UserInput.Optional(request.Assessment);
         return Task.FromResult<Refusal?>(null);
     }
 }

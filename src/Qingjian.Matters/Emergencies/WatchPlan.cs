@@ -13,7 +13,7 @@ internal static partial class WatchPlan
 
     public static IEnumerable<Line> Of(Emergency entity, DateTimeOffset now) =>
         from point in entity.Points
-        from factor in FactorsOf(point).Concat(entity.Values.Where(value => value.Point == point.Name).Select(value => value.Factor)).DistinctBy(Typed.NameKey)
+        from factor in FactorsOf(point).Concat(entity.Values.Where(value => value.Point == point.Name).Select(value => value.Factor)).DistinctBy(UserInput.NameKey)
         select LineOf(entity, point, factor, now);
 
     /// <summary>What a point has missed in all, to be kept when its line of the plan ends.</summary>
@@ -22,7 +22,7 @@ internal static partial class WatchPlan
 
     private static Line LineOf(Emergency entity, WatchPoint point, string factor, DateTimeOffset now)
     {
-        var values = entity.Values.Where(each => each.Point == point.Name && Typed.NameKey(each.Factor) == Typed.NameKey(factor)).ToList();
+        var values = entity.Values.Where(each => each.Point == point.Name && UserInput.NameKey(each.Factor) == UserInput.NameKey(factor)).ToList();
         var good = values.OrderByDescending(each => each.At).TakeWhile(each => !each.Over && EmergencyLimits.IsJudged(each)).Count();
         if (point is not { EveryHours: { } hours, Since: { } since, Stopped: false } || !FactorsOf(point).Contains(factor))
             return new(point.Name, factor, null, 0, good);

@@ -7,18 +7,18 @@ internal sealed class EditChecklist(ChecklistDrafts drafts) : ActOn<OwnChecklist
 
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Form">The whole form; its id stays the code of the checklist.</param>
-    internal sealed record Request(long Version, FormDefinition Form) : IAsk;
+    internal sealed record Request(long Version, FormDefinition Form) : IRequest;
 
     public override Task<Refusal?> Not(OwnChecklist entity, Work work) => Task.FromResult(entity.NotOf(work.Caller));
 
-    public override Task<Refusal?> Do(OwnChecklist entity, Request ask, Work work)
+    public override Task<Refusal?> Do(OwnChecklist entity, Request request, Work work)
     {
-        var items = ask.Form.Items;
-        if (items.Count > ChecklistFlaws.MostQuestions || JsonSerializer.Serialize(ask.Form, HouseJson.Options).Length > MostCharacters)
+        var items = request.Form.Items;
+        if (items.Count > ChecklistFlaws.MostQuestions || JsonSerializer.Serialize(request.Form, HouseJson.Options).Length > MostCharacters)
             return Task.FromResult<Refusal?>(Refusal.Of("checklist-too-large", $"清单太长，最多{ChecklistFlaws.MostQuestions}题。请按行业分成几份清单。"));
         if (items.Any(each => !ChecklistFlaws.IsName(each.Id)) || items.DistinctBy(each => each.Id).Count() < items.Count)
             return Task.FromResult<Refusal?>(Refusal.Of("checklist-names", "各题的编号须互不相同，只能用文字、数字、下划线、连字符和点。请改正后再保存。"));
-        drafts.Put(entity, ask.Form);
+        drafts.Put(entity, request.Form);
         work.Say($"保存草稿，共{entity.Questions}项").Fixed(entity.Sha256);
         return Task.FromResult<Refusal?>(null);
     }

@@ -6,7 +6,7 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : ActOn
     internal sealed record Request(
         long Version,
         [Asks("生效日期", Hint = "从这一天起开始的检查使用这一版；已经开始的笔录不变", DaysAhead = 365, Code = "checklist-day")] DateOnly FirstDay
-    ) : IAsk;
+    ) : IRequest;
 
     public override async Task<Refusal?> Not(OwnChecklist entity, Work work)
     {
@@ -17,11 +17,11 @@ internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : ActOn
             : null;
     }
 
-    public override async Task<Refusal?> Do(OwnChecklist entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(OwnChecklist entity, Request request, Work work)
     {
-        (entity.FirstDay, entity.Guests) = (ask.FirstDay, NameList.Of(Below(entity.Division)));
-        work.Say($"启用，自{BeijingTime.InChinese(ask.FirstDay)}起使用").Fixed(entity.Sha256);
-        if (ask.FirstDay == work.Today)
+        (entity.FirstDay, entity.Guests) = (request.FirstDay, NameList.Of(Below(entity.Division)));
+        work.Say($"启用，自{BeijingTime.InChinese(request.FirstDay)}起使用").Fixed(entity.Sha256);
+        if (request.FirstDay == work.Today)
             return await ReplaceChecklist.Before(entity, db, work);
         entity.State = ChecklistState.Scheduled;
         return null;

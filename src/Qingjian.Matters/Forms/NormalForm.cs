@@ -13,8 +13,8 @@ internal static class NormalForm
             .ToHashSet();
         return new(
             form.Id,
-            Typed.Line(form.Title),
-            Typed.Narrow(form.Version),
+            UserInput.Line(form.Title),
+            UserInput.Narrow(form.Version),
             [.. form.Industries.Distinct()],
             [.. form.Items.Select(each => Asking(Ranged(Trimmed(each), compared.Contains(each.Id)), form))]
         );
@@ -23,32 +23,32 @@ internal static class NormalForm
     private static FormQuestion Trimmed(FormQuestion question) =>
         question with
         {
-            Group = Typed.Line(question.Group),
-            Question = Typed.Line(question.Question),
+            Group = UserInput.Line(question.Group),
+            Question = UserInput.Line(question.Question),
             How = question.How.Trim(),
-            Choices = [.. question.Choices.Select(choice => Typed.Line(choice))],
-            Unit = Typed.Optional(question.Unit),
-            Article = Typed.Optional(question.Article),
-            Factor = Typed.Optional(question.Factor),
+            Choices = [.. question.Choices.Select(choice => UserInput.Line(choice))],
+            Unit = UserInput.Optional(question.Unit),
+            Article = UserInput.Optional(question.Article),
+            Factor = UserInput.Optional(question.Factor),
             SameAs = question.SameAs is [] ? null : question.SameAs,
             Says =
-                question.Says is { } says && (Typed.Optional(says.Yes) ?? Typed.Optional(says.No) ?? Typed.Optional(says.Value)) is not null
-                    ? new(says.Part, Typed.Optional(says.Yes), Typed.Optional(says.No), Typed.Optional(says.Value))
+                question.Says is { } says && (UserInput.Optional(says.Yes) ?? UserInput.Optional(says.No) ?? UserInput.Optional(says.Value)) is not null
+                    ? new(says.Part, UserInput.Optional(says.Yes), UserInput.Optional(says.No), UserInput.Optional(says.Value))
                     : null,
             Facts = question.Facts?.Select(Trimmed).Where(fact => fact is not ("", "")).ToList() is { Count: > 0 } facts ? facts : null,
-            ConstraintMessage = Typed.Optional(question.ConstraintMessage),
-            Default = Typed.Optional(question.Default),
+            ConstraintMessage = UserInput.Optional(question.ConstraintMessage),
+            Default = UserInput.Optional(question.Default),
             Constraint = Trimmed(question.Constraint),
             FindingWhen = question.FindingWhen is { AnyOf: [] } && question.AnswerType != AnswerType.YesNoNa ? null : Trimmed(question.FindingWhen),
         };
 
-    private static FormFact Trimmed(FormFact fact) => new(Typed.Line(fact.Label), Typed.Line(fact.Sentence).Replace('｛', '{').Replace('｝', '}'));
+    private static FormFact Trimmed(FormFact fact) => new(UserInput.Line(fact.Label), UserInput.Line(fact.Sentence).Replace('｛', '{').Replace('｝', '}'));
 
     // A list without tests always holds.
     private static FormCondition? Trimmed(FormCondition? condition) =>
         condition is null || condition.AnyOf.Any(tests => tests.Count == 0)
             ? null
-            : condition.With(test => test with { Value = test.Comparison == FormComparison.Answered ? "" : Typed.Line(test.Value) });
+            : condition.With(test => test with { Value = test.Comparison == FormComparison.Answered ? "" : UserInput.Line(test.Value) });
 
     // Bounds that every list of the constraint has are the range. A number that is compared must be one, even without a unit.
     private static FormQuestion Ranged(FormQuestion question, bool compared)

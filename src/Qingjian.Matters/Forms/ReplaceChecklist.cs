@@ -12,10 +12,10 @@ internal sealed class ReplaceChecklist : ActOn<OwnChecklist, OwnChecklist>
         return null;
     }
 
-    public override Task<Refusal?> Do(OwnChecklist entity, OwnChecklist ask, Work work)
+    public override Task<Refusal?> Do(OwnChecklist entity, OwnChecklist request, Work work)
     {
-        entity.LastDay = ask.FirstDay?.AddDays(-1);
-        work.Say($"由第{ask.Edition}版替换").At($"/checklists/{ask.Id}");
+        entity.LastDay = request.FirstDay?.AddDays(-1);
+        work.Say($"由第{request.Edition}版替换").At($"/checklists/{request.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,6 +8,6 @@ internal sealed class WatchChecklists(MattersDb db, Desk<OwnChecklist> desk) : I
     {
         var today = db.Today;
         var due = db.Set<OwnChecklist>().Where(each => each.State == ChecklistState.Scheduled && each.FirstDay <= today);
-        await desk.Each<StartChecklist, Plain>(await due.Select(each => each.Id).ToListAsync(ct), each => new(each.Version), ct);
+        await desk.Each<StartChecklist, EmptyRequest>(await due.Select(each => each.Id).ToListAsync(ct), each => new(each.Version), ct);
     }
 }

@@ -49,7 +49,7 @@ internal static class StatuteNames
     }
 
     /// <summary>A title without the brackets around it.</summary>
-    public static string Unbracketed(string title) => Typed.Text(title) is ['《', .. var within, '》'] ? within : Typed.Text(title);
+    public static string Unbracketed(string title) => UserInput.Text(title) is ['《', .. var within, '》'] ? within : UserInput.Text(title);
 
     /// <summary>Full-width digits, letters and signs as the ordinary ones.</summary>
     public static string Narrow(string text) => string.Concat(text.Select(CodeText.Narrow));

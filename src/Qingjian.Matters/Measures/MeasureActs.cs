@@ -6,8 +6,8 @@ internal static class MeasureLife
 {
     public static readonly Life<LinkedMeasure, MeasureState> Table = new Life<LinkedMeasure, MeasureState>("linked-measure", "联动措施")
         .Act<EnforceMeasure, EnforceMeasure.Request>("enforce", "登记执行", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.InForce))
-        .Act<Reasoned>("decline", "对方未同意", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.Declined))
-        .Act<Reasoned>("lift", "解除", Permission.ExecuteDecisions, From(MeasureState.InForce).To(MeasureState.Lifted));
+        .Act<ReasonRequest>("decline", "对方未同意", Permission.ExecuteDecisions, From(MeasureState.Asked).To(MeasureState.Declined))
+        .Act<ReasonRequest>("lift", "解除", Permission.ExecuteDecisions, From(MeasureState.InForce).To(MeasureState.Lifted));
 }
 
 /// <summary>提请联动: the decision that it rests on is named, and proved by its paper.</summary>
@@ -66,20 +66,20 @@ internal sealed class EnforceMeasure(FileStore files) : ActOn<LinkedMeasure, Enf
         [Asks<LinkedMeasure>] DateOnly From,
         [Asks<LinkedMeasure>(Optional = true, Hint = "没有定日期的留空，到时手动解除")] DateOnly? Until = null,
         [Asks("回函", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(LinkedMeasure entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(LinkedMeasure entity, Request request, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        if (ask.From > work.Today || ask.Until < ask.From)
+        if (request.From > work.Today || request.Until < request.From)
             return Refusal.OfField(
                 "measure-days",
-                ask.From > work.Today ? "from" : "until",
-                ask.From > work.Today ? "开始日期不能晚于今天。" : "结束日期不能早于开始日期。"
+                request.From > work.Today ? "from" : "until",
+                request.From > work.Today ? "开始日期不能晚于今天。" : "结束日期不能早于开始日期。"
             );
-        (entity.From, entity.Until, entity.FileIds) = (ask.From, ask.Until, [.. entity.FileIds, .. ask.FileIds ?? []]);
-        work.Say($"{entity.By}自{ask.From:yyyy-MM-dd}起{entity.Kind.InChinese()}");
+        (entity.From, entity.Until, entity.FileIds) = (request.From, request.Until, [.. entity.FileIds, .. request.FileIds ?? []]);
+        work.Say($"{entity.By}自{request.From:yyyy-MM-dd}起{entity.Kind.InChinese()}");
         return null;
     }
 }

@@ -89,21 +89,21 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
     {
         var made = await Db.Tasks.IgnoreQueryFilters().Where(task => task.ImportedOn == null).Select(task => task.Number).ToListAsync(ct);
         var records = await Db.Set<Inspection>().Select(each => new { each.Number, each.Target }).ToListAsync(ct);
-        var recorded = records.Select(each => (each.Number, Typed.NameKey(each.Target))).ToHashSet();
+        var recorded = records.Select(each => (each.Number, UserInput.NameKey(each.Target))).ToHashSet();
         var (own, elements) = (made.Select(PastNumbers.KeyOf).ToHashSet(), law.Sources(Db.Today).Elements);
         return async cells =>
         {
             var (party, day) = (Reader.Party(cells, Target), Reader.Day(cells, Visited, required: true));
             PastReader.NoteUnregistered(cells, Target, party);
             var number = cells.ReadLine(Number, 60);
-            if (recorded.Contains((number, Typed.NameKey(party.Name))))
+            if (recorded.Contains((number, UserInput.NameKey(party.Name))))
                 cells.Known(Number, "本系统已经有这份笔录。");
             else if (own.Contains(PastNumbers.KeyOf(number)))
                 cells.Fault(Number, "本系统已经有这个编号的任务，不必导入；不是同一次检查的，请改一个编号或者不填。");
             var (reason, crew) = (ReasonOf(cells), await Reader.Officers(cells, Crew, party.Division, ct));
             var element =
-                Typed.Choice(cells.Text(Element), [.. elements.Select(each => each.Name)]) is >= 0 and var at ? elements[at].Code
-                : elements.Where(each => each.Name.Length > 1 && Typed.Mention(cells.Text(Element), each.Name) >= 0).ToList() is [var named] ? named.Code
+                UserInput.Choice(cells.Text(Element), [.. elements.Select(each => each.Name)]) is >= 0 and var at ? elements[at].Code
+                : elements.Where(each => each.Name.Length > 1 && UserInput.Mention(cells.Text(Element), each.Name) >= 0).ToList() is [var named] ? named.Code
                 : "other";
             bool? found = cells.AsTyped(Found).Length == 0 || cells.AsTyped(Found) is "/" or "-" or "—" ? null : cells.Flag(Found);
             var (findings, measures) = (
@@ -120,7 +120,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
             var key =
                 number.Length > 0 ? PastNumbers.KeyOf(number)
                 : day is null || party.Name.Length == 0 ? null
-                : $"{day.Value.DayNumber}:{Typed.NameKey(party.Name + cells.Text(PastReader.Plant))}";
+                : $"{day.Value.DayNumber}:{UserInput.NameKey(party.Name + cells.Text(PastReader.Plant))}";
             return new(key, party, day ?? default, async (id, former) =>
             {
                 var (when, target) = (BeijingTime.StartOf(day!.Value), party.Source?.Name ?? party.Name);
@@ -136,7 +136,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
                     ClueId = reason == ByClue ? Elsewhere.Id : null,
                     ProblemId = reason == Recheck ? Elsewhere.Id : null,
                     Title = $"{target}：{reason ?? "现场检查"}（历史导入）",
-                    Facts = (reason ?? "未记载") + (Typed.Mention(cells.Text(Reason), "非现场") >= 0 ? $"（{FieldTask.OffSiteWord}）" : ""),
+                    Facts = (reason ?? "未记载") + (UserInput.Mention(cells.Text(Reason), "非现场") >= 0 ? $"（{FieldTask.OffSiteWord}）" : ""),
                     Element = element,
                     EnterpriseId = party.Source?.Id,
                     Target = target,
@@ -165,7 +165,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
     // Null where the words say both, or speak of an earlier visit.
     private static bool? FoundIn(string findings)
     {
-        var text = Typed.Narrow(findings);
+        var text = UserInput.Narrow(findings);
         var rest = NothingFound().Replace(text, "");
         return Earlier().IsMatch(text) ? null
             : rest.Length < text.Length ? (SomethingFound().IsMatch(rest) || Reservation().IsMatch(rest) ? null : false)
@@ -192,7 +192,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Desk<Fiel
     {
         if (cells.Optional(Reason) is not { } typed)
             return null;
-        var reason = Reasons.FirstOrDefault(each => each.Words.Any(word => Typed.Mention(typed, word) >= 0)).Reason;
+        var reason = Reasons.FirstOrDefault(each => each.Words.Any(word => UserInput.Mention(typed, word) >= 0)).Reason;
         if (reason is null)
             cells.Note(Reason, "不是列表中的类型，按日常检查计入年度检查频次。");
         cells.Stores(Reason, reason ?? "未记载");

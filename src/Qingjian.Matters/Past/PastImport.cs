@@ -289,7 +289,7 @@ internal abstract class PastImport<T>(PastOffice office, Desk<T> desk) : IPastIm
             return number;
         });
         (kept.RowKey, kept.Division, kept.EnterpriseId, kept.Day) = (past.Key!, past.Party.Division, past.Party.Source?.Id, past.Day);
-        (kept.Name, kept.PartyKey, kept.PartyCode) = (past.Name ?? past.Party.Name, Typed.NameKey(past.Party.Name), past.Party.Code);
+        (kept.Name, kept.PartyKey, kept.PartyCode) = (past.Name ?? past.Party.Name, UserInput.NameKey(past.Party.Name), past.Party.Code);
         (kept.PaperNumbers, kept.Cells) = (string.Join('\n', past.Papers.Select(paper => paper.Number)), cells);
     }
 

@@ -23,14 +23,14 @@ internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IE
     private static partial Regex Own { get; }
 
     /// <summary>The same for every way of writing one number: 〔2025〕7号 and [2025]第07号.</summary>
-    public static string KeyOf(string number) => Padding.Replace(Brackets.Replace(Typed.NameKey(number), "/"), "");
+    public static string KeyOf(string number) => Padding.Replace(Brackets.Replace(UserInput.NameKey(number), "/"), "");
 
     /// <summary>The same for a register that may begin again each year without saying so: 231号.</summary>
     public static string KeyOf(string number, DateOnly day) =>
         KeyOf(number) is var key && key.Contains('/', StringComparison.Ordinal) ? key : $"{day.Year}:{key}";
 
     /// <summary>A short key for a row that only its words tell from others.</summary>
-    public static string Digest(string words) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Typed.NameKey(words))))[..24];
+    public static string Digest(string words) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(UserInput.NameKey(words))))[..24];
 
     public async Task<IReadOnlyList<string>> Of(int year, CancellationToken ct)
     {

@@ -53,7 +53,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             .SelectMany(each => new[] { each.CreditCode!, each.CreditCode![8..17] }, (source, code) => (source, code))
             .ToLookup(each => each.code, each => each.source);
         // A decision names the company, whatever its plants are called.
-        byName = all.SelectMany(each => new[] { each.Name, each.PartyName }.Select(Typed.NameKey).Distinct(), (source, name) => (source, name))
+        byName = all.SelectMany(each => new[] { each.Name, each.PartyName }.Select(UserInput.NameKey).Distinct(), (source, name) => (source, name))
             .ToLookup(each => each.name, each => each.source);
     }
 
@@ -105,24 +105,24 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     /// <summary>The officers of a cell, with 、 between them; 张三（西夏分局） tells namesakes apart.</summary>
     public async Task<List<PastOfficer>> Officers(Cells cells, string title, string division, CancellationToken ct)
     {
-        var names = Typed.Narrow(cells.ReadLine(title)).Split(['、', ',', ';', '/'], StringSplitOptions.RemoveEmptyEntries);
+        var names = UserInput.Narrow(cells.ReadLine(title)).Split(['、', ',', ';', '/'], StringSplitOptions.RemoveEmptyEntries);
         if (names.Length == 0 || divisions.Find(division) is null)
             return [];
         if (!people.TryGetValue(division[..4], out var known))
             people[division[..4]] = known = (await officers.Colleagues(division, ct))
                 .SelectMany(card => new[] { card.Name, $"{card.Name}({card.Organisation.ShortName})" }, (card, name) => (card, name))
-                .ToLookup(each => Typed.NameKey(each.name), each => each.card);
+                .ToLookup(each => UserInput.NameKey(each.name), each => each.card);
         // Blanks stand between names, and within a name of two characters.
         List<PastOfficer> named =
         [
             .. names
-                .SelectMany(name => Typed.NameKey(name).Length > 3 && !known.Contains(Typed.NameKey(name)) ? name.Split(' ') : [name])
-                .Select(Typed.NameKey)
+                .SelectMany(name => UserInput.NameKey(name).Length > 3 && !known.Contains(UserInput.NameKey(name)) ? name.Split(' ') : [name])
+                .Select(UserInput.NameKey)
                 .Where(name => name.Length > 0)
                 .Distinct()
                 .Select(name => known[name].ToList() is [var only] ? new PastOfficer(only.Name, only) : new(name, null)),
         ];
-        if (named.Find(one => known[Typed.NameKey(one.Name)].Count() > 1 && one.Card is null) is { } namesake)
+        if (named.Find(one => known[UserInput.NameKey(one.Name)].Count() > 1 && one.Card is null) is { } namesake)
             cells.Note(title, $"在岗的有几位“{namesake.Name}”，只记姓名，不计入其中任何一位；要计入的请写成“姓名（机构简称）”。");
         cells.Stores(title, string.Join('、', named.Select(one => one.Name)));
         return named;
@@ -164,11 +164,11 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     private SourceEnterprise? SourceOf(Cells cells, string title, string name, string? code, string? county)
     {
         var plant = cells.Optional(Plant);
-        var key = Typed.NameKey(plant ?? name);
+        var key = UserInput.NameKey(plant ?? name);
         // A namesake with another code is somebody else.
         List<SourceEnterprise> fitting =
             code is not null && byCode.Contains(code) ? [.. byCode[code]] : [.. byName[key].Where(each => code is null || each.CreditCode is null)];
-        if (fitting.FindAll(each => Typed.NameKey(each.Name) == key) is { Count: > 0 } named)
+        if (fitting.FindAll(each => UserInput.NameKey(each.Name) == key) is { Count: > 0 } named)
             fitting = named;
         else if (plant is not null)
         {
@@ -180,7 +180,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
         // Only the plants of one company are a choice. Namesakes of several codes leave the row without a file, until its code is given.
         if (fitting.Count > 1 && !Lenient && fitting.DistinctBy(each => each.CreditCode).Count() == 1)
             cells.Fault(Plant, Choose(fitting));
-        else if (fitting is [var only] && plant is null && name.Length > 0 && Typed.NameKey(only.Name) != key)
+        else if (fitting is [var only] && plant is null && name.Length > 0 && UserInput.NameKey(only.Name) != key)
             cells.Note(title, $"按代码归入“{only.Name}”的档案。");
         return fitting is [var one] ? one : null;
 

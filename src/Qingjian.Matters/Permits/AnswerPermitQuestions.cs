@@ -102,7 +102,7 @@ internal sealed class AnswerPermitQuestions(
                         Division = question.Firm.Division,
                         Place = Raised.Place(question.Firm, null),
                         Element = question.Element,
-                        Content = question.Facts + Typed.Text(request.Remark),
+                        Content = question.Facts + UserInput.Text(request.Remark),
                     },
                     ct
                 );

@@ -55,7 +55,7 @@ internal sealed record ComparedAmount(
     private bool HidesExcess => Permitted > 0 && Reported <= Permitted && Measured > Permitted;
 
     /// <summary>Tonnes as sentences and lists give them. Some grams are not rounded to nought.</summary>
-    public static decimal Shown(decimal? tonnes) => Typed.Trimmed(Math.Round(tonnes.GetValueOrDefault(), tonnes < 0.001m ? 9 : 4));
+    public static decimal Shown(decimal? tonnes) => UserInput.Trimmed(Math.Round(tonnes.GetValueOrDefault(), tonnes < 0.001m ? 9 : 4));
 
     public AmountMatch Judge(PermitChecks rule)
     {

@@ -46,7 +46,7 @@ internal static class EnterPermitReport
         var before = request.Replaces is null ? [] : await Stored(db, firm.Id, request.Replaces).ToListAsync(ct);
         if (request.Replaces is not null && ReportedAmount.Stamp(before) != request.Stamp)
             return Stale.ToProblem(409);
-        var reason = request.Replaces is null ? null : Typed.Text(request.Reason);
+        var reason = request.Replaces is null ? null : UserInput.Text(request.Reason);
         if (reason?.Length is 0 or > 500)
             return Refusal.OfField("permit-report-reason", "reason", "请写明更正理由，不超过500字。").ToProblem();
         List<string> changed = [];
@@ -111,7 +111,7 @@ internal static class EnterPermitReport
         foreach (var (at, typed) in request.Lines.Index().Where(each => !string.IsNullOrWhiteSpace(each.Item?.Amount)))
         {
             decimal? tonnes = null;
-            if (Typed.Filled(typed.Amount).Length > 0)
+            if (UserInput.Filled(typed.Amount).Length > 0)
             {
                 if (!Amounts.Read(typed.Amount, "吨").Try(out var figure, out var unread))
                     return Fault($"第{at + 1}行：{unread.Message}");

@@ -130,14 +130,14 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
 
     private static decimal? Tonnes(Cells cells)
     {
-        if (cells.Optional(Unit) is not { } unit || !Typed.Number(cells.Text(Amount)).Try(out _, out _))
+        if (cells.Optional(Unit) is not { } unit || !UserInput.Number(cells.Text(Amount)).Try(out _, out _))
             return cells.Number(Amount);
         if (!Amounts.Read($"{cells.Text(Amount)} {unit}", "吨").Try(out var tonnes, out var why))
         {
             cells.Fault(Unit, why.Message);
             return null;
         }
-        cells.Stores(Amount, $"{Typed.Trimmed(tonnes)}", $"由{unit}换算为吨。");
+        cells.Stores(Amount, $"{UserInput.Trimmed(tonnes)}", $"由{unit}换算为吨。");
         return tonnes;
     }
 }

@@ -130,7 +130,7 @@ internal sealed class PermitChecklist(
                 return (await Entries("permit-duty"))
                     .Where(entry => !entry.SelfReported && PermitDuty.IsNeeded(entry) && entry.Answers["kind"] != PermitDuty.Report)
                     .Select(entry => Thing(entry.Answers["name"], entry.Answers.GetValueOrDefault("wording")))
-                    .Concat(conditions.Where(text => Typed.Filled(text).Length > 0).Select(text => Thing(text.TrimEnd('；'), null)))
+                    .Concat(conditions.Where(text => UserInput.Filled(text).Length > 0).Select(text => Thing(text.TrimEnd('；'), null)))
                     .Take(5 * MostOfKind);
             default:
                 return [];

@@ -93,7 +93,7 @@ internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> note
                 Subject = item.Subject,
                 Position = position,
                 Kind = kind,
-                Remark = Typed.Text(remark),
+                Remark = UserInput.Text(remark),
                 Basis = item.Basis,
                 NotedBy = db.Caller.Name,
                 NotedAt = db.Now,

@@ -34,7 +34,7 @@ internal readonly partial record struct PermitPeriod(DateOnly First, int Months)
     /// <summary>Reads 2026年第03季, 2026年三季度, 2026Q3, 2026-07, 2026年上半年 or 2026年年报; null for anything else.</summary>
     public static PermitPeriod? Read(string typed)
     {
-        if (Written().Match(Typed.NameKey(typed)) is not { Success: true, Groups: var parts })
+        if (Written().Match(UserInput.NameKey(typed)) is not { Success: true, Groups: var parts })
             return null;
         var (months, word) =
             parts["quarter"].Success ? (3, parts["quarter"].Value)

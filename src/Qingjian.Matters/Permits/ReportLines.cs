@@ -17,9 +17,9 @@ internal sealed partial class ReportLines(MattersDb db, FactorWords words, ISour
         DateOnly? submittedOn
     )
     {
-        if (PlaceOf(Typed.NameKey(place), outlets) is not { Length: <= LongestName } where)
+        if (PlaceOf(UserInput.NameKey(place), outlets) is not { Length: <= LongestName } where)
             return Refusal.OfField("permit-place", "place", "请填写一个排放口的编号（如DA001），或者“全厂合计”“其他合计”。");
-        var name = Typed.Line(Typed.Filled(pollutant));
+        var name = UserInput.Line(UserInput.Filled(pollutant));
         if (name.Length is 0 or > LongestName)
             return Refusal.OfField("permit-pollutant", "pollutant", $"请填写污染物，不超过{LongestName}个字。");
         if (tonnes is < 0 or > MostTonnes)
@@ -62,7 +62,7 @@ internal sealed partial class ReportLines(MattersDb db, FactorWords words, ISour
     private static string? PlaceOf(string text, IEnumerable<SourceOutlet> outlets) =>
         OutletCode().Matches(text) is { Count: > 0 } codes ? (codes.Count == 1 ? codes[0].Value : null)
         : text is "全厂" or "全厂总计" ? ReportedAmount.Plant
-        : outlets.Where(outlet => outlet.Code == text || Typed.NameKey(outlet.Name) == text).ToList() is [var named] ? named.Code
+        : outlets.Where(outlet => outlet.Code == text || UserInput.NameKey(outlet.Name) == text).ToList() is [var named] ? named.Code
         : Sum().IsMatch(text) ? text.Replace("(", "", StringComparison.Ordinal).Replace(")", "", StringComparison.Ordinal)
         : null;
 

@@ -33,5 +33,5 @@ internal sealed class ReportedAmount : IScoped, IOfEnterprise, IVersioned
 
     public string Key() => PermitKey.Of(EnterpriseId, Period, Place, Factor);
 
-    public string Figure() => Tonnes is { } tonnes ? Typed.Trimmed(tonnes).ToString(CultureInfo.InvariantCulture) : "/";
+    public string Figure() => Tonnes is { } tonnes ? UserInput.Trimmed(tonnes).ToString(CultureInfo.InvariantCulture) : "/";
 }

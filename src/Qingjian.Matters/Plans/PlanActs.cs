@@ -9,8 +9,8 @@ internal static class PlanLife
     public static readonly Life<YearPlan, PlanState> Table = new Life<YearPlan, PlanState>("year-plan", "检查计划")
         .Act<ChangeLine, ChangeLine.Request>("change", "调整", Permission.DispatchTasks, From(PlanState.Drafted))
         .Act<ReviseLine, ReviseLine.Request>("revise", "更正", Permission.ApproveFiling, From(PlanState.Approved))
-        .Act<Plain>("approve", "批准", Permission.ApproveFiling, From(PlanState.Drafted).To(PlanState.Approved), NotHis)
-        .Act<Reasoned>("drop", "废止", Permission.ApproveFiling, From(PlanState.Drafted, PlanState.Approved).To(PlanState.Dropped));
+        .Act<EmptyRequest>("approve", "批准", Permission.ApproveFiling, From(PlanState.Drafted).To(PlanState.Approved), NotHis)
+        .Act<ReasonRequest>("drop", "废止", Permission.ApproveFiling, From(PlanState.Drafted, PlanState.Approved).To(PlanState.Dropped));
 
     private static Refusal? NotHis(YearPlan plan, Caller caller) =>
         caller.Is(plan.MadeBy) ? Refusal.Of("plan-own", "编制计划的人不能自己批准，请由另一人批准。") : null;
@@ -167,13 +167,13 @@ internal sealed class ChangeLine(IDivisions divisions) : ActOn<YearPlan, ChangeL
         [Asks("二季度")] int Second,
         [Asks("三季度")] int Third,
         [Asks("四季度")] int Fourth
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(YearPlan entity, Request ask, Work work)
+    public override Task<Refusal?> Do(YearPlan entity, Request request, Work work)
     {
-        var code = divisions.CodeOf(ask.County, work.Caller.Division);
-        int[] quarters = [ask.First, ask.Second, ask.Third, ask.Fourth];
-        if (entity.Lines.FirstOrDefault(line => line.Division == code || Typed.NameKey(line.Name) == Typed.NameKey(ask.County)) is not { } line)
+        var code = divisions.CodeOf(request.County, work.Caller.Division);
+        int[] quarters = [request.First, request.Second, request.Third, request.Fourth];
+        if (entity.Lines.FirstOrDefault(line => line.Division == code || UserInput.NameKey(line.Name) == UserInput.NameKey(request.County)) is not { } line)
             return Task.FromResult<Refusal?>(Refusal.OfField("plan-county", "county", "计划里没有这个区县，请核对名称。"));
         if (quarters.Any(count => count < 0) || quarters.Sum() > line.Enterprises * 4)
             return Task.FromResult<Refusal?>(Refusal.OfField("plan-count", "first", $"{line.Name}有{line.Enterprises}家在产企业，请核对数字。"));
@@ -194,8 +194,8 @@ internal sealed class ReviseLine(ChangeLine change) : ActOn<YearPlan, ReviseLine
         [Asks("三季度")] int Third,
         [Asks("四季度")] int Fourth,
         [Asks("理由", Most = 500)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(YearPlan entity, Request ask, Work work) =>
-        change.Do(entity, new(ask.Version, ask.County, ask.First, ask.Second, ask.Third, ask.Fourth), work);
+    public override Task<Refusal?> Do(YearPlan entity, Request request, Work work) =>
+        change.Do(entity, new(request.Version, request.County, request.First, request.Second, request.Third, request.Fourth), work);
 }

@@ -18,7 +18,7 @@ internal static class DescribeRecording
         var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, ct);
         if (file is null || await db.Record(id, ct) is not { } record)
             return Problems.NotFound();
-        var typed = request with { Device = Typed.Optional(request.Device), Place = Typed.Optional(request.Place) };
+        var typed = request with { Device = UserInput.Optional(request.Device), Place = UserInput.Optional(request.Place) };
         if ((record.NothingBeside(db.Caller) ?? AskedFields.Fault(typed) ?? Wrong(file, typed)) is { } why)
             return why.ToProblem();
         db.Expect(file, request.Version);

@@ -10,21 +10,21 @@ internal sealed class AssignProblem(IUnits units, IOfficers officers) : ActOn<Pr
         [Asks<Problem>(Optional = true, Hint = "不填的，每个问题各自写为：针对“（问题的内容）”的问题，按期完成整改，并提交整改前后的照片。")]
             string? Demand = null,
         [Asks<Problem>(Optional = true, Hint = "不选的，交给有问题的企业；不是企业的，交给所在区县的分局")] string? Owner = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
     {
-        var owner = Typed.Text(ask.Owner) is { Length: > 0 } named ? named : await Usual(entity, work.Cancellation);
+        var owner = UserInput.Text(request.Owner) is { Length: > 0 } named ? named : await Usual(entity, work.Cancellation);
         if (owner is null)
             return Refusal.OfField("problem-owner", "owner", "这个区县没有登记分局，请选择责任单位。");
         var book = await units.Book(work.Cancellation);
         if (owner != entity.Target && book.Unknown("owner", owner, entity.Division, work) is { } unknown)
             return unknown;
         entity.HandTo(owner, book.Find(owner, entity.Division));
-        var demand = string.IsNullOrWhiteSpace(ask.Demand) ? ProblemPapers.DraftDemand(entity.Matter, entity.Target) : ask.Demand.Trim();
-        (entity.Demand, entity.MendBy, entity.AssignedIn) = (demand, ask.MendBy, work.Caller.DivisionCode);
-        work.Say($"交办{entity.Owner}，{ask.MendBy:yyyy-MM-dd}前整改");
-        return await work.Issue("PROBLEM", ProblemPapers.Facts(entity, ("整改要求", entity.Demand), ("整改期限", PaperWords.Of(ask.MendBy))));
+        var demand = string.IsNullOrWhiteSpace(request.Demand) ? ProblemPapers.DraftDemand(entity.Matter, entity.Target) : request.Demand.Trim();
+        (entity.Demand, entity.MendBy, entity.AssignedIn) = (demand, request.MendBy, work.Caller.DivisionCode);
+        work.Say($"交办{entity.Owner}，{request.MendBy:yyyy-MM-dd}前整改");
+        return await work.Issue("PROBLEM", ProblemPapers.Facts(entity, ("整改要求", entity.Demand), ("整改期限", PaperWords.Of(request.MendBy))));
     }
 
     private async Task<string?> Usual(Problem entity, CancellationToken ct) =>

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Rectification;
 /// <summary>销号 by somebody else than whoever mended it. Some are chosen to be looked at again.</summary>
 internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem.Request>
 {
-    internal sealed record Request(long Version, [Asks("验收意见", Most = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion) : IAsk;
+    internal sealed record Request(long Version, [Asks("验收意见", Most = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion) : IRequest;
 
     private static readonly Rule<(Problem Problem, Work Work)>[] Rules =
     [
@@ -12,9 +12,9 @@ internal sealed class CloseProblem(ProblemLaw law) : ActOn<Problem, CloseProblem
 
     public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(Problem entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Request request, Work work)
     {
-        Close(entity, law.On(work.Today), work.Because(ask.Opinion));
+        Close(entity, law.On(work.Today), work.Because(request.Opinion));
         return Task.FromResult<Refusal?>(null);
     }
 

@@ -7,7 +7,7 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
         long Version,
         [Asks("延期至", DaysAhead = 1825, Code = "problem-due")] DateOnly Until,
         [Asks("延期的理由", Most = 1000, Hint = "为什么不能按期完成，已经做了什么")] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is null);
 
@@ -26,12 +26,12 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
 
     public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Problem entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Request request, Work work)
     {
-        if (work.CheckNow(RequestRules, (entity.MendBy, ask.Until)) is { } why)
+        if (work.CheckNow(RequestRules, (entity.MendBy, request.Until)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        (entity.DelayUntil, entity.DelayReason, entity.DelayAskedBy, entity.DelayAskedAt) = (ask.Until, ask.Reason.Trim(), work.Caller.PersonId, work.Now);
-        work.Say($"申请延期至{PaperWords.Of(ask.Until)}");
+        (entity.DelayUntil, entity.DelayReason, entity.DelayAskedBy, entity.DelayAskedAt) = (request.Until, request.Reason.Trim(), work.Caller.PersonId, work.Now);
+        work.Say($"申请延期至{PaperWords.Of(request.Until)}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -40,7 +40,7 @@ internal class AskDelay : ActOn<Problem, AskDelay.Request>
 internal sealed class PleadDelay : AskDelay;
 
 /// <summary>The decision on a request for more time, by whoever handed the problem out.</summary>
-internal abstract class DecideDelay<TAsk> : ActOn<Problem, TAsk>
+internal abstract class DecideDelay<TRequest> : ActOn<Problem, TRequest>
 {
     public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.DelayUntil is not null);
 
@@ -58,9 +58,9 @@ internal abstract class DecideDelay<TAsk> : ActOn<Problem, TAsk>
 
 /// <summary>同意延期, with a notice to whoever mends it.</summary>
 [Issues("PROBDELAY")]
-internal sealed class GrantDelay : DecideDelay<Plain>
+internal sealed class GrantDelay : DecideDelay<EmptyRequest>
 {
-    public override Task<Refusal?> Do(Problem entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, EmptyRequest request, Work work)
     {
         var (was, until) = (PaperWords.Of(entity.MendBy!.Value), PaperWords.Of(entity.DelayUntil!.Value));
         (entity.MendBy, entity.DelayUntil) = (entity.DelayUntil, null);
@@ -73,9 +73,9 @@ internal sealed class GrantDelay : DecideDelay<Plain>
 }
 
 /// <summary>不同意延期.</summary>
-internal sealed class RefuseDelay : DecideDelay<Reasoned>
+internal sealed class RefuseDelay : DecideDelay<ReasonRequest>
 {
-    public override Task<Refusal?> Do(Problem entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, ReasonRequest request, Work work)
     {
         entity.DelayUntil = null;
         return Task.FromResult<Refusal?>(null);

@@ -27,26 +27,26 @@ internal sealed class FollowOrder : ActOn<Problem, FollowOrder.Ordered>
         return problem.State == ProblemState.Listed || reopened || replaced ? ProblemState.Assigned : null;
     }
 
-    public override Task<Refusal?> Do(Problem entity, Ordered ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Ordered request, Work work)
     {
-        entity.State = Next(entity, ask) ?? entity.State;
-        if (ask.Replaces)
-            (entity.Demand, entity.MendBy) = (ask.Demand, ask.MendBy);
-        (entity.Owner, entity.Demand, entity.MendBy) = (entity.Owner ?? entity.Target, entity.Demand ?? ask.Demand, entity.MendBy ?? ask.MendBy);
+        entity.State = Next(entity, request) ?? entity.State;
+        if (request.Replaces)
+            (entity.Demand, entity.MendBy) = (request.Demand, request.MendBy);
+        (entity.Owner, entity.Demand, entity.MendBy) = (entity.Owner ?? entity.Target, entity.Demand ?? request.Demand, entity.MendBy ?? request.MendBy);
         (entity.Mending, entity.MendedAt) = (null, null);
-        if (ask.Revoked)
+        if (request.Revoked)
         {
             (entity.Owner, entity.Demand, entity.MendBy) = (null, null, null);
-            work.Say($"{ask.Number}已撤销，恢复为待交办");
+            work.Say($"{request.Number}已撤销，恢复为待交办");
         }
-        else if (ask.CorrectedOn is { } day)
+        else if (request.CorrectedOn is { } day)
         {
-            entity.Mending = $"经{ask.ReinspectedBy}于{BeijingTime.InChinese(day)}复查，{ask.Number}责令改正的下列事项已经改正：{ask.Demand}";
+            entity.Mending = $"经{request.ReinspectedBy}于{BeijingTime.InChinese(day)}复查，{request.Number}责令改正的下列事项已经改正：{request.Demand}";
             entity.MendedAt = work.Now;
-            work.Say($"{ask.Number}于{BeijingTime.InChinese(day)}复查，已经改正；请核对问题是否全部改正，再销号");
+            work.Say($"{request.Number}于{BeijingTime.InChinese(day)}复查，已经改正；请核对问题是否全部改正，再销号");
         }
         else
-            work.Say($"已送达{ask.Number}，责令{BeijingTime.InChinese(ask.MendBy)}前改正，不必另行交办");
+            work.Say($"已送达{request.Number}，责令{BeijingTime.InChinese(request.MendBy)}前改正，不必另行交办");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -127,5 +127,5 @@ internal sealed class ImportProblems(MattersDb db, ISources sources, IDivisions 
         };
     }
 
-    private static string KeyOf(string target, string matter) => $"{Typed.NameKey(target)}\n{Typed.NameKey(matter)}";
+    private static string KeyOf(string target, string matter) => $"{UserInput.NameKey(target)}\n{UserInput.NameKey(matter)}";
 }

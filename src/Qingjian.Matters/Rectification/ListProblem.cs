@@ -68,10 +68,10 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
             return Refusal.OfField("problem-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
-        var (division, target) = (firm?.Division ?? request.Division ?? "", firm is null ? Typed.Text(request.Target) : null);
+        var (division, target) = (firm?.Division ?? request.Division ?? "", firm is null ? UserInput.Text(request.Target) : null);
         if (db.CheckNow(rules.All, new(target, division, request.Matter, request.Place, request.FoundOn)) is { } broken)
             return broken.ToProblem();
-        var place = Typed.Text(request.Place) is { Length: > 0 } typed ? typed : firm?.Address ?? divisions.NameOf(division);
+        var place = UserInput.Text(request.Place) is { Length: > 0 } typed ? typed : firm?.Address ?? divisions.NameOf(division);
         var problem = await list.Make(
             new(request.Source, division, firm?.Id, firm?.Name ?? target!, place, request.Matter.Trim(), request.FoundOn ?? db.Today)
             {

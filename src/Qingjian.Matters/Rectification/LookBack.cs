@@ -7,7 +7,7 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : ActOn<Problem
 {
     internal sealed record Due;
 
-    public override async Task<Refusal?> Do(Problem entity, Due ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Due request, Work work)
     {
         if (await sources.Enterprise(entity.EnterpriseId!, work.Cancellation) is not { State: EnterpriseState.Operating } source)
         {
@@ -24,9 +24,9 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : ActOn<Problem
 }
 
 /// <summary>The result that brought it was entered by mistake.</summary>
-internal sealed class DropProblem : ActOn<Problem, Reasoned>
+internal sealed class DropProblem : ActOn<Problem, ReasonRequest>
 {
-    public override Task<Refusal?> Do(Problem entity, Reasoned ask, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Do(Problem entity, ReasonRequest request, Work work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>What the 回头看 found.</summary>
@@ -34,10 +34,10 @@ internal sealed class EndLookBack : ActOn<Problem, EndLookBack.Result>
 {
     internal sealed record Result(bool Recurred);
 
-    public override Task<Refusal?> Do(Problem entity, Result ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Result request, Work work)
     {
-        entity.Recurred = ask.Recurred;
-        work.Say(ask.Recurred ? "回头看：问题反弹" : "回头看：没有反弹");
+        entity.Recurred = request.Recurred;
+        work.Say(request.Recurred ? "回头看：问题反弹" : "回头看：没有反弹");
         return Task.FromResult<Refusal?>(null);
     }
 }

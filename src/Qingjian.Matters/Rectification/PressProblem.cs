@@ -6,20 +6,20 @@ namespace Qingjian.Matters.Rectification;
 [Issues("PROBURGE")]
 internal sealed class UrgeProblem : ActOn<Problem, UrgeProblem.Request>
 {
-    internal sealed record Request(long Version, [Asks("督办要求", Most = 1000)] string Demand) : IAsk;
+    internal sealed record Request(long Version, [Asks("督办要求", Most = 1000)] string Demand) : IRequest;
 
     public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.MendBy < work.Today);
 
     public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
 
-    public override Task<Refusal?> Do(Problem entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Request request, Work work)
     {
         entity.PressedOn = work.Today;
         return work.Say($"督办{entity.Owner}")
             .Because(entity.Lateness(work))
             .Issue(
                 "PROBURGE",
-                ProblemPapers.Facts(entity, ("原定期限", PaperWords.Of(entity.MendBy!.Value)), ("督办要求", ask.Demand.Trim()), ("签发人", work.Caller.Name))
+                ProblemPapers.Facts(entity, ("原定期限", PaperWords.Of(entity.MendBy!.Value)), ("督办要求", request.Demand.Trim()), ("签发人", work.Caller.Name))
             );
     }
 }
@@ -33,7 +33,7 @@ internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
         [Asks("约谈时间")] DateTimeOffset At,
         [Asks("约谈地点", Most = 100)] string Place,
         [Asks("约谈事项", Most = 1000)] string Topic
-    ) : IAsk;
+    ) : IRequest;
 
     private static readonly Rule<(DateTimeOffset At, DateTimeOffset Now)>[] RequestRules =
     [
@@ -44,11 +44,11 @@ internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
 
     public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(ProblemRules.Pressing, (entity, work));
 
-    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
     {
-        if (work.CheckNow(RequestRules, (ask.At, work.Now)) is { } why)
+        if (work.CheckNow(RequestRules, (request.At, work.Now)) is { } why)
             return why;
-        entity.PressedOn = BeijingTime.DayOf(ask.At);
+        entity.PressedOn = BeijingTime.DayOf(request.At);
         return await work.Say($"通知约谈{entity.Owner}")
             .Because(entity.Lateness(work))
             .Issue(
@@ -56,9 +56,9 @@ internal sealed class SummonProblem : ActOn<Problem, SummonProblem.Request>
                 ProblemPapers.Facts(
                     entity,
                     ("原定期限", PaperWords.Of(entity.MendBy!.Value)),
-                    ("约谈时间", PaperWords.Of(ask.At)),
-                    ("约谈地点", ask.Place.Trim()),
-                    ("约谈事项", ask.Topic.Trim()),
+                    ("约谈时间", PaperWords.Of(request.At)),
+                    ("约谈地点", request.Place.Trim()),
+                    ("约谈事项", request.Topic.Trim()),
                     ("签发人", work.Caller.Name)
                 )
             );
@@ -74,17 +74,17 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
         [Asks("移交给", Most = 60, Picks = Picker.Unit)] string To,
         [Asks("请对方办理的事项", Most = 1000)] string Demand,
         [Asks("请对方反馈的期限", DaysAhead = 365, Code = "problem-due")] DateOnly ReplyBy
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(Problem entity, Work work) => work.Check([ProblemRules.ByAssigner], (entity, work));
 
-    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
     {
         var book = await units.Book(work.Cancellation);
-        if (book.Unknown("to", ask.To, entity.Division, work) is { } unknown)
+        if (book.Unknown("to", request.To, entity.Division, work) is { } unknown)
             return unknown;
-        var unit = book.Find(ask.To, entity.Division);
-        var to = unit?.Name ?? Typed.Line(ask.To);
+        var unit = book.Find(request.To, entity.Division);
+        var to = unit?.Name ?? UserInput.Line(request.To);
         var before = await db.Papers(entity.Id, work.Cancellation);
         string[] told = [.. ProblemPapers.Recorded(entity, before, work.Today)];
         await work.Say($"发函移交{to}")
@@ -97,7 +97,7 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
                             $"{PaperWords.Of(entity.FoundOn)}发现，{entity.Target}（地点：{entity.Place}）存在以下问题：{Ended(entity.Matter)}问题编号为{entity.Number}。"
                         ),
                         .. told.Select(Body),
-                        Body($"现将该问题移交你单位。{Ended(ask.Demand)}请于{PaperWords.Of(ask.ReplyBy)}前将办理情况函告我单位。"),
+                        Body($"现将该问题移交你单位。{Ended(request.Demand)}请于{PaperWords.Of(request.ReplyBy)}前将办理情况函告我单位。"),
                         Ending($"签发人：{work.Caller.Name}"),
                         head.Sign,
                     ],
@@ -107,7 +107,7 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : ActOn<Proble
         if (entity.Owner is null || entity.Owner == entity.HandedTo)
         {
             entity.HandTo(to, unit);
-            (entity.MendBy, entity.AssignedIn) = (ask.ReplyBy, work.Caller.DivisionCode);
+            (entity.MendBy, entity.AssignedIn) = (request.ReplyBy, work.Caller.DivisionCode);
             entity.FollowedIn ??= entity.Division;
         }
         entity.HandedTo = to;
@@ -120,7 +120,7 @@ internal sealed class ProposeStep : ActOn<Problem, ProposeStep.Due>
 {
     internal sealed record Due;
 
-    public override Task<Refusal?> Do(Problem entity, Due ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Due request, Work work)
     {
         (entity.ProposedIn, entity.ProposedFor, entity.ProposedAt) = (entity.State, entity.MendBy, work.Now);
         work.Say($"建议{Problem.StepAfter(entity.State)}").Because(entity.Lateness(work));
@@ -129,7 +129,7 @@ internal sealed class ProposeStep : ActOn<Problem, ProposeStep.Due>
 }
 
 /// <summary>The proposed step is not taken for now. It is not proposed again for this last day, and can still be taken.</summary>
-internal sealed class DeclineStep : ActOn<Problem, Reasoned>
+internal sealed class DeclineStep : ActOn<Problem, ReasonRequest>
 {
     public override Task<bool> Useful(Problem entity, Work work) => Task.FromResult(entity.Proposal() is not null);
 
@@ -141,7 +141,7 @@ internal sealed class DeclineStep : ActOn<Problem, Reasoned>
 
     public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(Problem entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, ReasonRequest request, Work work)
     {
         work.Say($"暂不{entity.Proposal()}");
         entity.ProposedAt = null;
@@ -152,10 +152,10 @@ internal sealed class DeclineStep : ActOn<Problem, Reasoned>
 /// <summary>Its unit came into the register after it was handed out: it goes to that unit's inbox.</summary>
 internal sealed class RouteProblem : ActOn<Problem, NamedUnit>
 {
-    public override Task<Refusal?> Do(Problem entity, NamedUnit ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, NamedUnit request, Work work)
     {
-        entity.HandTo(entity.Owner!, ask);
-        work.Say($"责任单位对应到名录中的{ask.Name}");
+        entity.HandTo(entity.Owner!, request);
+        work.Say($"责任单位对应到名录中的{request.Name}");
         return Task.FromResult<Refusal?>(null);
     }
 }

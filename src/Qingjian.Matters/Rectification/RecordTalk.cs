@@ -10,7 +10,7 @@ internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
         [Asks("参加人员", Most = 500, Picks = Picker.People, Hint = "对方的人员，输入姓名和职务")] string People,
         [Asks("约谈情况", Most = 2000, Hint = "未按期整改的原因、承诺的措施")] string Agreed,
         [Asks("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due")] DateOnly? MendBy = null
-    ) : IAsk;
+    ) : IRequest;
 
     private static readonly Rule<Problem>[] Rules = [new("act-not-allowed", "已经通知约谈", "", it => !Summoned(it), "还没有通知约谈，不能记录约谈。")];
 
@@ -20,16 +20,16 @@ internal sealed class RecordTalk : ActOn<Problem, RecordTalk.Request>
 
     public override Task<Refusal?> Not(Problem entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
     {
-        entity.MendBy = ask.MendBy ?? entity.MendBy;
+        entity.MendBy = request.MendBy ?? entity.MendBy;
         return await work.Issue(
             "PROBMINUTE",
             ProblemPapers.Facts(
                 entity,
-                ("约谈日期", PaperWords.Of(ask.On)),
-                ("参加人员", ask.People.Trim()),
-                ("约谈情况", ask.Agreed.Trim()),
+                ("约谈日期", PaperWords.Of(request.On)),
+                ("参加人员", request.People.Trim()),
+                ("约谈情况", request.Agreed.Trim()),
                 ("整改期限", PaperWords.Of(entity.MendBy!.Value))
             )
         );

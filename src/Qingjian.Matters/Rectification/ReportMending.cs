@@ -7,14 +7,14 @@ internal class ReportMending(FileStore files) : ActOn<Problem, ReportMending.Req
         long Version,
         [Asks<Problem>] string Mending,
         [Asks("整改后照片", Hint = "与整改前同一位置、同一角度")] IReadOnlyList<string> AfterIds
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(Problem entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Problem entity, Request request, Work work)
     {
-        var photos = await files.Find([.. ask.AfterIds], work.Cancellation);
-        if (photos.Count < ask.AfterIds.Distinct().Count() || photos.Any(file => file.Type.Split('/')[0] is not ("image" or "video")))
+        var photos = await files.Find([.. request.AfterIds], work.Cancellation);
+        if (photos.Count < request.AfterIds.Distinct().Count() || photos.Any(file => file.Type.Split('/')[0] is not ("image" or "video")))
             return Refusal.OfField("problem-photos", "afterIds", "整改后照片只能是照片或者录像，请重新选择。");
-        (entity.Mending, entity.AfterIds, entity.MendedBy, entity.MendedAt) = (ask.Mending.Trim(), ask.AfterIds, work.Caller.PersonId, work.Now);
+        (entity.Mending, entity.AfterIds, entity.MendedBy, entity.MendedAt) = (request.Mending.Trim(), request.AfterIds, work.Caller.PersonId, work.Now);
         entity.DelayUntil = null;
         return null;
     }

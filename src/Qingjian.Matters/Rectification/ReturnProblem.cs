@@ -9,7 +9,7 @@ internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
         [Asks<Problem>("新的整改要求", Optional = true, Hint = "还要整改什么；不填的，原要求不变")] string? Demand = null,
         [Asks("新的整改期限", Optional = true, DaysAhead = 1825, Code = "problem-due", Hint = "不填的，原期限不变；原期限已过的，退回后即为逾期")]
             DateOnly? MendBy = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     private static readonly Rule<(Problem Problem, Work Work, string? Demand, DateOnly? Last)>[] Rules =
     [
@@ -24,9 +24,9 @@ internal sealed class ReturnProblem : ActOn<Problem, ReturnProblem.Request>
         },
     ];
 
-    public override Task<Refusal?> Do(Problem entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Problem entity, Request request, Work work)
     {
-        var (demand, last) = (string.IsNullOrWhiteSpace(ask.Demand) ? entity.Demand : ask.Demand.Trim(), ask.MendBy ?? entity.MendBy);
+        var (demand, last) = (string.IsNullOrWhiteSpace(request.Demand) ? entity.Demand : request.Demand.Trim(), request.MendBy ?? entity.MendBy);
         if (work.CheckNow(Rules, (entity, work, demand, last)) is { } why)
             return Task.FromResult<Refusal?>(why);
         var until = last is { } day && day != entity.MendBy ? $"，整改期限改为{BeijingTime.InChinese(day)}" : "";

@@ -8,10 +8,10 @@ internal sealed class HandOverSample : ActOn<FieldSample, HandOverSample.Request
         [Asks("接收人", Picks = Picker.Person, Most = 60, Example = "例如：市监测站 张某")] string To,
         [Asks("交接时间")] DateTimeOffset At,
         [Asks("说明", Optional = true, Example = "例如：冷藏箱 4℃，封条完好")] string? Note = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(FieldSample entity, Request ask, Work work) =>
-        Task.FromResult(Enter(entity, new(null, Typed.Line(ask.To), ask.At, Typed.Text(ask.Note), work.Caller.Name, work.Now), work));
+    public override Task<Refusal?> Do(FieldSample entity, Request request, Work work) =>
+        Task.FromResult(Enter(entity, new(null, UserInput.Line(request.To), request.At, UserInput.Text(request.Note), work.Caller.Name, work.Now), work));
 
     /// <summary>Puts a handover in its place in the chain.</summary>
     public static Refusal? Enter(FieldSample sample, SampleHandover handover, Work work)

@@ -10,17 +10,17 @@ internal sealed class ReceiveSample : ActOn<FieldSample, ReceiveSample.Request>
         [Asks("接收时间")] DateTimeOffset At,
         [Asks("封条", Hint = "对照登记的封条号查看")] SealFound Seal,
         [Asks("说明", Optional = true, Hint = "封条破损或不符的必须写明")] string? Note = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(FieldSample entity, Request ask, Work work) => Task.FromResult(Receive(entity, ask, work));
+    public override Task<Refusal?> Do(FieldSample entity, Request request, Work work) => Task.FromResult(Receive(entity, request, work));
 
-    private static Refusal? Receive(FieldSample sample, Request ask, Work work)
+    private static Refusal? Receive(FieldSample sample, Request request, Work work)
     {
-        if (work.Now.Precedes(ask.At))
+        if (work.Now.Precedes(request.At))
             return Refusal.OfField("sample-time", "at", "接收时间不能晚于现在，请核对时间。");
-        if (ask.At.Precedes(sample.LastMoved()))
+        if (request.At.Precedes(sample.LastMoved()))
             return Refusal.OfField("sample-time", "at", $"接收时间不能早于采样或上一次交接的时间 {sample.LastMoved().InWords()}，请核对时间。");
-        var receipt = new LaboratoryReceipt(Typed.Line(ask.Laboratory), Typed.Line(ask.By), ask.At, ask.Seal, Typed.Text(ask.Note));
+        var receipt = new LaboratoryReceipt(UserInput.Line(request.Laboratory), UserInput.Line(request.By), request.At, request.Seal, UserInput.Text(request.Note));
         if (receipt is { Seal: SealFound.Broken, Note: "" })
             return Refusal.OfField("sample-seal", "note", "封条破损或不符，请写明看到的情况。");
         (sample.Receipt, sample.Holder) = (receipt, receipt.Laboratory);

@@ -9,16 +9,16 @@ internal sealed class ReportSample(FileStore files) : ActOn<FieldSample, ReportS
         [Asks("报告日期", Past = true, Code = "sample-time")] DateOnly Day,
         [Asks("监测结果", Most = 1000, Example = "例如：化学需氧量 86 mg/L，超过限值 50 mg/L")] string Result,
         [Asks("监测报告")] IReadOnlyList<string> FileIds
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(FieldSample entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldSample entity, Request request, Work work)
     {
         var received = BeijingTime.DayOf(entity.Receipt?.At ?? entity.TakenAt);
-        if (ask.Day < received)
+        if (request.Day < received)
             return Refusal.OfField("sample-time", "day", $"报告日期应在实验室接收之日（{BeijingTime.InChinese(received)}）和今天之间。");
-        if (!(await SampleFile.Named(ask.FileIds, files, work.Cancellation)).Try(out var found, out var why))
+        if (!(await SampleFile.Named(request.FileIds, files, work.Cancellation)).Try(out var found, out var why))
             return why;
-        var report = new SampleReport(Typed.Line(ask.Number), ask.Day, Typed.Text(ask.Result), found, work.Now);
+        var report = new SampleReport(UserInput.Line(request.Number), request.Day, UserInput.Text(request.Result), found, work.Now);
         work.Say($"{(entity.Reports.Count == 0 ? "登记" : "更正")}结果，报告 {report.Number}").Because(report.Result).Fixed(found[0].Sha256).Keep(report);
         entity.Reports = [.. entity.Reports, report];
         return null;

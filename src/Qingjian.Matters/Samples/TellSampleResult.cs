@@ -9,16 +9,16 @@ internal sealed class TellSampleResult(FileStore files) : ActOn<FieldSample, Tel
         [Asks("告知日期", Past = true, Code = "sample-time")] DateOnly Day,
         [Asks("告知方式", Most = 60, Example = "例如：直接送达监测结果告知书")] string How,
         [Asks("告知凭证", Hint = "送达回证、签收页或邮寄回执")] IReadOnlyList<string> FileIds
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(FieldSample entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldSample entity, Request request, Work work)
     {
         var report = entity.Reports[^1];
-        if (ask.Day < report.Day)
+        if (request.Day < report.Day)
             return Refusal.OfField("sample-time", "day", $"告知日期应在报告日期（{BeijingTime.InChinese(report.Day)}）和今天之间。");
-        if (!(await SampleFile.Named(ask.FileIds, files, work.Cancellation)).Try(out var found, out var why))
+        if (!(await SampleFile.Named(request.FileIds, files, work.Cancellation)).Try(out var found, out var why))
             return why;
-        var notice = new ResultTold(report.Number, Typed.Line(ask.To), ask.Day, Typed.Line(ask.How), found);
+        var notice = new ResultTold(report.Number, UserInput.Line(request.To), request.Day, UserInput.Line(request.How), found);
         entity.Notices = [.. entity.Notices, notice];
         work.Say($"{BeijingTime.InChinese(notice.Day)}将报告 {report.Number} 的结果告知{notice.To}").Because(notice.How).Keep(notice);
         return null;

@@ -31,7 +31,7 @@ internal static class SetStream
         var stream = await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct);
         if ((stream?.Version ?? 0) != request.Version)
             return Problems.ChangedByOther();
-        var typed = Typed.Text(request.Address);
+        var typed = UserInput.Text(request.Address);
         if (typed.Length == 0 && stream is not null)
         {
             db.Remove(stream);

@@ -13,7 +13,7 @@ internal static class WriteToCrew
         var (task, problem) = await outing.Enter(id, "message", null, ct);
         if (problem is not null)
             return problem;
-        var why = AskedFields.Fault(request) ?? await line.Keep(task, request, CrewMessageKind.Text, Typed.Text(request.Text), null, ct);
+        var why = AskedFields.Fault(request) ?? await line.Keep(task, request, CrewMessageKind.Text, UserInput.Text(request.Text), null, ct);
         return why is null ? TypedResults.NoContent() : why.ToProblem();
     }
 }

@@ -39,7 +39,7 @@ internal static partial class ImportFlags
     public static string? Of(Cells cells, string typed, out string? open)
     {
         open = null;
-        var word = Typed.Narrow(typed);
+        var word = UserInput.Narrow(typed);
         if (Known(word) is { } flag)
             return flag.Length > 0 ? flag : null;
         if (
@@ -62,12 +62,12 @@ internal static partial class ImportFlags
     /// <summary>Takes a cell of a value apart: 21.3(N) has its flag behind it, and 停运 stands in place of the value.</summary>
     public static (string Value, string Flag) Split(string cell)
     {
-        var text = Typed.Narrow(cell);
-        if (text.Length == 0 || char.IsAsciiDigit(text[^1]) && !text.Contains(' ', StringComparison.Ordinal) || Typed.Filled(cell).Length == 0)
+        var text = UserInput.Narrow(cell);
+        if (text.Length == 0 || char.IsAsciiDigit(text[^1]) && !text.Contains(' ', StringComparison.Ordinal) || UserInput.Filled(cell).Length == 0)
             return (cell, "");
         if (Behind().Match(text) is { Success: true } behind && behind.Groups["flag"].Value is not ("L" or "ND" or "未检出"))
             return (behind.Groups["value"].Value + behind.Groups["unit"].Value, behind.Groups["flag"].Value);
-        return text.Length <= 8 && text.All(char.IsLetter) && !Typed.Reading(text).Try(out _, out _) ? ("", cell) : (cell, "");
+        return text.Length <= 8 && text.All(char.IsLetter) && !UserInput.Reading(text).Try(out _, out _) ? ("", cell) : (cell, "");
     }
 
     // 校准(C) is both, and both must agree.

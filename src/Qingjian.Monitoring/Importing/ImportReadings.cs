@@ -163,12 +163,12 @@ internal sealed class ImportReadings(
     private SourceOutlet? Outlet(Cells cells, Owners known, SourceEnterprise owner)
     {
         var (text, all) = (cells.Text(Owners.OutletTitle), known.OutletsOf(owner).ToList());
-        var (code, name) = (CodeText.Normalise(text, out _), Typed.NameKey(text));
-        if (all.Count == 0 || all.Exists(o => o.Code == code || Typed.NameKey(o.Name) == name || Typed.NameKey(o.Code + o.Name) == name))
+        var (code, name) = (CodeText.Normalise(text, out _), UserInput.NameKey(text));
+        if (all.Count == 0 || all.Exists(o => o.Code == code || UserInput.NameKey(o.Name) == name || UserInput.NameKey(o.Code + o.Name) == name))
             return known.Outlet(cells, owner);
         if (all.Find(o => o.Code == CodeIn(text)) is { } coded)
         {
-            if (all.Find(o => o != coded && Typed.NameKey(coded.Code + o.Name) == name) is { } named)
+            if (all.Find(o => o != coded && UserInput.NameKey(coded.Code + o.Name) == name) is { } named)
                 return cells.Which(
                     Owners.OutletTitle,
                     [coded, named],

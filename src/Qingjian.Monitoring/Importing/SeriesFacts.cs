@@ -19,7 +19,7 @@ internal static partial class SeriesFacts
         // A number above all factors. Where the title names another, both stand in the question.
         if (hints.HeadingOf(Owners.OutletTitle) is null && CodeIn(string.Join(' ', hints.Headings.Select(heading => heading.Title))) is { } above)
             facts[Owners.OutletTitle] = facts.GetValueOrDefault(Owners.OutletTitle) is { } said && CodeIn(said) != above ? $"{above} {said}" : above;
-        var units = hints.Texts.SelectMany(text => UnitSaid().Matches(Typed.Narrow(text))).Select(found => found.Groups["unit"].Value).Distinct().ToList();
+        var units = hints.Texts.SelectMany(text => UnitSaid().Matches(UserInput.Narrow(text))).Select(found => found.Groups["unit"].Value).Distinct().ToList();
         if (hints.HeadingOf(Unit) is null && units.Count > 0)
             facts[Unit] = string.Join('、', units);
         if (
@@ -34,7 +34,7 @@ internal static partial class SeriesFacts
 
     /// <summary>The one number of an outlet that a text holds.</summary>
     public static string? CodeIn(string text) =>
-        OutletCode().Matches(Typed.Narrow(text)).Select(code => code.Value.ToUpperInvariant()).Distinct().ToList() is [var one] ? one : null;
+        OutletCode().Matches(UserInput.Narrow(text)).Select(code => code.Value.ToUpperInvariant()).Distinct().ToList() is [var one] ? one : null;
 
     // 温度, 压力, 流速, 状态: the flag may be that of the last, or of all three.
     private static IEnumerable<string> SharedFlags(IReadOnlyList<(string Title, string? Column)> headings)

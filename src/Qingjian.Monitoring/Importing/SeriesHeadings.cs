@@ -34,7 +34,7 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
 
     /// <summary>The factor of a word that only exports use, such as 烟温; null for any other.</summary>
     public static string? EverydayCode(string word, Medium medium) =>
-        Everyday.GetValueOrDefault(Typed.NameKey(word).ToUpperInvariant()) is { } code ? InMedium(code, medium == Medium.Water) : null;
+        Everyday.GetValueOrDefault(UserInput.NameKey(word).ToUpperInvariant()) is { } code ? InMedium(code, medium == Medium.Water) : null;
 
     private static string InMedium(string code, bool water) =>
         code == Flow ? (water ? WaterFlow : GasFlow)
@@ -83,7 +83,7 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
     {
         if (levels is not [.., var last])
             return null;
-        var key = Typed.NameKey(last).ToUpperInvariant();
+        var key = UserInput.NameKey(last).ToUpperInvariant();
         return Needless().IsMatch(key) ? IExportKind.NotNeeded
             : key is Until or "截止时间" ? Until
             : Time().IsMatch(key) ? At
@@ -129,7 +129,7 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
     private static string WithoutUnit(string heading)
     {
         var unit = Amounts.UnitOf(heading);
-        var text = Typed.Narrow(unit.Length > 0 ? heading.Remove(heading.LastIndexOf(unit, StringComparison.Ordinal), unit.Length) : heading);
+        var text = UserInput.Narrow(unit.Length > 0 ? heading.Remove(heading.LastIndexOf(unit, StringComparison.Ordinal), unit.Length) : heading);
         var plain = text.Select(sign =>
             sign is >= '₀' and <= '₉' ? (char)(sign - '₀' + '0')
             : sign == 'ₓ' ? 'X'

@@ -29,7 +29,7 @@ internal static partial class SeriesTimes
     public static void AddFacts(Dictionary<string, string> facts, SheetHints hints)
     {
         var column = hints.HeadingOf(Beside) is null ? At : Beside;
-        var all = hints.CellsOf(column).Select(Typed.Narrow).Where(text => char.IsAsciiDigit(text.FirstOrDefault())).ToList();
+        var all = hints.CellsOf(column).Select(UserInput.Narrow).Where(text => char.IsAsciiDigit(text.FirstOrDefault())).ToList();
         var times = all.Distinct().ToList();
         var clocks = times.Select(text => Clock().Match(text)).Where(clock => clock.Success).ToList();
         var (numbered, dated) = (hints.HeadingOf(column) == "分钟", column == Beside || clocks.Exists(clock => clock.Groups["day"].Success));
@@ -48,7 +48,7 @@ internal static partial class SeriesTimes
             && times.TrueForAll(Serial().IsMatch)
             && hints.HeadingOf(Kind) is null
         )
-            facts.TryAdd(Kind, times.TrueForAll(text => Typed.Moment(text).Try(out var at, out _) && at.Minute == 0) ? "小时值" : Minutes);
+            facts.TryAdd(Kind, times.TrueForAll(text => UserInput.Moment(text).Try(out var at, out _) && at.Minute == 0) ? "小时值" : Minutes);
         if (hints.HeadingOf(Kind) is not null || facts.ContainsKey(Kind))
             return;
         // The first minute of each hour is no mean of that hour.
@@ -85,7 +85,7 @@ internal static partial class SeriesTimes
     {
         if (StartOf(cells) is not var (start, kind))
             return null;
-        if (Typed.Narrow(cells.Text(Until)) is not { Length: > 0 } text)
+        if (UserInput.Narrow(cells.Text(Until)) is not { Length: > 0 } text)
             return (start, kind);
         var end =
             Clock().Match(text) is { Success: true } clock && !clock.Groups["day"].Success
@@ -111,7 +111,7 @@ internal static partial class SeriesTimes
     private static (DateTime Start, PeriodKind Kind)? StartOf(Cells cells)
     {
         var said = KindSaid(cells);
-        var (text, beside) = (Typed.Narrow(cells.Text(At)), Typed.Narrow(cells.Text(Beside)));
+        var (text, beside) = (UserInput.Narrow(cells.Text(At)), UserInput.Narrow(cells.Text(Beside)));
         if (text.Length == 0)
             cells.Fault(At, "请填写监测时间。");
         var (day, time) = beside.Length > 0 ? (text, beside) : (cells.Text(Day), text);
@@ -120,7 +120,7 @@ internal static partial class SeriesTimes
             return Midnight(cells, day) is { } first ? Shown(cells, first.AddMinutes(minute - (ends ? 1 : 0)), said) : null;
         if (DayOfMonth().Match(time) is { Success: true } ofMonth)
             return Midnight(cells, day.EndsWith('月') ? $"{day}{ofMonth.Value}" : "") is { } date ? Shown(cells, date, PeriodKind.Day) : null;
-        if (Clock().Match(time) is { Success: true } clock && (clock.Groups["day"].Success || beside.Length == 0 || !Typed.HasClock(day)))
+        if (Clock().Match(time) is { Success: true } clock && (clock.Groups["day"].Success || beside.Length == 0 || !UserInput.HasClock(day)))
             return Midnight(cells, clock.Groups["day"].Success ? clock.Groups["day"].Value : day) is { } midnight
                 ? OfClock(cells, midnight.AddDays(clock.Groups["day"].Success ? 0 : DaysOn(cells, clock)), clock, said, ends)
                 : null;
@@ -129,7 +129,7 @@ internal static partial class SeriesTimes
         // Midnight is an hour where its time was written.
         var kind =
             said != default ? said
-            : at.TimeOfDay == TimeSpan.Zero && beside.Length == 0 && !Typed.HasClock(text) ? PeriodKind.Day
+            : at.TimeOfDay == TimeSpan.Zero && beside.Length == 0 && !UserInput.HasClock(text) ? PeriodKind.Day
             : KindOf(at);
         return Fitting(cells, ends && kind == PeriodKind.Hour ? at.AddHours(-1) : at, kind);
     }
@@ -179,7 +179,7 @@ internal static partial class SeriesTimes
 
     private static DateTime? Midnight(Cells cells, string day)
     {
-        if (Typed.Day(day).Try(out var date, out var why) && date.Year < 9999)
+        if (UserInput.Day(day).Try(out var date, out var why) && date.Year < 9999)
             return date.ToDateTime(TimeOnly.MinValue);
         cells.Fault(At, day.Length == 0 || why is null ? $"这一行没有写是哪一天，请在原表上方填写“{Day}”。" : why.Message);
         return null;
@@ -188,7 +188,7 @@ internal static partial class SeriesTimes
     private static (DateTime, PeriodKind)? Shown(Cells cells, DateTime start, PeriodKind kind)
     {
         var shown = start.ToString(kind == PeriodKind.Day ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
-        if (!Typed.Moment(cells.Text(At)).Try(out var plain, out _) || plain != start)
+        if (!UserInput.Moment(cells.Text(At)).Try(out var plain, out _) || plain != start)
             cells.Stores(At, shown, byDefault: true);
         return Fitting(cells, start, kind);
     }
@@ -204,7 +204,7 @@ internal static partial class SeriesTimes
     // The one day or month that a text names. When a table was printed is no day of its values.
     private static string? DayIn(string text) =>
         Dated()
-            .Matches(Printed().Replace(Typed.Narrow(text), ""))
+            .Matches(Printed().Replace(UserInput.Narrow(text), ""))
             .Select(found =>
                 found.Groups["d"].Success
                     ? FormattableString.Invariant($"{Number(found, "y")}年{Number(found, "m")}月{Number(found, "d")}日")

@@ -112,15 +112,15 @@ public static partial class Amounts
     public static Outcome<decimal> Read(string typed, string unit)
     {
         if (Ratio(unit, "元") is not null)
-            typed = InFigures(Typed.Narrow(typed));
-        if (Typed.Narrow(typed).EndsWith('%') && unit is not ("" or "%"))
+            typed = InFigures(UserInput.Narrow(typed));
+        if (UserInput.Narrow(typed).EndsWith('%') && unit is not ("" or "%"))
             return Refusal.Of("typed-unit", $"“{typed}”是百分数，这里应当是以{unit}计的数，请核对。");
-        if (Typed.Number(typed).Try(out var bare, out var why))
-            return Typed.Trimmed(bare);
-        if (!Typed.Measured(typed).Try(out var measured, out _))
+        if (UserInput.Number(typed).Try(out var bare, out var why))
+            return UserInput.Trimmed(bare);
+        if (!UserInput.Measured(typed).Try(out var measured, out _))
             return why;
         return Ratio(UnitText.Normalise(measured.Unit), UnitText.Normalise(unit)) is { } times && Math.Abs(measured.Value) < 1e15m
-            ? Typed.Trimmed(decimal.Round(measured.Value * times, 9))
+            ? UserInput.Trimmed(decimal.Round(measured.Value * times, 9))
             : Refusal.Of("typed-unit", $"“{typed}”的单位不能换算为{unit}，请核对。");
     }
 
@@ -135,7 +135,7 @@ public static partial class Amounts
         if (Capitals().Match(money) is not { Success: true, Groups: var parts })
             return Currency().Replace(money, "") + (money.EndsWith('万') ? "元" : "");
         var yuan = ChineseNumber.Read(parts["yuan"].Value) + Part("jiao") / 10 + Part("fen") / 100;
-        var agree = !parts["figures"].Success || (Typed.Number(parts["figures"].Value).Try(out var figures, out _) && figures == yuan);
+        var agree = !parts["figures"].Success || (UserInput.Number(parts["figures"].Value).Try(out var figures, out _) && figures == yuan);
         return yuan is not null && agree ? FormattableString.Invariant($"{yuan}元") : money;
 
         decimal? Part(string name) => parts[name].Success ? ChineseNumber.Read(parts[name].Value) : 0;

@@ -6,13 +6,13 @@ namespace Qingjian.Registry.Contract;
 public sealed class Bars(IEnumerable<(string Name, DateOnly Since, string Refusal)> barred, IEnumerable<string> free)
 {
     private readonly ILookup<string, (string Name, DateOnly Since, string Refusal)> byName = barred.ToLookup(one => FirmName.CoreOfWhole(one.Name));
-    private readonly HashSet<string> others = [.. free.Select(Typed.NameKey)];
+    private readonly HashSet<string> others = [.. free.Select(UserInput.NameKey)];
 
     /// <summary>Why a body cannot be named; null when it can.</summary>
     /// <param name="name">As somebody typed it.</param>
     /// <param name="on">Beijing day of what it did; null for what it is to do.</param>
     public string? Against(string name, DateOnly? on = null) =>
-        name.Length == 0 || others.Contains(Typed.NameKey(name))
+        name.Length == 0 || others.Contains(UserInput.NameKey(name))
             ? null
             : byName[FirmName.CoreOfWhole(name)].Where(one => on is null || one.Since <= on).Select(one => one.Refusal).FirstOrDefault();
 }

@@ -39,7 +39,7 @@ public sealed partial class FactorWords(ISourceRules rules)
     public Outcome<string> Code(string typed, Medium medium)
     {
         ArgumentNullException.ThrowIfNull(typed);
-        var text = Typed.Narrow(typed);
+        var text = UserInput.Narrow(typed);
         var first = text.Split(' ', 2)[0];
         if (codes.Value.TryGetValue(first.ToUpperInvariant(), out var listed))
             return listed;
@@ -62,7 +62,7 @@ public sealed partial class FactorWords(ISourceRules rules)
     /// <summary>What lists call a factor besides its name: its code, COD, SO2.</summary>
     public static IReadOnlyList<string> OtherNames(string code) => [code, .. Common.Where(pair => pair.Value == code).Select(pair => pair.Key)];
 
-    private static List<string> Keys(string name) => [.. new[] { name, Bracket().Replace(name, "") }.Select(Typed.NameKey).Distinct()];
+    private static List<string> Keys(string name) => [.. new[] { name, Bracket().Replace(name, "") }.Select(UserInput.NameKey).Distinct()];
 
     [GeneratedRegex(@"[（(\[].*[）)\]]$")]
     private static partial Regex Bracket();

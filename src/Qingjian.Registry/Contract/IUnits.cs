@@ -56,9 +56,9 @@ public sealed record NamedUnit(string Id, string Name, IReadOnlyList<string> Oth
 /// <param name="all">The units.</param>
 public sealed class UnitBook(IReadOnlyList<NamedUnit> all)
 {
-    private readonly ILookup<string, NamedUnit> byName = all.ToLookup(unit => Typed.NameKey(unit.Name));
+    private readonly ILookup<string, NamedUnit> byName = all.ToLookup(unit => UserInput.NameKey(unit.Name));
     private readonly ILookup<string, NamedUnit> byOtherName = all.SelectMany(
-            unit => unit.OtherNames.Select(Typed.NameKey).Distinct(),
+            unit => unit.OtherNames.Select(UserInput.NameKey).Distinct(),
             (unit, key) => (unit, key)
         )
         .ToLookup(each => each.key, each => each.unit);
@@ -71,7 +71,7 @@ public sealed class UnitBook(IReadOnlyList<NamedUnit> all)
     /// <param name="division">Where the matter lies. Of several with one short name, such as 城管局, the nearest that covers it is meant.</param>
     public NamedUnit? Find(string? text, string division)
     {
-        var key = Typed.NameKey(text ?? "");
+        var key = UserInput.NameKey(text ?? "");
         var named = (byName.Contains(key) ? byName[key] : byOtherName[key].Where(Meant)).ToList();
         if (named.Count < 2)
             return named.FirstOrDefault();
@@ -93,7 +93,7 @@ public sealed class UnitBook(IReadOnlyList<NamedUnit> all)
             "部门在部门名录里",
             "",
             name => Find(name, division) is null,
-            $"部门名录里没有“{Typed.Text(text)}”，请从列表中选择，或者先把它加入名录。"
+            $"部门名录里没有“{UserInput.Text(text)}”，请从列表中选择，或者先把它加入名录。"
         )
         {
             Field = field,

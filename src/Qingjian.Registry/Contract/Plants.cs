@@ -40,10 +40,10 @@ public static partial class Plants
         where T : class, IPlant
     {
         ArgumentNullException.ThrowIfNull(plants);
-        var (key, permit) = (Typed.NameKey(name ?? ""), CodeText.Normalise(permitNo, out _));
+        var (key, permit) = (UserInput.NameKey(name ?? ""), CodeText.Normalise(permitNo, out _));
         List<T> meant = plants.Count == 1 ? [plants[0]] : [.. plants.Where(plant => plant.PermitNo == permit)];
         if (meant.Count == 0)
-            meant = [.. plants.Where(plant => Typed.NameKey(plant.Name) == key)];
+            meant = [.. plants.Where(plant => UserInput.NameKey(plant.Name) == key)];
         return meant is [var one]
             ? one
             : Refusal.Of("plant-unclear", $"这个单位有{plants.Count}个厂区：{Named(plants)}。请改填其中一个厂区的名称或者排污许可证编号。");
@@ -57,7 +57,7 @@ public static partial class Plants
         ArgumentNullException.ThrowIfNull(other);
         return one.PermitNo is not null && other.PermitNo is not null
             ? one.PermitNo == other.PermitNo
-            : Typed.NameKey(one.Name) == Typed.NameKey(other.Name) || !LieApart(one, other);
+            : UserInput.NameKey(one.Name) == UserInput.NameKey(other.Name) || !LieApart(one, other);
     }
 
     /// <summary>Whether two sites are known to differ: by county, else by coordinate, else by address.</summary>
@@ -69,7 +69,7 @@ public static partial class Plants
             return true;
         if (one is { Longitude: { } x, Latitude: { } y } && other is { Longitude: { } otherX, Latitude: { } otherY })
             return new Coordinates(x, y).MetresTo(new(otherX, otherY)) > SameSite;
-        var (address, otherAddress) = (Typed.NameKey(one.Address ?? ""), Typed.NameKey(other.Address ?? ""));
+        var (address, otherAddress) = (UserInput.NameKey(one.Address ?? ""), UserInput.NameKey(other.Address ?? ""));
         // One address may name province and city, which the other leaves out. An empty one says nothing.
         return !address.Contains(otherAddress, StringComparison.Ordinal) && !otherAddress.Contains(address, StringComparison.Ordinal);
 

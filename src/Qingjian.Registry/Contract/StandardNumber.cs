@@ -6,7 +6,7 @@ public static partial class StandardNumber
     /// <summary>The numbers in a text, in their usual spelling: GB 14554-93 for 恶臭污染物排放标准GB14554—93.</summary>
     public static IEnumerable<string> In(string text) =>
         Number()
-            .Matches(Typed.Narrow(text).ToUpperInvariant())
+            .Matches(UserInput.Narrow(text).ToUpperInvariant())
             .Select(found =>
                 found.Groups["province"].Success
                     ? $"DB{found.Groups["province"]}/{found.Groups["advice"]} {found.Groups["serial"]}-{found.Groups["year"]}"

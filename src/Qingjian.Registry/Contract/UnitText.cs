@@ -62,7 +62,7 @@ public static partial class UnitText
     /// <summary>mg/L for 毫克/升, ㎎/L, mg/l and mg/L（以N计）; empty for 无量纲.</summary>
     public static string Normalise(string? typed)
     {
-        var text = Typed
+        var text = UserInput
             .Narrow(typed ?? "")
             .Replace('μ', 'u')
             .Replace('µ', 'u')

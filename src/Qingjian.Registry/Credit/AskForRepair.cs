@@ -13,5 +13,5 @@ internal sealed class AskForRepair(CreditLaw law, FileStore files) : ActOn<Credi
         );
     }
 
-    public override Task<Refusal?> Do(CreditRating entity, Plea ask, Work work) => ask.Enter(entity, files, work);
+    public override Task<Refusal?> Do(CreditRating entity, Plea request, Work work) => request.Enter(entity, files, work);
 }

@@ -10,15 +10,15 @@ internal static class CreditLife
         .Act<ObjectToRating, Plea>("object", "提出异议", Permission.AnswerOrders, From(Told).To(Disputed))
         .Act<TellRating, TellRating.Request>("tell", "登记书面告知", Permission.EditSources, From(Told))
         .Together()
-        .Act<UntellRating, Reasoned>("untell", "撤回告知登记", Permission.EditSources, From(Told))
+        .Act<UntellRating, ReasonRequest>("untell", "撤回告知登记", Permission.EditSources, From(Told))
         .Together()
         .Act<EnterRatingObjection, EnterRatingObjection.Request>("enter-objection", "登记书面异议", Permission.EditSources, From(Told).To(Disputed))
         .Singly("每家企业的异议不同，须逐件登记。")
-        .Act<WithdrawRatingObjection, Reasoned>("withdraw-objection", "撤回异议登记", Permission.EditSources, From(Disputed).To(Told))
+        .Act<WithdrawRatingObjection, ReasonRequest>("withdraw-objection", "撤回异议登记", Permission.EditSources, From(Disputed).To(Told))
         .Act<StrikeDeductions, StrikeDeductions.Request>("review", "复核", Permission.TriageClues, From(Disputed).To(Reviewed))
-        .Act<PublishRating, Plain>("publish", "公布", Permission.Publish, From(Told, Reviewed).To(Published))
-        .Act<SendMeasures, Plain>("send", "推送联合奖惩建议", Permission.Publish, From(Published))
+        .Act<PublishRating, EmptyRequest>("publish", "公布", Permission.Publish, From(Told, Reviewed).To(Published))
+        .Act<SendMeasures, EmptyRequest>("send", "推送联合奖惩建议", Permission.Publish, From(Published))
         .Act<AskForRepair, Plea>("ask-repair", "申请修复", Permission.AnswerOrders, From(Published).To(Repairing))
         .Act<StrikeDeductions, StrikeDeductions.Request>("repair", "同意修复", Permission.TriageClues, From(Repairing).To(Published))
-        .Act<Reasoned>("refuse-repair", "不予修复", Permission.TriageClues, From(Repairing).To(Published));
+        .Act<ReasonRequest>("refuse-repair", "不予修复", Permission.TriageClues, From(Repairing).To(Published));
 }

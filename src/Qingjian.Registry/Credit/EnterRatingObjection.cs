@@ -8,11 +8,11 @@ internal sealed class EnterRatingObjection(FileStore files) : ActOn<CreditRating
         [Asks("提出日期", Past = true, Hint = "企业交来或者寄出异议的那一天。")] DateOnly On,
         [Asks("企业的理由", Most = 500)] string Reason,
         [Asks("异议书和证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(CreditRating entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(CreditRating entity, Request request, Work work)
     {
-        work.Say($"登记企业{ask.On:yyyy年M月d日}提出的书面异议");
-        return entity.EarlyOn(ask.On) ?? entity.LateOn(ask.On) ?? await new Plea(ask.Version, ask.Reason, ask.FileIds).Enter(entity, files, work);
+        work.Say($"登记企业{request.On:yyyy年M月d日}提出的书面异议");
+        return entity.EarlyOn(request.On) ?? entity.LateOn(request.On) ?? await new Plea(request.Version, request.Reason, request.FileIds).Enter(entity, files, work);
     }
 }

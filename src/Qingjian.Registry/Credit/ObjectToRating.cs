@@ -5,7 +5,7 @@ internal sealed record Plea(
     long Version,
     [Asks("理由", Most = 500)] string Reason,
     [Asks("证明材料", Optional = true, Hint = "如校准记录、整改报告、复测报告。")] IReadOnlyList<string>? FileIds = null
-) : IAsk, IReasoned
+) : IRequest, IHasReason
 {
     /// <summary>Puts it into the rating; refuses files that have not arrived.</summary>
     public async Task<Refusal?> Enter(CreditRating rating, FileStore files, Work work)
@@ -23,5 +23,5 @@ internal sealed class ObjectToRating(FileStore files) : ActOn<CreditRating, Plea
 {
     public override Task<Refusal?> Not(CreditRating entity, Work work) => Task.FromResult(entity.LateOn(work.Today));
 
-    public override Task<Refusal?> Do(CreditRating entity, Plea ask, Work work) => ask.Enter(entity, files, work);
+    public override Task<Refusal?> Do(CreditRating entity, Plea request, Work work) => request.Enter(entity, files, work);
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Credit;
 
 /// <summary>公布, after the time for objections.</summary>
-internal sealed class PublishRating : ActOn<CreditRating, Plain>
+internal sealed class PublishRating : ActOn<CreditRating, EmptyRequest>
 {
     private static readonly Rule<(CreditRating Thing, DateOnly Today)>[] Rules =
     [
@@ -15,7 +15,7 @@ internal sealed class PublishRating : ActOn<CreditRating, Plain>
 
     public override Task<Refusal?> Not(CreditRating entity, Work work) => work.Check(Rules, (entity, work.Today));
 
-    public override Task<Refusal?> Do(CreditRating entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(CreditRating entity, EmptyRequest request, Work work)
     {
         entity.PublishedOn = work.Today;
         work.Say($"公布{entity.Year}年度信用等级：{entity.Level.InChinese()}" + (entity.Untold ? "。公布前没有登记书面告知" : ""));

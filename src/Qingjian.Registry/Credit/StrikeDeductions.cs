@@ -5,23 +5,23 @@ internal sealed class StrikeDeductions(CreditLaw law) : ActOn<CreditRating, Stri
 {
     /// <param name="Reason">Answer to the enterprise.</param>
     /// <param name="Struck">Places of the deductions that no longer count, from 0; empty keeps the result.</param>
-    internal sealed record Request(long Version, string Reason, IReadOnlyList<int> Struck) : IAsk, IReasoned;
+    internal sealed record Request(long Version, string Reason, IReadOnlyList<int> Struck) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(CreditRating entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.RatedBy) ? Refusal.OfCaller("rating-own", "作出初评的人不能复核，请由其他人办理。") : null);
 
-    public override Task<Refusal?> Do(CreditRating entity, Request ask, Work work)
+    public override Task<Refusal?> Do(CreditRating entity, Request request, Work work)
     {
-        if (ask.Struck.Any(at => at < 0 || at >= entity.Deductions.Count || entity.Deductions[at].StruckFor is not null))
+        if (request.Struck.Any(at => at < 0 || at >= entity.Deductions.Count || entity.Deductions[at].StruckFor is not null))
             return Task.FromResult<Refusal?>(Refusal.OfField("rating-deduction", "struck", "所选扣分已经撤销或者不存在，请刷新后再选。"));
         var before = (entity.Points, entity.Level);
-        entity.Deductions = [.. entity.Deductions.Select((each, at) => ask.Struck.Contains(at) ? each with { StruckFor = ask.Reason.Trim() } : each)];
+        entity.Deductions = [.. entity.Deductions.Select((each, at) => request.Struck.Contains(at) ? each with { StruckFor = request.Reason.Trim() } : each)];
         (entity.Points, entity.Level) = law.On(Rate.LastDay(entity.Year)).Score(entity.Deductions);
-        entity.Answer = ask.Reason.Trim();
+        entity.Answer = request.Reason.Trim();
         work.Say(
             before == (entity.Points, entity.Level)
                 ? $"维持{entity.Points}分，{entity.Level.InChinese()}"
-                : $"撤销{ask.Struck.Count}项扣分，改为{entity.Points}分，{entity.Level.InChinese()}"
+                : $"撤销{request.Struck.Count}项扣分，改为{entity.Points}分，{entity.Level.InChinese()}"
         );
         return Task.FromResult<Refusal?>(null);
     }

@@ -3,25 +3,25 @@ namespace Qingjian.Registry.Credit;
 /// <summary>登记书面告知: the time for objections runs from this day. Entered again, it corrects the day.</summary>
 internal sealed class TellRating : ActOn<CreditRating, TellRating.Request>
 {
-    internal sealed record Request(long Version, [Asks("告知日期", Past = true, Hint = "企业收到书面告知的那一天。填错的，再登记一次。")] DateOnly On) : IAsk;
+    internal sealed record Request(long Version, [Asks("告知日期", Past = true, Hint = "企业收到书面告知的那一天。填错的，再登记一次。")] DateOnly On) : IRequest;
 
-    public override Task<Refusal?> Do(CreditRating entity, Request ask, Work work)
+    public override Task<Refusal?> Do(CreditRating entity, Request request, Work work)
     {
-        if (entity.EarlyOn(ask.On) is { } early)
+        if (entity.EarlyOn(request.On) is { } early)
             return Task.FromResult<Refusal?>(early);
         var before = entity.ToldOn is { } was ? $"（原登记为{was:yyyy年M月d日}）" : "";
-        entity.CountFrom(ask.On);
-        work.Say($"已于{ask.On:yyyy年M月d日}书面告知{before}，异议期至{entity.ObjectUntil:yyyy年M月d日}");
+        entity.CountFrom(request.On);
+        work.Say($"已于{request.On:yyyy年M月d日}书面告知{before}，异议期至{entity.ObjectUntil:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>撤回告知登记, where it was entered for the wrong enterprise.</summary>
-internal sealed class UntellRating : ActOn<CreditRating, Reasoned>
+internal sealed class UntellRating : ActOn<CreditRating, ReasonRequest>
 {
     public override Task<bool> Useful(CreditRating entity, Work work) => Task.FromResult(entity.ToldOn is not null);
 
-    public override Task<Refusal?> Do(CreditRating entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CreditRating entity, ReasonRequest request, Work work)
     {
         if (entity.ToldOn is null)
             return Task.FromResult<Refusal?>(Refusal.Of("rating-untold", "没有登记过书面告知，不必撤回。"));

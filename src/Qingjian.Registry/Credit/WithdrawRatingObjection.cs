@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Credit;
 
 /// <summary>撤回异议登记, where a paper was entered for the wrong enterprise. What an enterprise sent itself has to be reviewed.</summary>
-internal sealed class WithdrawRatingObjection(RegistryDb db) : ActOn<CreditRating, Reasoned>
+internal sealed class WithdrawRatingObjection(RegistryDb db) : ActOn<CreditRating, ReasonRequest>
 {
     public override async Task<bool> Useful(CreditRating entity, Work work) => await Not(entity, work) is null;
 
@@ -13,7 +13,7 @@ internal sealed class WithdrawRatingObjection(RegistryDb db) : ActOn<CreditRatin
             : null;
     }
 
-    public override Task<Refusal?> Do(CreditRating entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CreditRating entity, ReasonRequest request, Work work)
     {
         entity.Objection = "";
         entity.FileIds = [];

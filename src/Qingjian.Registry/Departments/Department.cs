@@ -43,11 +43,11 @@ internal sealed class Department : ILiving<DepartmentState>, IOfHouse
     public long Version { get; set; }
 
     public static string[] Split(string? names) =>
-        Typed.Text(names).Split(['、', '，', ',', '；', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        UserInput.Text(names).Split(['、', '，', ',', '；', ';', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
     /// <summary>Adds other names, each once.</summary>
     public void AlsoCalled(IEnumerable<string> names) =>
-        OtherNames = string.Join('、', Split(OtherNames).Concat(names).Where(name => Typed.NameKey(name) != Typed.NameKey(Name)).DistinctBy(Typed.NameKey));
+        OtherNames = string.Join('、', Split(OtherNames).Concat(names).Where(name => UserInput.NameKey(name) != UserInput.NameKey(Name)).DistinctBy(UserInput.NameKey));
 
     /// <summary>Why this caller may not change it: it is another city's.</summary>
     public Refusal? Foreign(Caller caller) =>
@@ -64,8 +64,8 @@ internal static class DepartmentLife
         .Act<EditDepartment, EditDepartment.Request>("edit", "修改", Permission.CheckOrders, Way.From(DepartmentState.InUse))
         .Singly("每个部门有自己的名称，请逐个修改。")
         .Act<MergeDepartment, MergeDepartment.Request>("merge", "合并", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Merged))
-        .Act<Reasoned>("retire", "停用", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.Foreign(caller))
-        .Act<RestoreDepartment, Plain>(
+        .Act<ReasonRequest>("retire", "停用", Permission.CheckOrders, Way.From(DepartmentState.InUse).To(DepartmentState.Retired), (one, caller) => one.Foreign(caller))
+        .Act<RestoreDepartment, EmptyRequest>(
             "restore",
             "恢复使用",
             Permission.CheckOrders,

@@ -13,23 +13,23 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : ActOn
         [Asks("所在区县", Optional = true, Hint = "不选则不变")] string? Division = null,
         [Asks("地址", Optional = true)] string? Address = null,
         [Asks("办公电话", Most = 30, Optional = true)] string? Phone = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override async Task<Refusal?> Do(Department entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Department entity, Request request, Work work)
     {
-        var (name, was, before) = (Typed.Line(ask.Name), entity.Name, Shown(entity));
+        var (name, was, before) = (UserInput.Line(request.Name), entity.Name, Shown(entity));
         if (entity.OrganisationId is not null && name != was)
             return Refusal.OfField("department-own", "name", "这是本局的机构，名称请在机构的页面修改；这里只改别名。");
-        entity.Area = Typed.Text(ask.Division) is { Length: > 0 } area ? area : entity.Area;
+        entity.Area = UserInput.Text(request.Division) is { Length: > 0 } area ? area : entity.Area;
         if (divisions.Find(entity.Area) is not { } place || entity.Foreign(work.Caller) is not null)
             return Refusal.OfField("department-division", "division", "请选择本市的区县。");
         if (RegisterDepartment.Taken(await units.Book(work.Cancellation), name, entity.Area, entity.OrganisationId ?? entity.Id) is { } taken)
             return taken;
-        (entity.Name, entity.Kind, entity.OtherNames, entity.Address, entity.Phone) = (name, ask.Kind, "", Typed.Line(ask.Address), Typed.Line(ask.Phone));
+        (entity.Name, entity.Kind, entity.OtherNames, entity.Address, entity.Phone) = (name, request.Kind, "", UserInput.Line(request.Address), UserInput.Line(request.Phone));
         entity.AreaName = place.Name;
-        entity.AlsoCalled([.. Department.Split(ask.OtherNames), was]);
+        entity.AlsoCalled([.. Department.Split(request.OtherNames), was]);
         var changes = before.Zip(Shown(entity)).Where(pair => pair.First != pair.Second);
         work.Because(string.Join("；", changes.Select(pair => $"{pair.First.Label}由“{pair.First.Value}”改为“{pair.Second.Value}”")));
         return null;
@@ -49,14 +49,14 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : ActOn
 /// <summary>合并 of a double: all its names mean the other unit from now on.</summary>
 internal sealed class MergeDepartment(IUnits units, OtherNames others) : ActOn<Department, MergeDepartment.Request>
 {
-    internal sealed record Request(long Version, [Asks("合并到", Picks = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IAsk;
+    internal sealed record Request(long Version, [Asks("合并到", Picks = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IRequest;
 
     public override Task<Refusal?> Not(Department entity, Work work) =>
         Task.FromResult(entity.Foreign(work.Caller) ?? (entity.OrganisationId is null ? null : Refusal.Of("department-own", "本局的机构不能合并到别的单位。")));
 
-    public override async Task<Refusal?> Do(Department entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Department entity, Request request, Work work)
     {
-        if ((await units.Book(work.Cancellation)).Find(ask.Into, entity.Area) is not { } into || into.Id == entity.Id)
+        if ((await units.Book(work.Cancellation)).Find(request.Into, entity.Area) is not { } into || into.Id == entity.Id)
             return Refusal.OfField("department-into", "into", "请从名录中选择另一个单位。");
         entity.MergedInto = into.Name;
         return await others.Add(into, [entity.Name, .. Department.Split(entity.OtherNames)], work.Say($"合并到{into.Name}"));
@@ -64,14 +64,14 @@ internal sealed class MergeDepartment(IUnits units, OtherNames others) : ActOn<D
 }
 
 /// <summary>恢复使用, also after a wrong merger: its names are taken from the unit that got them.</summary>
-internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : ActOn<Department, Plain>
+internal sealed class RestoreDepartment(RegistryDb db, IUnits units) : ActOn<Department, EmptyRequest>
 {
     public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override async Task<Refusal?> Do(Department entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Department entity, EmptyRequest request, Work work)
     {
         var holder = (await units.Book(work.Cancellation)).Find(entity.Name, entity.Area);
-        if (holder is not null && holder.Id != entity.OrganisationId && Typed.NameKey(holder.Name) == Typed.NameKey(entity.Name))
+        if (holder is not null && holder.Id != entity.OrganisationId && UserInput.NameKey(holder.Name) == UserInput.NameKey(entity.Name))
             return Refusal.Of("department-known", $"名录里已有“{holder.Name}”，不必恢复。");
         var merged = entity.MergedInto is not null;
         entity.MergedInto = null;
@@ -88,11 +88,11 @@ internal sealed class NameDepartment : ActOn<Department, NameDepartment.Names>
 
     public override Task<Refusal?> Not(Department entity, Work work) => Task.FromResult(entity.Foreign(work.Caller));
 
-    public override Task<Refusal?> Do(Department entity, Names ask, Work work)
+    public override Task<Refusal?> Do(Department entity, Names request, Work work)
     {
-        entity.OtherNames = string.Join('、', Department.Split(entity.OtherNames).Except(ask.Dropped));
-        entity.AlsoCalled(ask.Added);
-        work.Say(ask.Added.Count > 0 ? $"增加别名：{string.Join('、', ask.Added)}" : $"去掉别名：{string.Join('、', ask.Dropped)}");
+        entity.OtherNames = string.Join('、', Department.Split(entity.OtherNames).Except(request.Dropped));
+        entity.AlsoCalled(request.Added);
+        work.Say(request.Added.Count > 0 ? $"增加别名：{string.Join('、', request.Added)}" : $"去掉别名：{string.Join('、', request.Dropped)}");
         return Task.FromResult<Refusal?>(null);
     }
 }

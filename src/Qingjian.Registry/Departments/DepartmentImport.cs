@@ -38,7 +38,7 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
         return row =>
         {
             var cells = new Cells(columns, row);
-            var name = Typed.Line(cells.Text(Title));
+            var name = UserInput.Line(cells.Text(Title));
             var department = new Department
             {
                 Id = NewId.Make(),
@@ -57,8 +57,8 @@ internal sealed class DepartmentImport(RegistryDb db, IUnits units, IDivisions d
                 cells.Fault(Title, name.Length == 0 ? "请填写部门全称。" : "部门全称不超过60个字。");
             else if (RegisterDepartment.Taken(book, name, department.Area, null) is { } taken)
                 cells.Known(Title, taken.Message);
-            else if (!above.TryAdd(Typed.NameKey(name), row.Place()))
-                cells.Fault(Title, $"与{above[Typed.NameKey(name)]}重复。");
+            else if (!above.TryAdd(UserInput.NameKey(name), row.Place()))
+                cells.Fault(Title, $"与{above[UserInput.NameKey(name)]}重复。");
             cells.Fills(Kind, department.Kind.InChinese(), "没有填写，按名称判断。");
             return ValueTask.FromResult(cells.Close(new Dictionary<string, string>(), () =>
                 {

@@ -101,6 +101,6 @@ internal static class DepartmentsModule
             return Refusal.OfField("unit-unknown", "unit", "请从名录中选择一个单位。").ToProblem();
         if (book.Find(request.Text, unit.Division) is { } meant && meant.Id != unit.Id)
             return Refusal.OfField("department-known", "text", $"这种写法已经指“{meant.Name}”，请在部门名录里修改或者合并它。").ToProblem();
-        return await others.Keep(unit, [Typed.Line(request.Text)], ct) is { } why ? why.ToProblem() : TypedResults.NoContent();
+        return await others.Keep(unit, [UserInput.Line(request.Text)], ct) is { } why ? why.ToProblem() : TypedResults.NoContent();
     }
 }

@@ -29,9 +29,9 @@ internal static class RegisterDepartment
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var name = Typed.Line(request.Name);
+        var name = UserInput.Line(request.Name);
         var usual = UsualDepartments.For(db.Caller.DivisionCode, divisions).FirstOrDefault(each => each.Name == name);
-        var area = Typed.Text(request.Division) is { Length: > 0 } chosen ? chosen : usual?.Division ?? db.Caller.DivisionCode;
+        var area = UserInput.Text(request.Division) is { Length: > 0 } chosen ? chosen : usual?.Division ?? db.Caller.DivisionCode;
         var department = new Department
         {
             Id = NewId.Make(),
@@ -39,8 +39,8 @@ internal static class RegisterDepartment
             Kind = request.Kind ?? UsualDepartments.KindOf(name),
             Area = area,
             AreaName = divisions.Find(area)?.Name ?? "",
-            Address = Typed.Line(request.Address),
-            Phone = Typed.Line(request.Phone),
+            Address = UserInput.Line(request.Address),
+            Phone = UserInput.Line(request.Phone),
             RegisteredAt = db.Now,
         };
         if (divisions.Find(area) is null || department.Foreign(db.Caller) is not null)
@@ -54,7 +54,7 @@ internal static class RegisterDepartment
 
     /// <summary>Refuses a name that means another unit already.</summary>
     public static Refusal? Taken(UnitBook book, string name, string area, string? own) =>
-        book.Find(name, area) is { } other && other.Id != own && (other.Division == area || Typed.NameKey(other.Name) == Typed.NameKey(name))
+        book.Find(name, area) is { } other && other.Id != own && (other.Division == area || UserInput.NameKey(other.Name) == UserInput.NameKey(name))
             ? Refusal.OfField("department-known", "name", $"名录里已有“{other.Name}”，请直接选用它。")
             : null;
 }

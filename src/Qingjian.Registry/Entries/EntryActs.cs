@@ -133,7 +133,7 @@ internal static class EntryActs
     internal static void Put(Entry row, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, Caller caller)
     {
         (row.Name, row.Answers, row.RenewBy) = (kind.NameOf(answers), answers, EntryForm.RenewBy(kind, answers));
-        (row.From, row.Until, row.Note, row.By) = (form.From, form.Until, Typed.Text(form.Note), caller.Name);
+        (row.From, row.Until, row.Note, row.By) = (form.From, form.Until, UserInput.Text(form.Note), caller.Name);
         row.Files = form.Files ?? row.Files;
     }
 

@@ -85,7 +85,7 @@ internal static class ReadEntries
                 row.Name,
                 Masked(row.Answers, kind),
                 kind.Fields.Where(field => field.Type == EntryFieldType.Agency)
-                    .Select(field => (field.Code, Id: bodies.GetValueOrDefault(Typed.NameKey(row.Answers.GetValueOrDefault(field.Code, "")))))
+                    .Select(field => (field.Code, Id: bodies.GetValueOrDefault(UserInput.NameKey(row.Answers.GetValueOrDefault(field.Code, "")))))
                     .Where(named => named.Id is not null)
                     .ToDictionary(named => named.Code, named => named.Id!),
                 table.OriginName(row.Origin),

@@ -201,7 +201,7 @@ internal static class GridActs
         (grid.Name, grid.Division, grid.Keeper) = (form.Name.Trim(), form.Division, form.Keeper.Trim());
         (grid.Phone, grid.Workers, grid.EveryDays, grid.ParentId) = (
             PersonalText.Kept(form.Phone, grid.Phone),
-            Typed.Text(form.Workers),
+            UserInput.Text(form.Workers),
             form.EveryDays,
             form.ParentId
         );

@@ -54,7 +54,7 @@ internal static class ReadGridFile
     private static Found Read(ImportRow row, IDivisions divisions, string scope)
     {
         var cells = new Cells(Columns, row);
-        var name = Typed.Line(row.Cells[0]) is { Length: > 0 } own ? own : row.Place();
+        var name = UserInput.Line(row.Cells[0]) is { Length: > 0 } own ? own : row.Place();
         var area = cells.Shape(GeoSheets.Border, name, area: true, divisions, scope);
         var read = cells.Close(new Dictionary<string, string>(), () => Task.FromResult<Platform.Storage.Act?>(null));
         if (area is null)

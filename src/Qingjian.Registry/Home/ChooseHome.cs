@@ -18,7 +18,7 @@ internal static class ChooseHome
 
     public static Ok<List<Offer>> Search(string? q, Divisions divisions)
     {
-        var typed = Typed.NameKey(q ?? "");
+        var typed = UserInput.NameKey(q ?? "");
         if (typed.Length == 0)
             return TypedResults.Ok(new List<Offer>());
         var called = divisions.Read(typed, "").Fitting.Select(one => one.Code).ToHashSet();

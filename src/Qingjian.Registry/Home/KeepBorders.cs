@@ -54,7 +54,7 @@ internal static class KeepBorders
                     Id = NewId.Make(),
                     Code = division.Code,
                     Polygons = Outline.Polygons(whole),
-                    Origin = Typed.Line(request.Origin),
+                    Origin = UserInput.Line(request.Origin),
                     LoadedAt = db.Now,
                 }
             );

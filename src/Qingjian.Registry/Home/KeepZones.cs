@@ -27,7 +27,7 @@ internal static class KeepZones
             return fault.ToProblem();
         if (await home.Division(ct) is not { } seat)
             return ChooseHome.NotYet.ToProblem();
-        await db.ClaimUnique(["zone", Typed.NameKey(request.Name)], ct);
+        await db.ClaimUnique(["zone", UserInput.NameKey(request.Name)], ct);
         await own.Look(ct);
         var parent = divisions.Find(string.IsNullOrEmpty(request.Parent) ? seat : request.Parent);
         // The districts of a municipality stand under a heading.
@@ -35,11 +35,11 @@ internal static class KeepZones
             parent = first;
         if (parent is not { Level: "city" or "county" } || !DivisionPaths.Holds(seat, parent.Code) || !DivisionPaths.Holds(db.Caller.DivisionCode, parent.Code))
             return Refusal.OfField("zone-parent", "parent", "请选择开发区所在的市或者县区，它应在您的管辖范围内。").ToProblem();
-        var name = Typed.Line(request.Name);
+        var name = UserInput.Line(request.Name);
         if (Taken(name, parent.Code, null, divisions) is { } taken)
             return taken.ToProblem();
 
-        var wanted = Typed.Narrow(request.Code ?? "");
+        var wanted = UserInput.Narrow(request.Code ?? "");
         var zone = await db.Set<DevelopmentZone>()
             .OrderBy(z => z.Id)
             .FirstOrDefaultAsync(z => z.Parent == parent.Code && z.RemovedAt != null && (z.Id == wanted || (wanted == "" && z.Name == name)), ct);
@@ -73,7 +73,7 @@ internal static class KeepZones
     {
         if (await Find(code, db, ct) is not { } zone)
             return Problems.NotFound();
-        var (before, name) = (zone.Name, Typed.Line(request.Name));
+        var (before, name) = (zone.Name, UserInput.Line(request.Name));
         if ((AskedFields.Fault(request) ?? Taken(name, zone.Parent, code, divisions)) is { } fault)
             return fault.ToProblem();
         db.Expect(zone, request.Version);
@@ -110,7 +110,7 @@ internal static class KeepZones
 
     // Sheets name divisions in words, so no two of one parent may be called the same.
     private static Refusal? Taken(string name, string parent, string? self, IDivisions divisions) =>
-        divisions.Below(parent).Append(divisions.Find(parent)!).Any(one => one.Code != self && Typed.NameKey(one.Name) == Typed.NameKey(name))
+        divisions.Below(parent).Append(divisions.Find(parent)!).Any(one => one.Code != self && UserInput.NameKey(one.Name) == UserInput.NameKey(name))
             ? Refusal.OfField("zone-name", "name", $"已经有“{name}”了，不用再添加；确是另一处的，请换一个名称。")
             : null;
 

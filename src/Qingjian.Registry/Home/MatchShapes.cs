@@ -20,7 +20,7 @@ internal sealed partial class MatchShapes
             .Values.SelectMany(one =>
                 (one.Name is [_, _, .., '市' or '县' or '区'] ? new[] { one.Name, one.Name[..^1] } : [one.Name]).Select(name => (name, one))
             )
-            .ToLookup(each => Typed.NameKey(each.name), each => each.one);
+            .ToLookup(each => UserInput.NameKey(each.name), each => each.one);
     }
 
     /// <summary>For each shape its division, or null where none or several fit.</summary>
@@ -35,7 +35,7 @@ internal sealed partial class MatchShapes
                 (one, at) =>
                     one is not null
                     && codes.Exists(other => other != one.Code && DivisionPaths.Holds(one.Code, other))
-                    && !byName[Typed.NameKey(Label(shapes[at]) ?? "")].Contains(one)
+                    && !byName[UserInput.NameKey(Label(shapes[at]) ?? "")].Contains(one)
                         ? null
                         : one
             ),
@@ -52,7 +52,7 @@ internal sealed partial class MatchShapes
 
     private Division? Smallest(Shape shape)
     {
-        var values = shape.Properties.Values.Where(value => value.Length <= 40).Select(Typed.NameKey).ToList();
+        var values = shape.Properties.Values.Where(value => value.Length <= 40).Select(UserInput.NameKey).ToList();
         var coded = values.Select(value => byCode.GetValueOrDefault(CodeIn(value))).OfType<Division>().ToList();
         // A county elsewhere may bear the name of one of ours.
         if (coded.Count == 0 && shape.Properties.Any(one => CodeColumn().IsMatch(one.Key) && CodeIn(one.Value) is { Length: >= 6 } code && IsForeign(code)))

@@ -92,7 +92,7 @@ internal static class PreviewBorders
         foreach (var (shape, division) in all)
         {
             ct.ThrowIfCancellationRequested();
-            var name = Typed.Line(MatchShapes.Label(shape) ?? division?.Name ?? $"第{found.Count + 1}个面");
+            var name = UserInput.Line(MatchShapes.Label(shape) ?? division?.Name ?? $"第{found.Count + 1}个面");
             name = string.Concat(name.EnumerateRunes().Take(30));
             var area = Outline.Of(shape.Geometry, layer.DatumIsKnown ? Datum.Cgcs2000 : datum);
             if (Outline.Abroad(area) is { } abroad)

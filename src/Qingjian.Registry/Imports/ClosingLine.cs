@@ -10,7 +10,7 @@ internal static partial class ClosingLine
     /// <summary>The word by which the line is named to the sender; null for any other row.</summary>
     public static string? Of(IReadOnlyList<string> cells)
     {
-        var filled = cells.Select(Typed.Filled).Where(cell => cell.Length > 0).Select(Typed.NameKey).ToList();
+        var filled = cells.Select(UserInput.Filled).Where(cell => cell.Length > 0).Select(UserInput.NameKey).ToList();
         if (filled.Count == 0 || cells.Any(cell => cell.Length >= 400))
             return null;
         if (filled.Find(cell => Sum().IsMatch(cell)) is { } sum && filled.TrueForAll(cell => cell == sum || Amount().IsMatch(cell)))

@@ -125,7 +125,7 @@ internal static partial class CornerTables
                 // X is the latitude for a surveyor, and the longitude for a map program.
                 if (y is > 54 and < 360 && !Longitude().IsMatch(titles[east]))
                     (x, y) = (y, x);
-                var label = Numbered().Match(Typed.Narrow(row.Cell(number)));
+                var label = Numbered().Match(UserInput.Narrow(row.Cell(number)));
                 part = row.Cell(ring).Length > 0 ? row.Cell(ring) : part;
                 corners.Add(
                     new(
@@ -154,8 +154,8 @@ internal static partial class CornerTables
         }
 
         private static double? Value(string cell) =>
-            Typed.Degrees(cell).Try(out var degrees, out _) ? degrees
-            : Typed.Number(cell).Try(out var plain, out _) ? (double)plain
+            UserInput.Degrees(cell).Try(out var degrees, out _) ? degrees
+            : UserInput.Number(cell).Try(out var plain, out _) ? (double)plain
             : null;
     }
 

@@ -177,7 +177,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
 
         EnterpriseForm Doubles(EnterpriseForm form, Enterprise? same, Enterprise? registered, Cells cells, string place)
         {
-            var (column, key) = form.CreditCode is { } code ? ("统一社会信用代码", code) : ("企业名称", Typed.NameKey(form.Name));
+            var (column, key) = form.CreditCode is { } code ? ("统一社会信用代码", code) : ("企业名称", UserInput.NameKey(form.Name));
             var before = earlier.TryGetValue(key, out var rows) ? rows : earlier[key] = [];
             if (key.Length > 0 && before.Find(other => form.CreditCode is null || Plants.AreOne(other.Form, form)) is { Place: { } twice })
             {
@@ -211,7 +211,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
     private EnterpriseForm WithIndustry(EnterpriseForm form, Cells cells, List<string> kept, Dictionary<string, List<string>> suggested)
     {
         var word = form.Industry;
-        if (word.Length == 0 || Typed.Narrow(word).Count(char.IsAsciiDigit) > 1 || divisions.Industries.Named(word).Count > 0)
+        if (word.Length == 0 || UserInput.Narrow(word).Count(char.IsAsciiDigit) > 1 || divisions.Industries.Named(word).Count > 0)
             return form;
         if (!suggested.TryGetValue(word, out var options))
             suggested[word] = options = [.. divisions.Industries.Resembling(word, MostSuggested).Select(each => $"{each.Code} {each.Name}"), LeaveOpen];
@@ -228,7 +228,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             return null;
         var within = place.Length >= 6 && divisions.Find(place[..6]) is { } known ? Descend(known.Code, withTownships: true) : [];
         var townships = within.Where(each => each.Level == "township").ToList();
-        var key = Typed.NameKey(name);
+        var key = UserInput.NameKey(name);
         var exact = townships.FindAll(each => each.Name == key);
         if ((exact.Count > 0 ? exact : townships.FindAll(each => Stem(each.Name) == Stem(key))) is [var only])
         {

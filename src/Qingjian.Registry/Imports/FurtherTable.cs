@@ -30,7 +30,7 @@ internal sealed partial record FurtherTable(IReadOnlyList<SheetRow> Lines, IRead
             var lines = gap.FindAll(line => ClosingLine.Of(line.Cells) is null or "日期" or "单位" && !Note().IsMatch(First(line)));
             var headings = lines.SkipWhile(line => line.Cells.Count(cell => cell.Length > 0) < 2 || !IsHeading(First(line), head[0])).ToList();
             var differs = headings.Count > 0 ? !headings.Select(Plain).SequenceEqual(head.Select(Plain)) : other;
-            var names = lines.Except(headings).Any(line => Naming().IsMatch(Typed.Narrow(string.Join(' ', line.Cells))));
+            var names = lines.Except(headings).Any(line => Naming().IsMatch(UserInput.Narrow(string.Join(' ', line.Cells))));
             var caption = lines.Find(line => IsAlone(line) && !Label().IsMatch(First(line)) && !titles.Contains(First(line)));
             if (differs != other || names || caption is not null)
                 parts.Add(new(lines, rows = [], other = differs) { Caption = names || caption is null ? null : First(caption) });

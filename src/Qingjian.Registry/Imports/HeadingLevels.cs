@@ -39,7 +39,7 @@ internal static partial class HeadingLevels
     }
 
     /// <summary>A figure, a day or a time; no heading reads so.</summary>
-    public static bool IsValue(string cell) => Figures().IsMatch(Typed.Narrow(cell));
+    public static bool IsValue(string cell) => Figures().IsMatch(UserInput.Narrow(cell));
 
     private static List<string> Joined(IEnumerable<string> headings)
     {

@@ -150,7 +150,7 @@ internal static class Headings
 
     private static bool IsUnit(string cell) => Amounts.UnitOf($"（{cell}）") == cell;
 
-    private static bool IsValue(string cell) => Typed.Number(cell).Try(out _, out _) || Typed.Day(cell).Try(out _, out _);
+    private static bool IsValue(string cell) => UserInput.Number(cell).Try(out _, out _) || UserInput.Day(cell).Try(out _, out _);
 
     /// <summary>How well a row serves as headings: a known title counts more than one that only resembles it.</summary>
     public static int Known(SheetRow row, IReadOnlyList<TemplateColumn> columns, IReadOnlyDictionary<string, string> remembered)

@@ -138,8 +138,8 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
                 else if (heading.IsTicked)
                     cells[column] = string.Join('、', new[] { cells[column], Ticked(heading, cell) }.Where(word => word.Length > 0));
                 else
-                    cells[column] = unit.Length > 0 && Bare().IsMatch(Typed.Narrow(cell)) ? $"{cell} {unit}" : Answer(heading, columns[column], cell);
-            List<string> filled = exported ? [] : [.. unread.Where(h => Typed.Filled(row.Cell(h.At)).Length > 0).Select(h => h.Title).Distinct()];
+                    cells[column] = unit.Length > 0 && Bare().IsMatch(UserInput.Narrow(cell)) ? $"{cell} {unit}" : Answer(heading, columns[column], cell);
+            List<string> filled = exported ? [] : [.. unread.Where(h => UserInput.Filled(row.Cell(h.At)).Length > 0).Select(h => h.Title).Distinct()];
             if (places.Exists(p => row.Cell(p.Heading.At).Length > 0))
                 rows.Add(new(row.Number, cells, name) { Exported = exported, Unread = filled.Count > 0 ? filled : null });
         }
@@ -171,7 +171,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
     }
 
     private static string Ticked(Heading heading, string cell) =>
-        Typed.Flag(cell) switch
+        UserInput.Flag(cell) switch
         {
             true => heading.Title,
             false => "",

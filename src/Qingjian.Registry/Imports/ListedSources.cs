@@ -80,7 +80,7 @@ internal static class ListedSources
     {
         if (divisions.Read(address, within).Elsewhere is not null)
             return null;
-        var text = Typed.NameKey(address);
+        var text = UserInput.NameKey(address);
         for (var end = 2; end <= Math.Min(text.Length, 2 * LongestPlace); end++)
         {
             if (text[end - 1] is not ('区' or '县' or '市' or '旗'))

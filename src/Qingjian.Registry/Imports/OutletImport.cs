@@ -105,7 +105,7 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
             if (owner is not null && form.Code.Length > 0)
             {
                 var registered = owners.OutletsOf(owner).FirstOrDefault(o => o.Code == form.Code);
-                if (registered is not null && Typed.NameKey(registered.Name) == Typed.NameKey(form.Name))
+                if (registered is not null && UserInput.NameKey(registered.Name) == UserInput.NameKey(form.Name))
                     cells.Known("排放口编号", $"“{owner.Name}”已有排放口{form.Code}，导入不会覆盖。");
                 else if (registered is not null)
                     cells.Fault("排放口编号", $"“{owner.Name}”已有排放口{form.Code}，导入不会覆盖。");

@@ -15,8 +15,8 @@ internal sealed class RegisteredSources
     private RegisteredSources(List<Enterprise> mine, List<Enterprise> coded)
     {
         byCode = coded.ToLookup(e => e.CreditCode);
-        byName = mine.Where(e => e.MergedInto is null).ToLookup(e => Typed.NameKey(e.Name));
-        names = [.. mine.Select(e => Typed.NameKey(e.Name))];
+        byName = mine.Where(e => e.MergedInto is null).ToLookup(e => UserInput.NameKey(e.Name));
+        names = [.. mine.Select(e => UserInput.NameKey(e.Name))];
         visible = [.. mine.Select(e => e.Id)];
     }
 
@@ -35,13 +35,13 @@ internal sealed class RegisteredSources
     public IEnumerable<Enterprise> Of(string? code) => byCode[code];
 
     /// <summary>Whether a file of the caller's area bears the name, a merged one too.</summary>
-    public bool Bears(string name) => names.Contains(Typed.NameKey(name));
+    public bool Bears(string name) => names.Contains(UserInput.NameKey(name));
 
     /// <summary>The file that a row speaks of; null for a new one. Without a code the name decides. With one: the plant of this permit, of this name, the
     /// file of this name that has no code yet, or the one plant from which nothing tells the row apart.</summary>
     public Enterprise? Meant(EnterpriseForm typed)
     {
-        var named = byName[Typed.NameKey(typed.Name)].ToList();
+        var named = byName[UserInput.NameKey(typed.Name)].ToList();
         if (!CreditCode.Read(typed.CreditCode ?? "").Try(out var read, out _))
             return Only(named);
         var row = typed with { PermitNo = typed.PermitNo is null ? null : CodeText.Normalise(typed.PermitNo, out _) };

@@ -25,7 +25,7 @@ internal static class UnreadColumns
     private static bool IsInOtherUnit(SheetLayout sheet, Heading heading, TemplateColumn column) =>
         column.Most is { } most
         && Amounts.UnitOf(heading.Title).Length == 0
-        && sheet.Below.Select(row => Typed.Number(row.Cell(heading.At)).Try(out var number, out _) ? number : 0).Where(number => number > 0).ToList() is var all
+        && sheet.Below.Select(row => UserInput.Number(row.Cell(heading.At)).Try(out var number, out _) ? number : 0).Where(number => number > 0).ToList() is var all
         && all.FindAll(number => number > most) is var beyond
         && beyond.Count < all.Count
         && 2 * beyond.Count > all.Count

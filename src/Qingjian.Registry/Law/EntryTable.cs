@@ -149,7 +149,7 @@ internal sealed record EntryField(string Code, string Name)
     /// <summary>The answer as it is kept: a number without separators, a day as yyyy-MM-dd, a code in capitals; empty for none.</summary>
     public Outcome<string> Read(string? typed)
     {
-        var text = Type == EntryFieldType.Long ? typed?.Trim() ?? "" : Typed.Filled(typed);
+        var text = Type == EntryFieldType.Long ? typed?.Trim() ?? "" : UserInput.Filled(typed);
         if (text.Length == 0)
             return Required ? Refuse($"请填写{Name}。") : "";
         if (text.Length > (Type == EntryFieldType.Long ? 2000 : 200))
@@ -164,14 +164,14 @@ internal sealed record EntryField(string Code, string Name)
         return Type switch
         {
             EntryFieldType.Number => Amounts.Read(text, Unit ?? "").Try(out var number, out var why) ? number.ToString(CultureInfo.InvariantCulture) : why,
-            EntryFieldType.Day => Typed.Day(text).Try(out var day, out var why) ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) : why,
-            EntryFieldType.Phone => Typed.Phone(text).Try(out var phone, out var why) ? phone : why,
-            EntryFieldType.Choice => Typed.Choice(text, Choices) is >= 0 and var at
+            EntryFieldType.Day => UserInput.Day(text).Try(out var day, out var why) ? day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) : why,
+            EntryFieldType.Phone => UserInput.Phone(text).Try(out var phone, out var why) ? phone : why,
+            EntryFieldType.Choice => UserInput.Choice(text, Choices) is >= 0 and var at
                 ? Choices[at]
                 : Refuse($"{Name}“{text}”不在选项中，应为{string.Join('、', Choices)}之一。"),
             EntryFieldType.Url => Address(text),
             EntryFieldType.Long => text,
-            _ => Typed.Line(text),
+            _ => UserInput.Line(text),
         };
     }
 

@@ -6,8 +6,8 @@ namespace Qingjian.Registry.Listings;
 internal sealed class AdmitListing(ListLaw law, Grounds grounds) : ActOn<Listing, AdmitListing.Request>
 {
     internal sealed record Request(long Version, [Asks("审核意见", Most = 500, Hint = "列入的依据；与提出的理由一起留存，企业可以看到")] string Reason)
-        : IAsk,
-            IReasoned;
+        : IRequest,
+            IHasReason;
 
     public override async Task<Refusal?> Not(Listing entity, Work work)
     {
@@ -20,7 +20,7 @@ internal sealed class AdmitListing(ListLaw law, Grounds grounds) : ActOn<Listing
             : null;
     }
 
-    public override Task<Refusal?> Do(Listing entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Listing entity, Request request, Work work)
     {
         var list = law.Find(entity.List)!;
         entity.Year = list.Yearly ? work.Today.Year : null;

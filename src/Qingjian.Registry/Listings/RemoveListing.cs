@@ -1,11 +1,11 @@
 namespace Qingjian.Registry.Listings;
 
 /// <summary>移出 by a person, with the reason.</summary>
-internal sealed class RemoveListing : ActOn<Listing, Reasoned>
+internal sealed class RemoveListing : ActOn<Listing, ReasonRequest>
 {
-    public override Task<Refusal?> Do(Listing entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Listing entity, ReasonRequest request, Work work)
     {
-        (entity.Until, entity.RemovedFor) = (work.Today, ask.Reason.Trim());
+        (entity.Until, entity.RemovedFor) = (work.Today, request.Reason.Trim());
         work.Say($"移出{entity.ListName}");
         return Task.FromResult<Refusal?>(null);
     }
@@ -17,10 +17,10 @@ internal sealed class ExpelListing : ActOn<Listing, ExpelListing.Why>
     /// <param name="Reason">In words.</param>
     internal sealed record Why(string Reason);
 
-    public override Task<Refusal?> Do(Listing entity, Why ask, Work work)
+    public override Task<Refusal?> Do(Listing entity, Why request, Work work)
     {
-        (entity.Until, entity.RemovedFor) = (entity.Until < work.Today ? entity.Until : work.Today, ask.Reason);
-        work.Because(ask.Reason).Say($"自动移出{entity.ListName}");
+        (entity.Until, entity.RemovedFor) = (entity.Until < work.Today ? entity.Until : work.Today, request.Reason);
+        work.Because(request.Reason).Say($"自动移出{entity.ListName}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -200,7 +200,7 @@ internal static class OrganisationActs
         form = AskedFields.ReadRequest(form, faults);
         (row.Name, row.ShortName, row.DocumentPrefix) = (form.Name, form.ShortName, form.DocumentPrefix ?? "");
         (row.Address, row.Phone) = (form.Address ?? "", form.Phone ?? "");
-        (row.ReviewBody, row.Court, row.Bank) = (Typed.Optional(form.ReviewBody), Typed.Optional(form.Court), Typed.Optional(form.Bank));
+        (row.ReviewBody, row.Court, row.Bank) = (UserInput.Optional(form.ReviewBody), UserInput.Optional(form.Court), UserInput.Optional(form.Bank));
         (row.Kind, row.Closed) = (form.Kind, form.Closed);
         row.Division = CodeText.Normalise(form.Division, out _);
         var known = divisions.Find(row.Division) is not null;

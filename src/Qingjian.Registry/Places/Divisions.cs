@@ -70,7 +70,7 @@ internal sealed class Divisions : IDivisions
 
     public string CodeOf(string? typed, string scope)
     {
-        var text = Typed.Narrow(typed ?? "");
+        var text = UserInput.Narrow(typed ?? "");
         var digits = Shortest(string.Concat(text.TakeWhile(char.IsAsciiDigit)));
         if (text.Length == 0 || (digits == text && Find(digits) is not null))
             return text;

@@ -83,7 +83,7 @@ internal sealed class Industries
     }
 
     // Editions and lists differ in their word for “and”.
-    private static string Key(string name) => Typed.NameKey(name).Replace('及', '和').Replace('与', '和');
+    private static string Key(string name) => UserInput.NameKey(name).Replace('及', '和').Replace('与', '和');
 
     public string NameOf(string code) => Find(code)?.Name ?? code;
 }

@@ -118,7 +118,7 @@ internal static class MapSettings
     {
         if (choice.Kind == BaseMapKind.None)
             return new List<BaseMapOptions>();
-        var (key, attribution) = (Typed.Text(choice.Key), Typed.Line(choice.Attribution));
+        var (key, attribution) = (UserInput.Text(choice.Key), UserInput.Line(choice.Attribution));
         if (attribution.Length > 100)
             return Refusal.OfField("base-map-attribution", "attribution", "署名和审图号最多 100 个字。");
         List<BaseMapOptions> maps =
@@ -153,9 +153,9 @@ internal static class MapSettings
             ? new()
             : new()
             {
-                Name = Typed.Line(service.Name),
-                Address = Typed.Text(service.Address),
-                Names = Typed.Text(service.Names),
+                Name = UserInput.Line(service.Name),
+                Address = UserInput.Text(service.Address),
+                Names = UserInput.Text(service.Names),
                 Projection = service.Projection,
                 FirstLevel = service.FirstLevel,
                 LastLevel = service.LastLevel,

@@ -36,7 +36,7 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
 
     public PlaceReading Read(string typed, string scope)
     {
-        var text = Typed.NameKey(typed);
+        var text = UserInput.NameKey(typed);
         var code = Code().Match(text);
         var words = Separators().Replace(code.Success ? text.Remove(code.Index, code.Length) : text, "");
         var named = ByName(typed, words.StartsWith("中国", StringComparison.Ordinal) ? words[2..] : words, scope);
@@ -130,7 +130,7 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
 
     private static IEnumerable<(string Name, Form Form)> Forms(string own, Division division)
     {
-        var name = Separators().Replace(Typed.NameKey(own), "");
+        var name = Separators().Replace(UserInput.NameKey(own), "");
         yield return (name, own == division.Name ? Form.Full : Form.Former);
         var town = division.Level == "township";
         if (!town && name.IndexOf("自治", StringComparison.Ordinal) is > 1 and var self)

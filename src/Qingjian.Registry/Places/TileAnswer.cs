@@ -20,7 +20,7 @@ internal static partial class TileAnswer
         // WMTS 1.0.0 answers 400 both where the map ends and to a wrong parameter.
         if (text.Contains("TileOutOfRange", StringComparison.Ordinal))
             return Tile.None;
-        var reason = WithoutSecrets(Typed.Line(ReasonOf(text)), asked, key);
+        var reason = WithoutSecrets(UserInput.Line(ReasonOf(text)), asked, key);
         var said = reason.Length == 0 || reason.Contains('\uFFFD') ? "" : $"对方答复：{string.Concat(reason.EnumerateRunes().Take(LongestReason))}";
         return status == HttpStatusCode.BadRequest ? Tile.None with { Why = Tile.None.Why + said } : Tile.Failure(Advice(status) + said);
     }

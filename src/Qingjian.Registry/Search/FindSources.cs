@@ -12,7 +12,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
 
     /// <summary>The digits of a text that may be a telephone number, or its end.</summary>
     internal static string? PhoneOf(string text) =>
-        string.Concat(Typed.Narrow(text).Split(['-', ' ', '(', ')', '（', '）'])) is { Length: >= 7 and <= 12 } digits && digits.All(char.IsAsciiDigit)
+        string.Concat(UserInput.Narrow(text).Split(['-', ' ', '(', ')', '（', '）'])) is { Length: >= 7 and <= 12 } digits && digits.All(char.IsAsciiDigit)
             ? digits
             : null;
 

@@ -13,7 +13,7 @@ internal static class SearchEndpoint
 
     private static async Task<Ok<List<SearchHit>>> Handle(string? q, bool? matters, int? most, IEnumerable<ISourceSearch> rooms, CancellationToken ct)
     {
-        var text = Typed.Text(q);
+        var text = UserInput.Text(q);
         if (text.Length > LongestText)
             text = text[..LongestText];
         var hits = new List<SearchHit>();

@@ -31,7 +31,7 @@ internal static class CompleteFromRecords
             // The officers found another company there.
             if (
                 source.CreditCode is { } code
-                && Typed.Line(party.CreditCode) is { Length: > 0 } found
+                && UserInput.Line(party.CreditCode) is { Length: > 0 } found
                 && !found.Equals(code, StringComparison.OrdinalIgnoreCase)
             )
                 continue;

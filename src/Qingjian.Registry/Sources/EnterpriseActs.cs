@@ -108,7 +108,7 @@ internal static class EnterpriseActs
         }
         if (
             (await db.Enterprises.Where(e => e.Id != self).Select(e => e.Name).ToListAsync(ct)).Exists(name =>
-                Typed.NameKey(name) == Typed.NameKey(form.Name)
+                UserInput.NameKey(name) == UserInput.NameKey(form.Name)
             )
         )
             faults.Add("name", $"“{form.Name}”已经登记，请勿重复登记。");

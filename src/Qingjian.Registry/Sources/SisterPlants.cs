@@ -49,7 +49,7 @@ internal static class SisterPlants
             notes.Add(new("legalName", $"营业执照名称按其他厂区填为“{company}”。"));
             return form with { LegalName = company };
         }
-        if (form.LegalName is { Length: > 0 } own && Typed.NameKey(own) != Typed.NameKey(company))
+        if (form.LegalName is { Length: > 0 } own && UserInput.NameKey(own) != UserInput.NameKey(company))
             notes.Add(new("legalName", $"同一信用代码的其他厂区登记的营业执照名称是“{company}”，请核对。"));
         return form;
     }

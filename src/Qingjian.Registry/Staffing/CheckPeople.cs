@@ -36,7 +36,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         {
             Name = WithoutPadding(cells.ReadField<Person>(PeopleColumns.Name, nameof(Person.Name))),
             Number = CodeText.Normalise(cells.ReadField<Certificate>(PeopleColumns.Number, nameof(Certificate.Number), optional: true), out _),
-            UserName = Typed.Narrow(cells.Text(PeopleColumns.UserName)),
+            UserName = UserInput.Narrow(cells.Text(PeopleColumns.UserName)),
             IsSame = cells.Choice<bool?>(PeopleColumns.Namesake, [(PeopleColumns.Same, true), (PeopleColumns.Other, false)], null),
         };
         if (row.UserName.Length > 0 && UserNames.Fault(row.UserName) is { } unfit)
@@ -52,7 +52,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         var roles = RolesOf(row, cells.Text(PeopleColumns.Posts), title);
         Give(row, roles);
         cells.Stores(PeopleColumns.Name, row.Name);
-        if (row.Unit is { } unit && Typed.NameKey(cells.Text(PeopleColumns.Unit)) != Typed.NameKey(unit.ShortName))
+        if (row.Unit is { } unit && UserInput.NameKey(cells.Text(PeopleColumns.Unit)) != UserInput.NameKey(unit.ShortName))
             cells.Names(PeopleColumns.Unit, unit.Name);
         if (roles.Count > 0)
             cells.Stores(PeopleColumns.Posts, string.Join('、', roles.Select(PostWords.Of)));
@@ -82,13 +82,13 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
 
     private Organisation? UnitOf(PlannedRow row, string typed)
     {
-        var (key, units) = (Typed.NameKey(typed), roll.OwnUnits);
+        var (key, units) = (UserInput.NameKey(typed), roll.OwnUnits);
         if (key.Length == 0 && PeopleColumns.OnlyAgency(units) is { } sole)
             return sole;
-        var named = units.Where(unit => Typed.NameKey(unit.Name) == key).ToList();
-        if ((named.Count > 0 ? named : [.. units.Where(unit => Typed.NameKey(unit.ShortName) == key)]) is [var only])
+        var named = units.Where(unit => UserInput.NameKey(unit.Name) == key).ToList();
+        if ((named.Count > 0 ? named : [.. units.Where(unit => UserInput.NameKey(unit.ShortName) == key)]) is [var only])
             return only;
-        if (key.Length > 2 && units.Where(unit => Typed.NameKey(unit.Name).EndsWith(key, StringComparison.Ordinal)).ToList() is [var longer])
+        if (key.Length > 2 && units.Where(unit => UserInput.NameKey(unit.Name).EndsWith(key, StringComparison.Ordinal)).ToList() is [var longer])
         {
             row.Note(PeopleColumns.Unit, $"“{typed}”按{longer.Name}登记。");
             return longer;
@@ -139,13 +139,13 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
 
     private static void Qualify(PlannedRow row, Person person, string number, string work)
     {
-        if (Typed.Flag(number) != false && (Typed.Flag(number) == true || !number.Any(char.IsDigit)))
+        if (UserInput.Flag(number) != false && (UserInput.Flag(number) == true || !number.Any(char.IsDigit)))
             row.Fault(PeopleColumns.LegalNumber, $"“{number}”不是证书编号。请填写法律职业资格证书的编号，没有的留空。");
-        else if (Typed.Flag(number) is null)
+        else if (UserInput.Flag(number) is null)
             (person.LegalStanding, person.LegalProof) = (LegalStanding.Certified, number);
-        else if (Typed.Flag(work) == true)
+        else if (UserInput.Flag(work) == true)
             row.Fault(PeopleColumns.LegalWork, "请写明证明的名称，如任命文件的文号。");
-        else if (Typed.Flag(work) is null && person.LegalStanding != LegalStanding.Certified)
+        else if (UserInput.Flag(work) is null && person.LegalStanding != LegalStanding.Certified)
             (person.LegalStanding, person.LegalProof) = (LegalStanding.Experienced, work);
     }
 
@@ -165,7 +165,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
             return null;
         }
         var typed = cells.Text(PeopleColumns.ValidTo);
-        if (to is not null && (Typed.EndOfMonth(typed) is not null || Typed.Months(typed) is not null))
+        if (to is not null && (UserInput.EndOfMonth(typed) is not null || UserInput.Months(typed) is not null))
             row.Note(PeopleColumns.ValidTo, $"“{typed}”按有效期至{BeijingTime.InChinese(last)}登记。");
         var first = from ?? stored?.ValidFrom ?? (last < roll.Today ? last : roll.Today);
         if (last < first)

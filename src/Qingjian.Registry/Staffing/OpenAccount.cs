@@ -22,7 +22,7 @@ internal static class OpenAccount
             return Problems.NotFound();
         var his = roll.Accounts.Where(account => account.PersonId == id).MinBy(account => account.Disabled);
         var namesakes = roll.Accounts.Where(account =>
-            roll.IsLoose(account) && roll.IsOwn(account) && Typed.NameKey(account.Name) == Typed.NameKey(person.Name)
+            roll.IsLoose(account) && roll.IsOwn(account) && UserInput.NameKey(account.Name) == UserInput.NameKey(person.Name)
         );
         return TypedResults.Ok(
             new View(
@@ -54,7 +54,7 @@ internal static class OpenAccount
             return Refusal.Of("account-left", $"{person.Name}已经离岗，不能开通账号。重新上岗的，请先在档案中清除离岗日期。").ToProblem();
         if (request.Roles.Count == 0 || !request.Roles.All(PostWords.Has))
             return Refusal.OfField("account-roles", "roles", "请选择此人在本单位的岗位。").ToProblem();
-        var name = Typed.Narrow(request.UserName ?? "") is { Length: > 0 } typed ? typed : (await UserNames.Read(signIn, ct)).ForPerson(person.Name);
+        var name = UserInput.Narrow(request.UserName ?? "") is { Length: > 0 } typed ? typed : (await UserNames.Read(signIn, ct)).ForPerson(person.Name);
         if (UserNames.Fault(name) is { } unfit)
             return Refusal.OfField("account-input", "userName", unfit).ToProblem();
         var unit = await db.Organisations.AsNoTracking().SingleAsync(o => o.Id == person.OrganisationId, ct);

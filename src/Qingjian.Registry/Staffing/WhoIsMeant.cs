@@ -7,8 +7,8 @@ internal sealed class WhoIsMeant(StaffRoll roll)
 {
     private static readonly PeopleFix[] SameOrOther = [new("是同一人", PeopleColumns.Same), new("是另一人", PeopleColumns.Other)];
 
-    private readonly ILookup<string, Person> people = roll.People.Values.Where(roll.IsOwn).ToLookup(person => Typed.NameKey(person.Name));
-    private readonly ILookup<string, KnownAccount> loose = roll.Accounts.Where(a => roll.IsLoose(a) && roll.IsOwn(a)).ToLookup(a => Typed.NameKey(a.Name));
+    private readonly ILookup<string, Person> people = roll.People.Values.Where(roll.IsOwn).ToLookup(person => UserInput.NameKey(person.Name));
+    private readonly ILookup<string, KnownAccount> loose = roll.Accounts.Where(a => roll.IsLoose(a) && roll.IsOwn(a)).ToLookup(a => UserInput.NameKey(a.Name));
     private readonly ILookup<string, KnownAccount> accounts = roll.Accounts.ToLookup(account => account.PersonId);
     private readonly ILookup<string, KnownAccount> userNames = roll.Accounts.ToLookup(account => account.UserName, StringComparer.OrdinalIgnoreCase);
     private readonly ILookup<string, Certificate> numbers = roll.Certificates.ToLookup(certificate => certificate.Number, StringComparer.OrdinalIgnoreCase);
@@ -41,7 +41,7 @@ internal sealed class WhoIsMeant(StaffRoll roll)
             same.ForEach(row => row.Fault(PeopleColumns.Number, $"{places}的执法证号都是{row.Number}。一个证号只能属于一人，请改正，或者删去重复的行。"));
         foreach (var (same, places) in Twice(rows, row => row.UserName.ToUpperInvariant()))
             same.ForEach(row => row.Fault(PeopleColumns.UserName, $"{places}的登录名都是{row.UserName}，请改正，或者删去重复的行。"));
-        foreach (var (same, places) in Twice(rows, row => Typed.NameKey(row.Name)))
+        foreach (var (same, places) in Twice(rows, row => UserInput.NameKey(row.Name)))
             if (same.TrueForAll(row => row.IsSame == false))
                 continue;
             else if (Differ(same, row => row.Number) || Differ(same, row => row.UserName))
@@ -73,7 +73,7 @@ internal sealed class WhoIsMeant(StaffRoll roll)
         if (numbers[row.Number].FirstOrDefault() is not { } certificate)
             return true;
         var holder = roll.People[certificate.PersonId];
-        if (!roll.IsOwn(holder) || Typed.NameKey(holder.Name) != Typed.NameKey(row.Name))
+        if (!roll.IsOwn(holder) || UserInput.NameKey(holder.Name) != UserInput.NameKey(row.Name))
         {
             var whose = roll.IsOwn(holder) ? $"{roll.Units[holder.OrganisationId].ShortName}的{holder.Name}" : "您管辖范围以外的人员";
             row.Fault(PeopleColumns.Number, $"证号{row.Number}已经登记给{whose}，请核对证号和姓名。");
@@ -89,7 +89,7 @@ internal sealed class WhoIsMeant(StaffRoll roll)
             return true;
         var owner = roll.People.GetValueOrDefault(account.PersonId);
         var isHis = owner is null ? roll.IsLoose(account) && roll.IsOwn(account) : roll.IsOwn(owner) && (row.Stored ?? owner) == owner;
-        if (!isHis || Typed.NameKey(owner?.Name ?? account.Name) != Typed.NameKey(row.Name))
+        if (!isHis || UserInput.NameKey(owner?.Name ?? account.Name) != UserInput.NameKey(row.Name))
         {
             row.Fault(PeopleColumns.UserName, $"登录名{row.UserName}已有别人使用，请换一个。", new PeopleFix("自动生成", ""));
             return false;
@@ -100,7 +100,7 @@ internal sealed class WhoIsMeant(StaffRoll roll)
 
     private bool ByName(PlannedRow row, Func<Person, bool> isAlike)
     {
-        var namesakes = people[Typed.NameKey(row.Name)].ToList();
+        var namesakes = people[UserInput.NameKey(row.Name)].ToList();
         var here = namesakes.FindAll(person => person.OrganisationId == row.Unit!.Id);
         if (row.IsSame == false)
         {
@@ -135,7 +135,7 @@ internal sealed class WhoIsMeant(StaffRoll roll)
 
     private void LooseAccount(PlannedRow row)
     {
-        var found = loose[Typed.NameKey(row.Name)].Where(account => !account.Disabled).ToList();
+        var found = loose[UserInput.NameKey(row.Name)].Where(account => !account.Disabled).ToList();
         if (found is [var only])
         {
             var fits = row.UserName.Length == 0 && roll.PostsOf(only.PersonId).All(post => post.OrganisationId is null || post.OrganisationId == row.Unit!.Id);

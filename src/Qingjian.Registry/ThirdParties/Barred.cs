@@ -26,11 +26,11 @@ internal sealed class Barred(RegistryDb db, Desk<ThirdParty> desk) : IThirdParti
     public async Task<IReadOnlyDictionary<string, string>> ByName(CancellationToken ct)
     {
         var bodies = await db.ThirdParties.AsNoTracking().ToListAsync(ct);
-        var ids = bodies.ToDictionary(p => Typed.NameKey(p.Name), p => p.Id);
+        var ids = bodies.ToDictionary(p => UserInput.NameKey(p.Name), p => p.Id);
         // Who bears a name now counts before who bore it.
         foreach (var body in bodies)
         foreach (var name in body.FormerNames)
-            ids.TryAdd(Typed.NameKey(name), body.Id);
+            ids.TryAdd(UserInput.NameKey(name), body.Id);
         return ids;
     }
 

@@ -36,9 +36,9 @@ internal static class ListCustomers
             .Now.Entries.SelectMany(kind => kind.Fields.Where(field => field.Type == EntryFieldType.Agency).Select(field => (Kind: kind, field.Code)))
             .ToList();
         List<string> kinds = [.. named.Select(each => each.Kind.Code)];
-        var keys = body.Names.Select(Typed.NameKey).ToHashSet();
+        var keys = body.Names.Select(UserInput.NameKey).ToHashSet();
         var compared = new Dictionary<string, bool>();
-        bool IsItsName(string name) => compared.TryGetValue(name, out var same) ? same : compared[name] = keys.Contains(Typed.NameKey(name));
+        bool IsItsName(string name) => compared.TryGetValue(name, out var same) ? same : compared[name] = keys.Contains(UserInput.NameKey(name));
         var services = (
             await db
                 .Entries.AsNoTracking()

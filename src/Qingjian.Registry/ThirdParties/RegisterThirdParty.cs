@@ -37,21 +37,21 @@ internal static class RegisterThirdParty
     internal static async Task<Refusal?> Put(ThirdParty row, Request form, RegistryDb db, CancellationToken ct)
     {
         string? code = null;
-        if (Typed.Filled(form.CreditCode) is { Length: > 0 } typed)
+        if (UserInput.Filled(form.CreditCode) is { Length: > 0 } typed)
         {
             if (!CreditCode.Read(typed).Try(out var read, out var why))
                 return Refusal.OfField("third-party-code", "creditCode", $"{why.Message}；没有的可以不填。");
             code = read.Code.Value;
         }
-        var key = Typed.NameKey(form.Name);
+        var key = UserInput.NameKey(form.Name);
         await db.ClaimUnique(["third party", key], ct);
-        if ((await db.ThirdParties.Where(each => each.Id != row.Id).Select(each => each.Name).ToListAsync(ct)).Exists(name => Typed.NameKey(name) == key))
+        if ((await db.ThirdParties.Where(each => each.Id != row.Id).Select(each => each.Name).ToListAsync(ct)).Exists(name => UserInput.NameKey(name) == key))
             return Refusal.OfField("third-party-double", "name", $"“{form.Name.Trim()}”已经登记，请勿重复登记。");
-        if (row.Name.Length > 0 && Typed.NameKey(row.Name) != key)
+        if (row.Name.Length > 0 && UserInput.NameKey(row.Name) != key)
             row.FormerNames = [.. row.FormerNames, row.Name];
         (row.Name, row.Services, row.CreditCode) = (form.Name.Trim(), form.Services.Trim(), code);
-        (row.Person, row.Phone, row.Staff) = (Typed.Text(form.Person), PersonalText.Kept(form.Phone, row.Phone), Typed.Text(form.Staff));
-        (row.Qualification, row.QualifiedUntil) = (Typed.Text(form.Qualification), form.QualifiedUntil);
+        (row.Person, row.Phone, row.Staff) = (UserInput.Text(form.Person), PersonalText.Kept(form.Phone, row.Phone), UserInput.Text(form.Staff));
+        (row.Qualification, row.QualifiedUntil) = (UserInput.Text(form.Qualification), form.QualifiedUntil);
         return null;
     }
 }
@@ -69,12 +69,12 @@ internal sealed class EditThirdParty(RegistryDb db) : ActOn<ThirdParty, EditThir
         [Asks("资质证书编号", Optional = true)] string? Qualification,
         [Asks("资质有效期至", Optional = true)] DateOnly? QualifiedUntil,
         [Asks("授权签字人和技术人员", Optional = true, Most = 1000)] string? Staff
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(ThirdParty entity, Request ask, Work work) =>
+    public override Task<Refusal?> Do(ThirdParty entity, Request request, Work work) =>
         RegisterThirdParty.Put(
             entity,
-            new(ask.Name, ask.Services, ask.CreditCode, ask.Person, ask.Phone, ask.Qualification, ask.QualifiedUntil, ask.Staff),
+            new(request.Name, request.Services, request.CreditCode, request.Person, request.Phone, request.Qualification, request.QualifiedUntil, request.Staff),
             db,
             work.Cancellation
         );
@@ -83,14 +83,14 @@ internal sealed class EditThirdParty(RegistryDb db) : ActOn<ThirdParty, EditThir
 /// <summary>列入禁入, until a day.</summary>
 internal sealed class BarThirdParty : ActOn<ThirdParty, BarThirdParty.Request>
 {
-    internal sealed record Request(long Version, [Asks("事由", Most = 500)] string Reason, [Asks("禁入至")] DateOnly Until) : IAsk, IReasoned;
+    internal sealed record Request(long Version, [Asks("事由", Most = 500)] string Reason, [Asks("禁入至")] DateOnly Until) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(ThirdParty entity, Request ask, Work work)
+    public override Task<Refusal?> Do(ThirdParty entity, Request request, Work work)
     {
-        if (ask.Until < work.Today)
+        if (request.Until < work.Today)
             return Task.FromResult<Refusal?>(Refusal.OfField("third-party-until", "until", "禁入的最后一天已经过去，请改正。"));
-        (entity.BarredOn, entity.BarredUntil, entity.BarredFor) = (work.Today, ask.Until, ask.Reason.Trim());
-        work.Say($"禁入至{ask.Until:yyyy年M月d日}");
+        (entity.BarredOn, entity.BarredUntil, entity.BarredFor) = (work.Today, request.Until, request.Reason.Trim());
+        work.Say($"禁入至{request.Until:yyyy年M月d日}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -52,7 +52,7 @@ internal static class ThirdPartyLife
     public static readonly Life<ThirdParty, ThirdPartyState> Table = new Life<ThirdParty, ThirdPartyState>("third-party", "第三方机构")
         .Act<EditThirdParty, EditThirdParty.Request>("edit", "修改", Permission.EditSources, Way.From(ThirdPartyState.Registered, ThirdPartyState.Barred))
         .Act<BarThirdParty, BarThirdParty.Request>("bar", "列入禁入", Permission.DispatchTasks, Way.From(ThirdPartyState.Registered).To(ThirdPartyState.Barred))
-        .Act<Reasoned>("readmit", "解除禁入", Permission.DispatchTasks, Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered))
+        .Act<ReasonRequest>("readmit", "解除禁入", Permission.DispatchTasks, Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered))
         .House<Moves<ThirdParty, EndOfBar>, EndOfBar>("expire", "禁入期满", Way.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered));
 }
 

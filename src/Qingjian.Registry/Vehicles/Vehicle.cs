@@ -56,14 +56,14 @@ internal static partial class PlateText
 {
     /// <summary>陕H·12345, 陕 h12345 become 陕H12345.</summary>
     public static string Normalise(string typed) =>
-        string.Concat(KindBehind().Replace(Typed.Narrow(typed), "").ToUpperInvariant().Where(letter => char.IsLetterOrDigit(letter)));
+        string.Concat(KindBehind().Replace(UserInput.Narrow(typed), "").ToUpperInvariant().Where(letter => char.IsLetterOrDigit(letter)));
 
     /// <summary>The kind that stands in brackets behind a number; empty for none.</summary>
-    public static string KindIn(string typed) => KindBehind().Match(Typed.Narrow(typed)).Groups["kind"].Value;
+    public static string KindIn(string typed) => KindBehind().Match(UserInput.Narrow(typed)).Groups["kind"].Value;
 
     /// <summary>One word for the name, the code (GA/T 16.7) and the colour of a kind of plate.</summary>
     public static string KindOf(string typed) =>
-        KindEnding().Replace(string.Concat(Typed.NameKey(typed).Where(char.IsLetterOrDigit)), "") switch
+        KindEnding().Replace(string.Concat(UserInput.NameKey(typed).Where(char.IsLetterOrDigit)), "") switch
         {
             "01" or "1" or "大型" or "黄" => "大型汽车",
             "02" or "2" or "小型" or "蓝" => "小型汽车",

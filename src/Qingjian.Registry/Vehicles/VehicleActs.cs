@@ -26,45 +26,45 @@ internal static class VehicleActs
         vehicles.MapPost("/{plate}/remove", Remove).Requires(Permission.EditSources).WithSummary("删除移动源");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request ask, VehicleImport list, RegistryDb db, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request request, VehicleImport list, RegistryDb db, CancellationToken ct)
     {
-        if (AskedFields.Fault(ask) is { } fault)
+        if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         string?[] cells =
         [
-            ask.Plate,
-            ask.Kind,
-            ask.Fuel,
-            ask.Stage,
-            ask.Owner,
-            ask.Division,
-            $"{ask.RegisteredOn:O}",
-            $"{ask.CheckedOn:O}",
-            ask.Result,
-            ask.Station,
-            ask.Values,
-            ask.PlateKind,
+            request.Plate,
+            request.Kind,
+            request.Fuel,
+            request.Stage,
+            request.Owner,
+            request.Division,
+            $"{request.RegisteredOn:O}",
+            $"{request.CheckedOn:O}",
+            request.Result,
+            request.Station,
+            request.Values,
+            request.PlateKind,
         ];
         var check = await list.Begin(await list.Columns(ct), changes: true, ct);
-        var row = await check(new(1, [.. cells.Select(Typed.Text)]));
+        var row = await check(new(1, [.. cells.Select(UserInput.Text)]));
         if (!row.IsGood)
             return Refusal.Of("vehicle-fault", string.Concat(row.Faults.Select(each => each.Message))).ToProblem();
         await row.Take!();
-        var plate = row.Stored.FirstOrDefault(cell => cell.Column == 0)?.Value ?? Typed.Text(ask.Plate);
+        var plate = row.Stored.FirstOrDefault(cell => cell.Column == 0)?.Value ?? UserInput.Text(request.Plate);
         await db.Commit(new Act("vehicle.enter", "vehicle", plate, $"登记移动源{plate}"), ct);
         await list.Taken(ct);
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string plate, Removal ask, RegistryDb db, LiveSignals live, CancellationToken ct)
+    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string plate, Removal request, RegistryDb db, LiveSignals live, CancellationToken ct)
     {
         if (await db.Vehicles.SingleOrDefaultAsync(v => v.Plate == plate, ct) is not { } vehicle)
             return Problems.NotFound();
-        if (AskedFields.Fault(ask) is { } fault)
+        if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
         db.RemoveRange(await db.VehicleChecks.Where(check => check.Plate == plate).ToListAsync(ct));
         db.Remove(vehicle);
-        await db.Commit(new Act("vehicle.remove", "vehicle", plate, $"删除移动源{plate}") { Reason = ask.Reason.Trim() }, ct);
+        await db.Commit(new Act("vehicle.remove", "vehicle", plate, $"删除移动源{plate}") { Reason = request.Reason.Trim() }, ct);
         live.Raise("vehicles");
         return TypedResults.NoContent();
     }

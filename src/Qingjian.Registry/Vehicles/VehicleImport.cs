@@ -187,14 +187,14 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         static string Day(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "";
     }
 
-    private static string? KindOf(Cells cells) => cells.Optional(PlateKind) ?? Typed.Optional(PlateText.KindIn(cells.Text(Plate)));
+    private static string? KindOf(Cells cells) => cells.Optional(PlateKind) ?? UserInput.Optional(PlateText.KindIn(cells.Text(Plate)));
 
     // 国Ⅴ, 国V and 国5 are 国五.
     private static string? StageOf(Cells cells)
     {
         string[] roman = ["I", "II", "III", "IV", "V", "VI"];
         var typed = cells.Optional(Stage);
-        var plain = Typed.NameKey(typed ?? "");
+        var plain = UserInput.NameKey(typed ?? "");
         var at = Enumerable.Range(0, roman.Length).FirstOrDefault(n => plain == $"国{roman[n]}" || plain == $"国{"ⅠⅡⅢⅣⅤⅥ"[n]}" || plain == $"国{n + 1}", -1);
         return at < 0 ? typed : $"国{"一二三四五六"[at]}";
     }

@@ -13,14 +13,14 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable
         long Version,
         [Asks("接收地址", Most = LongestUrl, Example = ExampleUrl)] string Url,
         [Asks("事件")] IReadOnlyList<string> Kinds
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(Webhook entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Webhook entity, Request request, Work work)
     {
         if (await db.KeysInForce().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.Id == entity.KeyId, work.Cancellation) is not { } key)
             return Subscribers.KeyEnded;
         var before = entity.Url;
-        if (Set(entity, key, ask.Url, ask.Kinds) is { } why)
+        if (Set(entity, key, request.Url, request.Kinds) is { } why)
             return why;
         if (entity.Url != before)
             (await db.WaitingFor(entity.Id).FirstOrDefaultAsync(work.Cancellation))?.Again();

@@ -31,8 +31,8 @@ internal static class CareerNoteActs
             Id = NewId.Make(),
             PersonId = id,
             Kind = request.Kind,
-            Title = Typed.Line(request.Title),
-            Detail = Typed.Text(request.Detail),
+            Title = UserInput.Line(request.Title),
+            Detail = UserInput.Text(request.Detail),
             FirstDay = request.FirstDay,
             LastDay = request.LastDay,
         };

@@ -59,7 +59,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        var people = (await personnel.Present(ct)).ToLookup(each => Typed.NameKey(each.Name));
+        var people = (await personnel.Present(ct)).ToLookup(each => UserInput.NameKey(each.Name));
         var units = (await personnel.Employers(ct)).ToDictionary(each => each.Card.Id, each => each.Card.Name);
         var files = await db.StaffFiles.AsNoTracking().ToDictionaryAsync(each => each.Id, ct);
         var (seen, today) = (new Dictionary<string, string>(), db.Today);
@@ -100,10 +100,10 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
 
     private static Employee? Whose(Cells cells, ILookup<string, Employee> people, Dictionary<string, string> units)
     {
-        var unit = Typed.NameKey(cells.Text(Unit));
-        var found = people[Typed.NameKey(cells.Text(Person))]
+        var unit = UserInput.NameKey(cells.Text(Unit));
+        var found = people[UserInput.NameKey(cells.Text(Person))]
             .Where(each =>
-                unit.Length == 0 || unit == Typed.NameKey(each.Organisation) || unit == Typed.NameKey(units.GetValueOrDefault(each.OrganisationId, ""))
+                unit.Length == 0 || unit == UserInput.NameKey(each.Organisation) || unit == UserInput.NameKey(units.GetValueOrDefault(each.OrganisationId, ""))
             )
             .ToList();
         if (found.Count > 1)
@@ -145,8 +145,8 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
 
     // Rosters say 2018年, 2018.07, 201807 or a whole day.
     private static int? YearOf(Cells cells) =>
-        Typed.Narrow(cells.Text(Year)) is [_, _, _, _] or [_, _, _, _, '0' or '1', _] or [_, _, _, _, '年' or '.' or '-' or '/', ..]
-        && int.TryParse(Typed.Narrow(cells.Text(Year)).AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
+        UserInput.Narrow(cells.Text(Year)) is [_, _, _, _] or [_, _, _, _, '0' or '1', _] or [_, _, _, _, '年' or '.' or '-' or '/', ..]
+        && int.TryParse(UserInput.Narrow(cells.Text(Year)).AsSpan(0, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)
             ? year
             : cells.Day(Year)?.Year;
 

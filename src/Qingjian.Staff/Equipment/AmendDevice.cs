@@ -9,26 +9,26 @@ internal sealed class AmendDevice : ActOn<Device, AmendDevice.Request>
         [Asks("购置日期", Optional = true)] DateOnly? BoughtOn = null,
         [Asks("单价（元）", Optional = true)] Money? Price = null,
         [Asks("需要检定", Optional = true)] bool NeedsCalibration = false
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(Device entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Device entity, Request request, Work work)
     {
-        if (Purchase.Fault(ask.BoughtOn, ask.Price, work.Today) is { } fault)
+        if (Purchase.Fault(request.BoughtOn, request.Price, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);
         // One switch would else make good all that was measured after a lapse.
-        if (!ask.NeedsCalibration && entity.CalibratedUntil is not null)
+        if (!request.NeedsCalibration && entity.CalibratedUntil is not null)
             return Task.FromResult<Refusal?>(Refusal.OfField("calibration-needed", "needsCalibration", "这件装备有检定记录，不能改为无需检定。"));
         (string Word, bool Changed)[] fields =
         [
-            ("存放位置", entity.Location != Typed.Line(ask.Location)),
-            ("出厂编号", entity.Serial != Typed.Line(ask.Serial)),
-            ("购置日期", entity.BoughtOn != ask.BoughtOn),
-            ("单价", entity.Price?.Fen != ask.Price?.Fen),
-            (ask.NeedsCalibration ? "为需要检定" : "为无需检定", entity.NeedsCalibration != ask.NeedsCalibration),
+            ("存放位置", entity.Location != UserInput.Line(request.Location)),
+            ("出厂编号", entity.Serial != UserInput.Line(request.Serial)),
+            ("购置日期", entity.BoughtOn != request.BoughtOn),
+            ("单价", entity.Price?.Fen != request.Price?.Fen),
+            (request.NeedsCalibration ? "为需要检定" : "为无需检定", entity.NeedsCalibration != request.NeedsCalibration),
         ];
-        (entity.Location, entity.Serial, entity.NeedsCalibration) = (Typed.Line(ask.Location), Typed.Line(ask.Serial), ask.NeedsCalibration);
-        (entity.BoughtOn, entity.Price) = (ask.BoughtOn, ask.Price);
-        work.Say($"修改{string.Join('、', fields.Where(field => field.Changed).Select(field => field.Word))}").Keep(ask);
+        (entity.Location, entity.Serial, entity.NeedsCalibration) = (UserInput.Line(request.Location), UserInput.Line(request.Serial), request.NeedsCalibration);
+        (entity.BoughtOn, entity.Price) = (request.BoughtOn, request.Price);
+        work.Say($"修改{string.Join('、', fields.Where(field => field.Changed).Select(field => field.Word))}").Keep(request);
         return Task.FromResult<Refusal?>(null);
     }
 }

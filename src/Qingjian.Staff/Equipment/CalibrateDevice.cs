@@ -12,21 +12,21 @@ internal sealed class CalibrateDevice(GuideFiles guideFiles) : ActOn<Device, Cal
         [Asks("检定日期")] DateOnly On,
         [Asks("有效期至", Hint = "证书上的最后一天，当天仍然有效。")] DateOnly Until,
         [Asks("证书扫描件", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(Device entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Device entity, Request request, Work work)
     {
-        var certificate = Typed.Narrow(ask.Certificate);
-        if (DeviceCalibration.Fault(ask.On, ask.Until, work.Today) is { } fault)
+        var certificate = UserInput.Narrow(request.Certificate);
+        if (DeviceCalibration.Fault(request.On, request.Until, work.Today) is { } fault)
             return fault;
         if (entity.Calibrations.Exists(each => each.WithdrawnFor is null && each.Certificate == certificate))
             return Refusal.OfField("calibration-known", "certificate", "这份证书已经登记。登记有误的，请先撤销那条记录。");
-        if (!(await guideFiles.Take(ask.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
+        if (!(await guideFiles.Take(request.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
-        var calibration = new DeviceCalibration(ask.On, ask.Until, certificate, Typed.Line(ask.Body), files, null);
+        var calibration = new DeviceCalibration(request.On, request.Until, certificate, UserInput.Line(request.Body), files, null);
         entity.NeedsCalibration = true;
         entity.Keep([.. entity.Calibrations, calibration]);
-        work.Say($"登记检定证书{certificate}，有效期至{BeijingTime.InChinese(ask.Until)}").Keep(calibration);
+        work.Say($"登记检定证书{certificate}，有效期至{BeijingTime.InChinese(request.Until)}").Keep(calibration);
         return null;
     }
 }

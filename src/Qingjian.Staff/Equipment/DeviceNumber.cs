@@ -7,7 +7,7 @@ internal static class DeviceNumber
 
     /// <summary>As it is kept: half width, in capitals, with one kind of hyphen.</summary>
     public static string Of(string? typed) =>
-        string.Concat(Typed.Narrow(typed ?? "").Select(sign => sign is >= '\u2010' and <= '\u2015' ? '-' : char.ToUpperInvariant(sign)));
+        string.Concat(UserInput.Narrow(typed ?? "").Select(sign => sign is >= '\u2010' and <= '\u2015' ? '-' : char.ToUpperInvariant(sign)));
 
     public static Refusal? Fault(string number) =>
         number.Length < (number.Any(char.IsLetter) ? 4 : 6)

@@ -7,13 +7,13 @@ internal sealed class FetchDevice : ActOn<Device, FetchDevice.Request>
         long Version,
         [Asks("维修或送检的情况", Most = 300)] string Reason,
         [Asks("费用（元）", Optional = true, Hint = "保修等没有花钱的填0，不知道的留空。")] Money? Cost = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(Device entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Device entity, Request request, Work work)
     {
-        if (ask.Cost?.Yuan is < 0 or > Purchase.Dearest)
+        if (request.Cost?.Yuan is < 0 or > Purchase.Dearest)
             return Task.FromResult<Refusal?>(Refusal.OfField("repair-cost", "cost", "费用按元填写，不小于0、不超过1亿元。"));
-        var repair = new DeviceRepair(BeijingTime.DayOf(entity.Since), work.Today, Typed.Text(ask.Reason), ask.Cost?.Fen);
+        var repair = new DeviceRepair(BeijingTime.DayOf(entity.Since), work.Today, UserInput.Text(request.Reason), request.Cost?.Fen);
         entity.Repairs = [.. entity.Repairs, repair];
         work.Keep(repair);
         return Task.FromResult<Refusal?>(null);

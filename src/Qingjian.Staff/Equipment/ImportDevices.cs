@@ -94,7 +94,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
             else if (!above.TryAdd(number, row.Place()))
                 cells.Fault(Number, $"{above[number]}已经有这个编号。");
             if (
-                Typed.Narrow(cells.Text(Count)) is not ['1' or '一', '台' or '套' or '部' or '件' or '个' or '辆' or '架']
+                UserInput.Narrow(cells.Text(Count)) is not ['1' or '一', '台' or '套' or '部' or '件' or '个' or '辆' or '架']
                 && cells.Whole(Count) is not (null or 1)
             )
                 cells.Fault(Count, "每件装备有自己的编号和标签，请分成每件一行。");
@@ -169,9 +169,9 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
 
     private OrganisationCard? OwnerOf(Cells cells, List<OrganisationCard> owners)
     {
-        var key = Typed.NameKey(cells.Text(Owner));
+        var key = UserInput.NameKey(cells.Text(Owner));
         var found = owners.FindAll(each =>
-            key.Length == 0 ? each.Id == db.Caller.OrganisationId : Typed.NameKey(each.Name) == key || Typed.NameKey(each.ShortName) == key
+            key.Length == 0 ? each.Id == db.Caller.OrganisationId : UserInput.NameKey(each.Name) == key || UserInput.NameKey(each.ShortName) == key
         );
         const string fault = "请填写管辖范围内一个单位的全称或者简称。";
         if (found is [var owner])
@@ -186,7 +186,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
     // A register of assets often knows the month alone. Nothing is counted from the day.
     private static DateOnly? BoughtOn(Cells cells)
     {
-        if (Month().Match(Typed.Narrow(cells.Text(Bought))) is not { Success: true } month)
+        if (Month().Match(UserInput.Narrow(cells.Text(Bought))) is not { Success: true } month)
             return cells.Day(Bought);
         var first = new DateOnly(
             int.Parse(month.Groups["year"].Value, CultureInfo.InvariantCulture),
@@ -206,7 +206,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         var (on, until) = (cells.Day(On), cells.EndOfTerm(Until, cells.Day(On)));
         if (on is null && until is null && cells.Optional(Certificate) is null)
             return null;
-        var certificate = Typed.Narrow(cells.RequireLine(Certificate, 60));
+        var certificate = UserInput.Narrow(cells.RequireLine(Certificate, 60));
         if (on is not { } first || until is not { } last)
         {
             cells.Fault(on is null ? On : Until, "检定日期和有效期都要填写，才知道哪些天的测量有效。");

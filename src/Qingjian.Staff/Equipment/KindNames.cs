@@ -33,12 +33,12 @@ internal static class KindNames
     };
 
     /// <summary>The one kind that the name means; null where it means none or several.</summary>
-    public static EquipmentKind? Meant(string typed, IReadOnlyList<EquipmentKind> kinds) => Fitting(Typed.NameKey(typed), kinds) is [var kind] ? kind : null;
+    public static EquipmentKind? Meant(string typed, IReadOnlyList<EquipmentKind> kinds) => Fitting(UserInput.NameKey(typed), kinds) is [var kind] ? kind : null;
 
     /// <summary>The few kinds to offer for a name that means no single one, the likeliest first.</summary>
     public static List<EquipmentKind> Nearest(string typed, IReadOnlyList<EquipmentKind> kinds)
     {
-        var key = Typed.NameKey(typed);
+        var key = UserInput.NameKey(typed);
         if (Fitting(key, kinds) is { Count: > 0 } fitting)
             return [.. fitting.Take(MostNamed)];
         // Two signs in a row that few kinds share (油烟) say more than those that many do (检测).
@@ -73,7 +73,7 @@ internal static class KindNames
 
     private static bool IsKit(string name) => Head(name).EndsWith('包');
 
-    private static string Name(EquipmentKind kind) => Typed.NameKey(kind.Name);
+    private static string Name(EquipmentKind kind) => UserInput.NameKey(kind.Name);
 
     private static string Head(string name) => name.Split('(')[0];
 }

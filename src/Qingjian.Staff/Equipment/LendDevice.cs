@@ -8,20 +8,20 @@ internal sealed class LendDevice(Colleagues colleagues) : ActOn<Device, LendDevi
         [Asks("借用人")] string BorrowerId,
         [Asks("应还日期", DaysAhead = 3653, Code = "loan-until")] DateOnly Until,
         [Asks("用途", Optional = true, Example = "例如：砖瓦行业专项检查")] string? Purpose = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Refusal? Closed(Device entity) => entity.BorrowerName is { } name ? Refusal.Of("equipment-lent", $"已经借给{name}，请先办理归还。") : null;
 
     public override Task<Refusal?> Not(Device entity, Work work) =>
         Task.FromResult(entity.UnfitOn(work.Today) is { } why ? Refusal.Of("equipment-uncalibrated", $"{why}，请登记检定后再借出。") : null);
 
-    public override async Task<Refusal?> Do(Device entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Device entity, Request request, Work work)
     {
-        if (!(await colleagues.Chosen(ask.BorrowerId, "borrowerId", work.Cancellation)).Try(out var person, out var why))
+        if (!(await colleagues.Chosen(request.BorrowerId, "borrowerId", work.Cancellation)).Try(out var person, out var why))
             return why;
         (entity.BorrowerId, entity.BorrowerName, entity.BorrowerDivision) = (person.PersonId, person.Name, person.Organisation.Division);
-        (entity.DueAt, entity.Guests) = (BeijingTime.EndOf(ask.Until), NameList.Of([person.PersonId]));
-        work.Say($"借给{person.Name}，{BeijingTime.InChinese(ask.Until)}应还").Because(ask.Purpose);
+        (entity.DueAt, entity.Guests) = (BeijingTime.EndOf(request.Until), NameList.Of([person.PersonId]));
+        work.Say($"借给{person.Name}，{BeijingTime.InChinese(request.Until)}应还").Because(request.Purpose);
         return null;
     }
 }

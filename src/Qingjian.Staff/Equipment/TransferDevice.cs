@@ -8,12 +8,12 @@ internal sealed class TransferDevice(Holders holders) : ActOn<Device, TransferDe
         [Asks("调入单位", Hint = "调往其他区县的，由市级办理。")] string OrganisationId,
         [Asks("调拨的依据", Example = "例如：调拨单的文号")] string Reason,
         [Asks("新的存放位置", Optional = true, Most = 100)] string? Location = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
-    public override async Task<Refusal?> Do(Device entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Device entity, Request request, Work work)
     {
         if (
-            (await holders.All(work.Cancellation)).FirstOrDefault(each => each.Card.Id == ask.OrganisationId && each.Card.Id != entity.OrganisationId)
+            (await holders.All(work.Cancellation)).FirstOrDefault(each => each.Card.Id == request.OrganisationId && each.Card.Id != entity.OrganisationId)
             is not { Card: var to }
         )
             return Refusal.OfField("transfer-holder", "organisationId", "请选择管辖范围内的另一个单位。");
@@ -21,7 +21,7 @@ internal sealed class TransferDevice(Holders holders) : ActOn<Device, TransferDe
         if (to.Division[..4] != entity.Division[..4])
             return Refusal.OfField("transfer-city", "organisationId", "只能在本市范围内调拨；调往外市的，请对方用新的编号登记。");
         work.Say($"由{entity.OrganisationName}调拨给{to.ShortName}");
-        (entity.Division, entity.OrganisationId, entity.OrganisationName, entity.Location) = (to.Division, to.Id, to.ShortName, Typed.Line(ask.Location));
+        (entity.Division, entity.OrganisationId, entity.OrganisationName, entity.Location) = (to.Division, to.Id, to.ShortName, UserInput.Line(request.Location));
         return null;
     }
 }

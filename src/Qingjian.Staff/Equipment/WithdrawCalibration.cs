@@ -3,15 +3,15 @@ namespace Qingjian.Staff.Equipment;
 /// <summary>A calibration that was entered wrongly counts no more, and stays to be read.</summary>
 internal sealed class WithdrawCalibration : ActOn<Device, WithdrawCalibration.Request>
 {
-    internal sealed record Request(long Version, [Asks("证书编号", Most = 60)] string Certificate, [Asks("理由", Most = 500)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, [Asks("证书编号", Most = 60)] string Certificate, [Asks("理由", Most = 500)] string Reason) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Device entity, Work work) => Task.FromResult(entity.CalibratedUntil is not null);
 
-    public override Task<Refusal?> Do(Device entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Device entity, Request request, Work work)
     {
-        if (entity.Calibrations.Find(each => each.WithdrawnFor is null && each.Certificate == Typed.Narrow(ask.Certificate)) is not { } wrong)
+        if (entity.Calibrations.Find(each => each.WithdrawnFor is null && each.Certificate == UserInput.Narrow(request.Certificate)) is not { } wrong)
             return Task.FromResult<Refusal?>(Refusal.OfField("calibration-unknown", "certificate", "这件装备没有这个编号的检定记录，请核对。"));
-        entity.Keep(entity.Calibrations.ConvertAll(each => each == wrong ? each with { WithdrawnFor = Typed.Text(ask.Reason) } : each));
+        entity.Keep(entity.Calibrations.ConvertAll(each => each == wrong ? each with { WithdrawnFor = UserInput.Text(request.Reason) } : each));
         work.Say($"撤销检定记录{wrong.Certificate}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -12,8 +12,8 @@ internal sealed class WatchExams(StaffDb db, Desk<Sitting> sittings, Desk<Exam> 
     {
         var now = db.Now;
         var due = await db.Sittings.Where(s => s.State == SittingState.Writing && s.EndsAt <= now).OrderBy(s => s.EndsAt).Select(s => s.Id).ToListAsync(ct);
-        await sittings.Each<CollectSitting, Plain>(due, sitting => new(sitting.Version), ct);
+        await sittings.Each<CollectSitting, EmptyRequest>(due, sitting => new(sitting.Version), ct);
         var over = await db.Exams.Where(e => e.State == ExamState.Open && e.ClosesAt <= now).Select(e => e.Id).ToListAsync(ct);
-        await exams.Each<EndExam, Plain>(over, exam => new(exam.Version), ct);
+        await exams.Each<EndExam, EmptyRequest>(over, exam => new(exam.Version), ct);
     }
 }

@@ -2,12 +2,12 @@ namespace Qingjian.Staff.Experts;
 
 internal sealed class AmendExpert(ExpertForm form, TalentLaw law) : ActOn<Expert, AmendExpert.Request>
 {
-    internal sealed record Request(long Version, ExpertForm.Facts? Facts = null) : IAsk;
+    internal sealed record Request(long Version, ExpertForm.Facts? Facts = null) : IRequest;
 
-    public override async Task<Refusal?> Do(Expert entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Expert entity, Request request, Work work)
     {
         var before = entity.Grade;
-        if (await form.Fill(entity, ask.Facts, work.Cancellation) is { } fault)
+        if (await form.Fill(entity, request.Facts, work.Cancellation) is { } fault)
             return fault;
         if (entity.Grade != before)
             work.Say(law.NameOf(entity.Grade) is { } grade ? $"列为{grade}" : "不再列入梯队");

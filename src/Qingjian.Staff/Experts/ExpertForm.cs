@@ -21,7 +21,7 @@ internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
         if (AskedFields.Fault(facts) is { } fault)
             return fault;
         var person = expert.PersonId is { } id ? await officers.Person(id, ct) : null;
-        var (name, unit) = (person?.Name ?? Typed.Line(facts.Name), person?.Organisation.ShortName ?? Typed.Line(facts.Unit));
+        var (name, unit) = (person?.Name ?? UserInput.Line(facts.Name), person?.Organisation.ShortName ?? UserInput.Line(facts.Unit));
         var grade = string.IsNullOrEmpty(facts.Grade) ? null : facts.Grade;
         if (name.Length == 0 || unit.Length == 0)
             return Refusal.OfField("expert-who", name.Length == 0 ? "name" : "unit", "请选择一位同事，或者填写外聘人员的姓名和单位。");
@@ -37,8 +37,8 @@ internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
             || (grade is not null && await others.AnyAsync(each => each.PersonId == expert.PersonId && each.Grade != null, ct))
         )
             return Refusal.Of("expert-known", $"{name}已经在库，或者已列入本市的梯队。请打开原有的记录修改；已出库的可以重新入库。");
-        (expert.Name, expert.Unit, expert.Grade, expert.About) = (name, unit, grade, Typed.Text(facts.About));
-        (expert.JobTitle, expert.OfficePhone) = (Typed.Line(facts.JobTitle), Typed.Narrow(facts.OfficePhone ?? ""));
+        (expert.Name, expert.Unit, expert.Grade, expert.About) = (name, unit, grade, UserInput.Text(facts.About));
+        (expert.JobTitle, expert.OfficePhone) = (UserInput.Line(facts.JobTitle), UserInput.Narrow(facts.OfficePhone ?? ""));
         (expert.Roles, expert.Fields) = ([.. facts.Roles.Distinct().Order()], [.. facts.Fields.Distinct().Order()]);
         return null;
     }

@@ -4,6 +4,6 @@ internal static class ExpertLife
 {
     public static readonly Life<Expert, ExpertState> Table = new Life<Expert, ExpertState>("expert", "专家")
         .Act<AmendExpert, AmendExpert.Request>("amend", "修改", Permission.KeepStaffFiles, Way.From(ExpertState.Listed))
-        .Act<Reasoned>("retire", "出库", Permission.KeepStaffFiles, Way.From(ExpertState.Listed).To(ExpertState.Retired))
-        .Act<Reasoned>("relist", "重新入库", Permission.KeepStaffFiles, Way.From(ExpertState.Retired).To(ExpertState.Listed));
+        .Act<ReasonRequest>("retire", "出库", Permission.KeepStaffFiles, Way.From(ExpertState.Listed).To(ExpertState.Retired))
+        .Act<ReasonRequest>("relist", "重新入库", Permission.KeepStaffFiles, Way.From(ExpertState.Retired).To(ExpertState.Listed));
 }

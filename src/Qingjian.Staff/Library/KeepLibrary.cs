@@ -61,7 +61,7 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
             return fault.ToProblem();
         if (!(await guideFiles.Take(request.FileIds, item.Files, "fileIds", ct)).Try(out var files, out var why))
             return why.ToProblem();
-        (item.Shelf, item.Title, item.Text, item.Files) = (request.Shelf, Typed.Line(request.Title), Typed.Text(request.Text), files);
+        (item.Shelf, item.Title, item.Text, item.Files) = (request.Shelf, UserInput.Line(request.Title), UserInput.Text(request.Text), files);
         (item.Kinds, item.Industries) = (NameList.Of(request.Kinds), NameList.Of(request.Industries));
         item.About = NameList.Of([.. request.Kinds.Select(code => law.Now.Find(code)!.Name), .. request.Industries.Select(divisions.IndustryName)]);
         await db.Commit(new Act(act, Type, item.Id, $"{word}{item.Shelf.InChinese()}《{item.Title}》"), ct);

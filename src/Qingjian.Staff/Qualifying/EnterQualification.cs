@@ -48,9 +48,9 @@ internal static class EnterQualification
             Kind = request.Kind,
             Tier = request.Tier,
             DeviceKind = request.Kind == QualificationKind.Device ? request.DeviceKind : null,
-            Title = Typed.Line(request.Title),
-            Number = Typed.Narrow(request.Number),
-            Issuer = Typed.Line(request.Issuer),
+            Title = UserInput.Line(request.Title),
+            Number = UserInput.Narrow(request.Number),
+            Issuer = UserInput.Line(request.Issuer),
             ValidFrom = request.ValidFrom,
             ValidUntil = request.ValidUntil,
         };

@@ -22,7 +22,7 @@ internal static class WithdrawQualification
         if ((db.Caller.Is(person.Id) ? EnterQualification.Own : AskedFields.Fault(request)) is { } fault)
             return fault.ToProblem();
         db.Expect(row, request.Version);
-        (row.WithdrawnFor, row.Division) = (Typed.Text(request.Reason), person.Division);
+        (row.WithdrawnFor, row.Division) = (UserInput.Text(request.Reason), person.Division);
         await db.Commit(new Act("qualification.withdraw", "person", person.Id, $"撤销{person.Name}的资格：{row.Title}") { Reason = row.WithdrawnFor }, ct);
         live.Raise("people");
         live.Raise("inbox");

@@ -30,21 +30,21 @@ public sealed class ReaderTests
     public void Choices(string choices, string cases)
     {
         var words = choices.Split(' ');
-        Each(cases, typed => words.ElementAtOrDefault(Typed.Choice(typed, words)) ?? "?");
+        Each(cases, typed => words.ElementAtOrDefault(UserInput.Choice(typed, words)) ?? "?");
     }
 
     [Theory]
     [InlineData("坐标已核实", "是=True 已核实=True 未核实=False 尚未核实=False 待核实=? 部分核实=? 坐标=?")]
     [InlineData("是否发现问题", "发现问题=True 有问题=True 未发现问题=False 无问题=False 未发现=False 无=False 问题=? 疑似=?")]
     [InlineData("无代码", "是=True 无代码=True 否=False 有=? 无=?")]
-    public void Yes_and_no(string heading, string cases) => Each(cases, typed => Typed.Flag(typed, heading)?.ToString() ?? "?");
+    public void Yes_and_no(string heading, string cases) => Each(cases, typed => UserInput.Flag(typed, heading)?.ToString() ?? "?");
 
     [Theory]
     [InlineData("12.5=12.5 2.4E+04=24000 1,200个/L=1200个/L 5L/s=5L/s 1.2×10³=1200 30(mg/L)=30mg/L 合格=? 5(8)=? 1,5=? >=?")]
     [InlineData("0.06L=低于0.06 ＜0.06mg/L=低于0.06mg/L 0.06Lmg/L=低于0.06mg/L 4×10⁻⁵L=低于0.00004 4.00E-05L=低于0.00004 ND=未检出 ND(0.01)μg/L=低于0.01μg/L")]
     [InlineData(">700=高于700 ＞2,000ppb=高于2000ppb ≥2.4E+04=不低于24000 700以上=不低于700 超量程=超量程 >1.6×10⁴MPN/L=高于16000MPN/L")]
     [InlineData("10³=1000 10^4个/L=10000个/L ≤10³=不高于1000 5³=? 10×10²=1000 103=103 2000+=不低于2000")]
-    public void Measured_values(string cases) => Each(cases, typed => Said(Typed.Reading(typed), read => read.InChinese() + read.Unit));
+    public void Measured_values(string cases) => Each(cases, typed => Said(UserInput.Reading(typed), read => read.InChinese() + read.Unit));
 
     [Theory]
     [InlineData("50", ">700=True >50=True ≥50=? >30=? <4=False <50=False <100=? 50=False 50.1=True ND=?")]
@@ -52,14 +52,14 @@ public sealed class ReaderTests
     [InlineData("≥5", ">6=False >4=? <0.2=True <6=?")]
     public void More_than_and_less_than_decide_only_where_they_can(string limit, string cases)
     {
-        Typed.Bounds(limit).Try(out var bounds, out _).ShouldBeTrue();
-        Each(cases, typed => Said(Typed.Reading(typed), read => read.Exceeds(bounds.Lower, bounds.Upper)?.ToString() ?? "?"));
+        UserInput.Bounds(limit).Try(out var bounds, out _).ShouldBeTrue();
+        Each(cases, typed => Said(UserInput.Reading(typed), read => read.Exceeds(bounds.Lower, bounds.Upper)?.ToString() ?? "?"));
     }
 
     [Fact]
     public void Limits() =>
         Each("1.0E+03=1000 ≤10,000个/L=10000个/L 6～9（无量纲）=6-9无量纲 50（mg/L）=50mg/L 5（8）=? 6月9日=? ND=?", typed =>
-            Said(Typed.Bounds(typed), read => read.InFigures() + read.Unit)
+            Said(UserInput.Bounds(typed), read => read.InFigures() + read.Unit)
         );
 
     [Fact]
@@ -117,9 +117,9 @@ public sealed class ReaderTests
     [InlineData("2026-03-01|25", "?")]
     public void Moments(string typed, string right)
     {
-        var read = typed.Split('|') is [var one, var other] ? Typed.Moment(one, other) : Typed.Moment(typed);
+        var read = typed.Split('|') is [var one, var other] ? UserInput.Moment(one, other) : UserInput.Moment(typed);
         Said(read, at => at.ToString("MM-dd HH:mm:ss", CultureInfo.InvariantCulture)).ShouldBe(right);
-        (typed.Contains('|') || Typed.HasClock(typed)).ShouldBeTrue();
+        (typed.Contains('|') || UserInput.HasClock(typed)).ShouldBeTrue();
     }
 
     [Theory]

@@ -36,7 +36,7 @@ internal static class BeginStationAudit
             LaboratoryId = station.Id,
             LaboratoryName = station.Name,
             Day = request.Day,
-            Scope = Typed.Text(request.Scope),
+            Scope = UserInput.Text(request.Scope),
             AuditorId = db.Caller.PersonId,
             Auditor = db.Caller.Name,
             AuditorDivision = db.Caller.DivisionCode,

@@ -7,16 +7,16 @@ internal sealed class MendStation(FileStore files) : ActOn<StationAudit, MendSta
         long Version,
         [Asks("整改情况", Most = 2000, Hint = "请逐条写明。")] string Text,
         [Asks("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(StationAudit entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.AuditorId) ? Refusal.Of("station-audit-station", "整改情况由被核查的监测站报告，请等待。") : null);
 
-    public override async Task<Refusal?> Do(StationAudit entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(StationAudit entity, Request request, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        entity.Mendings = [.. entity.Mendings, new(work.Caller.PersonId, work.Caller.Name, work.Now, Typed.Text(ask.Text), ask.FileIds ?? [])];
+        entity.Mendings = [.. entity.Mendings, new(work.Caller.PersonId, work.Caller.Name, work.Now, UserInput.Text(request.Text), request.FileIds ?? [])];
         work.Keep(entity.Mendings[^1]);
         return null;
     }

@@ -7,14 +7,14 @@ internal sealed class NoteStationFinding : ActOn<StationAudit, NoteStationFindin
         long Version,
         [Asks("程度", Hint = "影响数据真实或者准确的是严重问题。")] StationFault Severity,
         [Asks("问题", Most = 500)] string Text
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
 
-    public override Task<Refusal?> Do(StationAudit entity, Request ask, Work work)
+    public override Task<Refusal?> Do(StationAudit entity, Request request, Work work)
     {
-        entity.Findings = [.. entity.Findings, new(ask.Severity, Typed.Text(ask.Text))];
-        work.Say($"记录{ask.Severity.InChinese()}问题").Because(ask.Text);
+        entity.Findings = [.. entity.Findings, new(request.Severity, UserInput.Text(request.Text))];
+        work.Say($"记录{request.Severity.InChinese()}问题").Because(request.Text);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -9,8 +9,8 @@ internal static class StationAuditLife
         .Entering<TimeProvider>((_, audit, now) => audit.Since = now)
         .Act<NoteStationFinding, NoteStationFinding.Request>("find", "记录问题", Permission.WriteReports, From(Auditing))
         .Act<TellStationFindings, TellStationFindings.Request>("tell", "反馈", Permission.WriteReports, From(Auditing).To(Mending).Or(Closed))
-        .Act<Reasoned>("cancel", "撤销", Permission.WriteReports, From(Auditing).To(Cancelled), not: (audit, caller) => audit.NotAuditing(caller))
+        .Act<ReasonRequest>("cancel", "撤销", Permission.WriteReports, From(Auditing).To(Cancelled), not: (audit, caller) => audit.NotAuditing(caller))
         .Act<MendStation, MendStation.Request>("mend", "报告整改", Permission.WriteReports, From(Mending).To(Mended))
-        .Act<Plain>("confirm", "复核通过", Permission.WriteReports, From(Mended).To(Closed), not: (audit, caller) => audit.NotAuditing(caller))
-        .Act<Reasoned>("send-back", "退回", Permission.WriteReports, From(Mended).To(Mending), not: (audit, caller) => audit.NotAuditing(caller));
+        .Act<EmptyRequest>("confirm", "复核通过", Permission.WriteReports, From(Mended).To(Closed), not: (audit, caller) => audit.NotAuditing(caller))
+        .Act<ReasonRequest>("send-back", "退回", Permission.WriteReports, From(Mended).To(Mending), not: (audit, caller) => audit.NotAuditing(caller));
 }

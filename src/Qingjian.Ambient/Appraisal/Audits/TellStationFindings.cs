@@ -3,15 +3,15 @@ namespace Qingjian.Ambient.Appraisal.Audits;
 /// <summary>反馈: from now on the audit counts. Without findings it is over.</summary>
 internal sealed class TellStationFindings : ActOn<StationAudit, TellStationFindings.Request>
 {
-    internal sealed record Request(long Version, [Asks("整改期限", Optional = true, Hint = "没有发现问题的不填，核查就此结束。")] DateOnly? Due = null) : IAsk;
+    internal sealed record Request(long Version, [Asks("整改期限", Optional = true, Hint = "没有发现问题的不填，核查就此结束。")] DateOnly? Due = null) : IRequest;
 
     public override Task<Refusal?> Not(StationAudit entity, Work work) => Task.FromResult(entity.NotAuditing(work.Caller));
 
-    public override Task<Refusal?> Do(StationAudit entity, Request ask, Work work)
+    public override Task<Refusal?> Do(StationAudit entity, Request request, Work work)
     {
         if (entity.Findings.Count == 0)
             entity.State = StationAuditState.Closed;
-        else if (ask.Due is { } due && due >= work.Today && due <= work.Today.AddYears(1))
+        else if (request.Due is { } due && due >= work.Today && due <= work.Today.AddYears(1))
             entity.DueAt = BeijingTime.EndOf(due);
         else
             return Task.FromResult<Refusal?>(Refusal.OfField("station-audit-due", "due", "发现了问题，请填写今天起一年之内的整改期限。"));

@@ -3,11 +3,11 @@ namespace Qingjian.Ambient.Appraisal.Plans;
 /// <summary>移除 a line of the plan.</summary>
 internal sealed class DropPlannedSite : ActOn<MonitoringPlan, DropPlannedSite.Request>
 {
-    internal sealed record Request(long Version, string SiteId, MonitoringPace Pace) : IAsk;
+    internal sealed record Request(long Version, string SiteId, MonitoringPace Pace) : IRequest;
 
-    public override Task<Refusal?> Do(MonitoringPlan entity, Request ask, Work work)
+    public override Task<Refusal?> Do(MonitoringPlan entity, Request request, Work work)
     {
-        if (entity.Lines.FirstOrDefault(each => each.SiteId == ask.SiteId && each.Pace == ask.Pace) is not { } line)
+        if (entity.Lines.FirstOrDefault(each => each.SiteId == request.SiteId && each.Pace == request.Pace) is not { } line)
             return Task.FromResult<Refusal?>(Refusal.Of("monitoring-plan-site", "方案里没有这一行，请刷新页面。"));
         entity.Lines = [.. entity.Lines.Where(each => each != line)];
         work.Say($"移除{line.Site}（{line.Pace.InChinese()}）").Keep(line);

@@ -7,21 +7,21 @@ internal sealed class PlanSite(ISites sites) : ActOn<MonitoringPlan, PlanSite.Re
 {
     /// <param name="Factors">Their codes.</param>
     internal sealed record Request(long Version, string SiteId, MonitoringPace Pace, IReadOnlyList<string> Factors, int FirstMonth = 1, int LastMonth = 12)
-        : IAsk;
+        : IRequest;
 
-    public override async Task<Refusal?> Do(MonitoringPlan entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(MonitoringPlan entity, Request request, Work work)
     {
-        if (await sites.Find(ask.SiteId, work.Cancellation) is not { } site || !site.Division.StartsWith(entity.Division, StringComparison.Ordinal))
+        if (await sites.Find(request.SiteId, work.Cancellation) is not { } site || !site.Division.StartsWith(entity.Division, StringComparison.Ordinal))
             return Refusal.OfField("monitoring-plan-site", "siteId", $"请选择{entity.County}的点位。");
-        List<PlannedFactor> factors = [.. sites.FactorsOf(site.Kind).Where(f => ask.Factors.Contains(f.Code)).Select(f => new PlannedFactor(f.Code, f.Name))];
-        if (factors.Count == 0 || factors.Count < ask.Factors.Distinct().Count())
+        List<PlannedFactor> factors = [.. sites.FactorsOf(site.Kind).Where(f => request.Factors.Contains(f.Code)).Select(f => new PlannedFactor(f.Code, f.Name))];
+        if (factors.Count == 0 || factors.Count < request.Factors.Distinct().Count())
             return Refusal.OfField("monitoring-plan-factors", "factors", "请从这类点位的项目中至少选择一项。");
-        if (ask.FirstMonth < 1 || ask.LastMonth > 12 || ask.FirstMonth > ask.LastMonth)
+        if (request.FirstMonth < 1 || request.LastMonth > 12 || request.FirstMonth > request.LastMonth)
             return Refusal.OfField("monitoring-plan-months", "lastMonth", "月份应在1到12之间，结束不早于开始。");
-        var line = new MonitoringTask(site.Id, site.Name, ask.Pace, factors, ask.FirstMonth, ask.LastMonth);
-        var others = entity.Lines.Where(each => each.SiteId != site.Id || each.Pace != ask.Pace);
+        var line = new MonitoringTask(site.Id, site.Name, request.Pace, factors, request.FirstMonth, request.LastMonth);
+        var others = entity.Lines.Where(each => each.SiteId != site.Id || each.Pace != request.Pace);
         entity.Lines = [.. others.Append(line).OrderBy(each => each.Pace).ThenBy(each => each.Site, StringComparer.Ordinal)];
-        work.Say($"列入{site.Name}（{ask.Pace.InChinese()}）{factors.Count}个项目").Keep(line);
+        work.Say($"列入{site.Name}（{request.Pace.InChinese()}）{factors.Count}个项目").Keep(line);
         return null;
     }
 }

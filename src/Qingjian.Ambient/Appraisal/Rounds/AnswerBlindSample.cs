@@ -9,7 +9,7 @@ internal sealed class AnswerBlindSample : ActOn<BlindRound, AnswerBlindSample.Re
         long Version,
         [Asks("监测站")] string LaboratoryId,
         [Asks("测定值", Hint = "揭晓之前不再显示；截止之前可以重新报送，以最后一次为准。")] decimal Value
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(BlindRound entity, Work work) =>
         Task.FromResult(
@@ -18,15 +18,15 @@ internal sealed class AnswerBlindSample : ActOn<BlindRound, AnswerBlindSample.Re
             : null
         );
 
-    public override Task<Refusal?> Do(BlindRound entity, Request ask, Work work) =>
-        Task.FromResult(Concentration.Fault("value", ask.Value) ?? Answer(entity, ask, work));
+    public override Task<Refusal?> Do(BlindRound entity, Request request, Work work) =>
+        Task.FromResult(Concentration.Fault("value", request.Value) ?? Answer(entity, request, work));
 
-    private static Refusal? Answer(BlindRound round, Request ask, Work work)
+    private static Refusal? Answer(BlindRound round, Request request, Work work)
     {
-        var own = round.Answers.FirstOrDefault(each => each.LaboratoryId == ask.LaboratoryId);
+        var own = round.Answers.FirstOrDefault(each => each.LaboratoryId == request.LaboratoryId);
         if (own is null || !own.Division.StartsWith(work.Caller.Division, StringComparison.Ordinal))
             return Refusal.OfField("blind-station", "laboratoryId", "请选择本辖区内参加考核的监测站。");
-        round.Answers = [.. round.Answers.Select(each => each == own ? own with { Value = ask.Value, By = work.Caller.Name, At = work.Now } : each)];
+        round.Answers = [.. round.Answers.Select(each => each == own ? own with { Value = request.Value, By = work.Caller.Name, At = work.Now } : each)];
         work.Say($"{own.Laboratory}{(own.Value is null ? "报送" : "重新报送")}结果");
         return null;
     }

@@ -9,6 +9,6 @@ internal static class BlindRoundLife
     public static readonly Life<BlindRound, BlindRoundState> Table = new Life<BlindRound, BlindRoundState>("blind-round", "盲样考核")
         .Act<AnswerBlindSample, AnswerBlindSample.Request>("answer", "报送结果", Permission.ReviewData, From(Open))
         .ForGuests()
-        .Act<CloseBlindRound, Plain>("close", "揭晓", Permission.WriteReports, From(Open).To(Closed))
-        .Act<Reasoned>("void", "作废", Permission.ApproveReports, From(Open, Closed).To(BlindRoundState.Void));
+        .Act<CloseBlindRound, EmptyRequest>("close", "揭晓", Permission.WriteReports, From(Open).To(Closed))
+        .Act<ReasonRequest>("void", "作废", Permission.ApproveReports, From(Open, Closed).To(BlindRoundState.Void));
 }

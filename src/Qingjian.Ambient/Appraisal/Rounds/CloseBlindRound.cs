@@ -3,7 +3,7 @@ using Qingjian.Ambient.Laboratories.Stations;
 namespace Qingjian.Ambient.Appraisal.Rounds;
 
 /// <summary>揭晓: every answer is judged, unrounded, and all values are shown.</summary>
-internal sealed class CloseBlindRound(LaboratoryLaw law) : ActOn<BlindRound, Plain>
+internal sealed class CloseBlindRound(LaboratoryLaw law) : ActOn<BlindRound, EmptyRequest>
 {
     public override Task<Refusal?> Not(BlindRound entity, Work work) =>
         Task.FromResult(
@@ -12,7 +12,7 @@ internal sealed class CloseBlindRound(LaboratoryLaw law) : ActOn<BlindRound, Pla
                 : null
         );
 
-    public override Task<Refusal?> Do(BlindRound entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(BlindRound entity, EmptyRequest request, Work work)
     {
         var limits = law.Controls(BeijingTime.DayOf(entity.SentAt)).Body;
         entity.Answers = [.. entity.Answers.Select(each => Judged(each, entity, limits))];

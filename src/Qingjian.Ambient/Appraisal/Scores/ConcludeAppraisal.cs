@@ -3,16 +3,16 @@ namespace Qingjian.Ambient.Appraisal.Scores;
 /// <summary>审定: from now on the counties read it too.</summary>
 internal sealed class ConcludeAppraisal : ActOn<YearAppraisal, ConcludeAppraisal.Request>
 {
-    internal sealed record Request(long Version, [Asks("审定意见", Most = 1000, Hint = "审定后各区县都能看到评分表和这条意见。")] string Conclusion) : IAsk;
+    internal sealed record Request(long Version, [Asks("审定意见", Most = 1000, Hint = "审定后各区县都能看到评分表和这条意见。")] string Conclusion) : IRequest;
 
     public override Task<Refusal?> Not(YearAppraisal entity, Work work) =>
         Task.FromResult(work.Caller.Is(entity.SubmitterId) ? Refusal.Of("appraisal-own", "评估是您提交的，请由其他负责人审定。") : null);
 
-    public override Task<Refusal?> Do(YearAppraisal entity, Request ask, Work work)
+    public override Task<Refusal?> Do(YearAppraisal entity, Request request, Work work)
     {
-        (entity.Concluder, entity.Conclusion) = (work.Caller.Name, Typed.Text(ask.Conclusion));
+        (entity.Concluder, entity.Conclusion) = (work.Caller.Name, UserInput.Text(request.Conclusion));
         entity.Guests = NameList.Of(entity.Sheet.Counties.Select(county => county.Division));
-        work.Because(ask.Conclusion);
+        work.Because(request.Conclusion);
         return Task.FromResult<Refusal?>(null);
     }
 }

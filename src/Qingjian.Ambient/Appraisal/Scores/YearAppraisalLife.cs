@@ -7,5 +7,5 @@ internal static class YearAppraisalLife
 {
     public static readonly Life<YearAppraisal, YearAppraisalState> Table = new Life<YearAppraisal, YearAppraisalState>("monitoring-appraisal", "监测绩效评估")
         .Act<ConcludeAppraisal, ConcludeAppraisal.Request>("conclude", "审定", Permission.ApproveReports, From(Submitted).To(Concluded))
-        .Act<Reasoned>("withdraw", "撤回", Permission.ApproveReports, From(Submitted, Concluded).To(Withdrawn));
+        .Act<ReasonRequest>("withdraw", "撤回", Permission.ApproveReports, From(Submitted, Concluded).To(Withdrawn));
 }

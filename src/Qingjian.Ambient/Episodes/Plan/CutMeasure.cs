@@ -8,7 +8,7 @@ internal sealed partial record CutMeasure(int? Percent, string Wording, string? 
 {
     public static CutMeasure Read(string typed)
     {
-        var (wording, text) = (Typed.Line(typed), Typed.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
+        var (wording, text) = (UserInput.Line(typed), UserInput.Narrow(typed).Replace(" ", "", StringComparison.Ordinal));
         if (Exported().Match(wording) is { Success: true } exported)
             return new(Plain(exported.Groups["cut"].Value), exported.Groups["wording"].Value);
         if (Bare().IsMatch(text))
@@ -27,7 +27,7 @@ internal sealed partial record CutMeasure(int? Percent, string Wording, string? 
         return new(production.Select(Plain).Distinct().ToList() is [var only] ? only : null, wording, lorries);
 
         static decimal Count(Match match, string group) =>
-            Typed.Number(match.Groups[group].Value).Try(out var count, out _) ? count : ChineseNumber.Read(match.Groups[group].Value) ?? 0;
+            UserInput.Number(match.Groups[group].Value).Try(out var count, out _) ? count : ChineseNumber.Read(match.Groups[group].Value) ?? 0;
     }
 
     private static int? Plain(string clause)

@@ -153,7 +153,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
             EmissionCut.InWords(cut.Orange, cut.OrangeWording),
             EmissionCut.InWords(cut.Red, cut.RedWording),
             .. new[] { cut.Daily.Dust, cut.Daily.Sulphur, cut.Daily.Nitrogen, cut.Daily.Organics }.Select(kg =>
-                kg is { } known ? $"{Typed.Trimmed(known)}" : ""
+                kg is { } known ? $"{UserInput.Trimmed(known)}" : ""
             ),
         ];
 }

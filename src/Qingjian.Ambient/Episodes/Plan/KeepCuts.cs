@@ -45,9 +45,9 @@ internal static class KeepCuts
             Yellow = request.Yellow,
             Orange = request.Orange,
             Red = request.Red,
-            YellowWording = Typed.Line(request.YellowWording),
-            OrangeWording = Typed.Line(request.OrangeWording),
-            RedWording = Typed.Line(request.RedWording),
+            YellowWording = UserInput.Line(request.YellowWording),
+            OrangeWording = UserInput.Line(request.OrangeWording),
+            RedWording = UserInput.Line(request.RedWording),
             Daily = new(request.Dust, request.Sulphur, request.Nitrogen, request.Organics),
             Version = request.Version ?? 0,
         };

@@ -23,31 +23,31 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
         [Asks("加标量", Optional = true, Hint = "折算为样品中增加的浓度。")] decimal? SpikeAdded = null,
         [Asks("加标后测定值", Optional = true)] decimal? SpikeFound = null,
         [Asks("重新录入的原因", Optional = true, Hint = "这个项目已有结果时必须写明，原来的记录仍然保留。")] string? Why = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(LabSample entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(LabSample entity, Request request, Work work)
     {
-        if ((Fault(entity, ask, work.Now) ?? await files.Lacking(ask.FileIds, work.Cancellation)) is { } fault)
+        if ((Fault(entity, request, work.Now) ?? await files.Lacking(request.FileIds, work.Cancellation)) is { } fault)
             return fault;
-        var day = BeijingTime.DayOf(ask.At);
-        if (!(await Accredited(entity, ask, day, work.Cancellation)).Try(out var item, out var why))
+        var day = BeijingTime.DayOf(request.At);
+        if (!(await Accredited(entity, request, day, work.Cancellation)).Try(out var item, out var why))
             return why;
         if (item.Unit.Length == 0 && !ItemName.Same(item.Name, "pH"))
             return Refusal.OfField("lab-unit", "item", $"认定项目{item.Name}未登记单位。请先在监测站页面补登单位；没有单位的项目填写“无量纲”。");
-        foreach (var (field, reading) in new[] { ("value", ask.Value), ("duplicate", ask.Duplicate) })
+        foreach (var (field, reading) in new[] { ("value", request.Value), ("duplicate", request.Duplicate) })
             if (await results.Impossible(entity, item, field, reading, work.Cancellation) is { } impossible)
                 return impossible;
-        if ((await register.Of(entity.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == ask.InstrumentId) is not { } used)
+        if ((await register.Of(entity.LaboratoryId, day, work.Cancellation)).FirstOrDefault(each => each.Id == request.InstrumentId) is not { } used)
             return Refusal.OfField("lab-instrument", "instrumentId", $"请选择{entity.LaboratoryName}装备台账里的仪器。");
         if (used.Unfit is { } unfit)
             return Refusal.OfField("lab-calibration", "instrumentId", $"仪器{used.Number}在分析当天不能使用：{unfit}。请换用合格的仪器重新分析。");
         var controls = new LabControls(law.Controls(day).Body, item);
-        var result = controls.Result(ask.Value, ask.Duplicate);
+        var result = controls.Result(request.Value, request.Duplicate);
         LabControl?[] made =
         [
-            ask.Blank is { } blank ? controls.Blank(blank) : null,
-            ask.Duplicate is { } other ? controls.Duplicate(ask.Value, other) : null,
-            ask is { SpikeAdded: { } added, SpikeFound: { } found } ? controls.Spike(result, added, found) : null,
+            request.Blank is { } blank ? controls.Blank(blank) : null,
+            request.Duplicate is { } other ? controls.Duplicate(request.Value, other) : null,
+            request is { SpikeAdded: { } added, SpikeFound: { } found } ? controls.Spike(result, added, found) : null,
         ];
         var analysis = new LabAnalysis(
             item.Name,
@@ -55,48 +55,48 @@ internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrument
             item.ValidUntil,
             item.Unit,
             item.DetectionLimit,
-            ask.Value,
+            request.Value,
             result,
             new(used.Id, used.Number, $"{used.KindName} {used.Model}", used.Certificate, used.CalibratedUntil),
-            new(work.Caller.PersonId, work.Caller.Name, ask.At),
+            new(work.Caller.PersonId, work.Caller.Name, request.At),
             controls.HoldingHours,
-            (ask.At - entity.TakenAt).TotalHours > controls.HoldingHours,
+            (request.At - entity.TakenAt).TotalHours > controls.HoldingHours,
             [.. made.OfType<LabControl>()],
-            [.. ask.FileIds.Distinct()]
+            [.. request.FileIds.Distinct()]
         );
-        entity.Strike(item.Name, ask.Why ?? "", work);
+        entity.Strike(item.Name, request.Why ?? "", work);
         entity.Analyses = [.. entity.Analyses, analysis];
-        work.Say($"录入{item.Name} {analysis.Reported()} {item.Unit}".Trim()).Because(ask.Why).Keep(analysis);
+        work.Say($"录入{item.Name} {analysis.Reported()} {item.Unit}".Trim()).Because(request.Why).Keep(analysis);
         return null;
     }
 
-    private static Refusal? Fault(LabSample sample, Request ask, DateTimeOffset now)
+    private static Refusal? Fault(LabSample sample, Request request, DateTimeOffset now)
     {
-        if (ask.At > now + ReceiveLabSample.Slack || ask.At < sample.ReceivedAt - ReceiveLabSample.Slack)
+        if (request.At > now + ReceiveLabSample.Slack || request.At < sample.ReceivedAt - ReceiveLabSample.Slack)
             return Refusal.OfField("lab-time", "at", "分析时间应在接收样品之后、现在之前，请核对。");
-        if (ask.SpikeAdded is null != ask.SpikeFound is null || ask.SpikeAdded < LeastSpike)
+        if (request.SpikeAdded is null != request.SpikeFound is null || request.SpikeAdded < LeastSpike)
             return Refusal.OfField("lab-spike", "spikeAdded", "加标量应大于0，并且和加标后测定值一起填写。");
-        if (Typed.Text(ask.Why).Length == 0 && sample.Counting().Exists(each => ItemName.Same(each.Item, ask.Item)))
+        if (UserInput.Text(request.Why).Length == 0 && sample.Counting().Exists(each => ItemName.Same(each.Item, request.Item)))
             return Refusal.OfField("lab-again", "why", "这个项目已有结果，请写明重新录入的原因。");
-        return Concentration.Fault("value", ask.Value)
-            ?? Concentration.Fault("blank", ask.Blank)
-            ?? Concentration.Fault("duplicate", ask.Duplicate)
-            ?? Concentration.Fault("spikeAdded", ask.SpikeAdded)
-            ?? Concentration.Fault("spikeFound", ask.SpikeFound);
+        return Concentration.Fault("value", request.Value)
+            ?? Concentration.Fault("blank", request.Blank)
+            ?? Concentration.Fault("duplicate", request.Duplicate)
+            ?? Concentration.Fault("spikeAdded", request.SpikeAdded)
+            ?? Concentration.Fault("spikeFound", request.SpikeFound);
     }
 
-    private async Task<Outcome<AccreditedItem>> Accredited(LabSample sample, Request ask, DateOnly day, CancellationToken ct)
+    private async Task<Outcome<AccreditedItem>> Accredited(LabSample sample, Request request, DateOnly day, CancellationToken ct)
     {
         var all = db.Set<AccreditedItem>().AsNoTracking().Where(each => each.LaboratoryId == sample.LaboratoryId && each.Matrix == sample.Matrix);
-        var named = (await all.ToListAsync(ct)).FindAll(each => ItemName.Same(each.Name, ask.Item));
+        var named = (await all.ToListAsync(ct)).FindAll(each => ItemName.Same(each.Name, request.Item));
         if (named is not [{ Name: var name }, ..])
             return Refusal.OfField(
                 "lab-item",
                 "item",
-                $"{sample.Matrix.InChinese()}中的{Typed.Line(ask.Item)}不在{sample.LaboratoryName}的资质认定范围内，请交有资质的实验室分析。"
+                $"{sample.Matrix.InChinese()}中的{UserInput.Line(request.Item)}不在{sample.LaboratoryName}的资质认定范围内，请交有资质的实验室分析。"
             );
-        var (method, methods) = (Typed.NameKey(ask.Method ?? ""), string.Join("；", named.Select(each => each.Method)));
-        var meant = named.FindAll(each => method.Length == 0 || Typed.NameKey(each.Method) == method);
+        var (method, methods) = (UserInput.NameKey(request.Method ?? ""), string.Join("；", named.Select(each => each.Method)));
+        var meant = named.FindAll(each => method.Length == 0 || UserInput.NameKey(each.Method) == method);
         if (meant.Count == 0)
             return Refusal.OfField("lab-method", "method", $"这个方法不在{name}的资质认定范围内。认定的方法是：{methods}。");
         return meant.FindAll(each => each.HoldsOn(day)) switch

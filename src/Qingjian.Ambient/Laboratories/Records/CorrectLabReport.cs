@@ -1,11 +1,11 @@
 namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>更正: the sample takes all three steps again. Its report holds until the next is signed.</summary>
-internal sealed class CorrectLabReport : ActOn<LabSample, Reasoned>
+internal sealed class CorrectLabReport : ActOn<LabSample, ReasonRequest>
 {
-    public override Task<Refusal?> Do(LabSample entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(LabSample entity, ReasonRequest request, Work work)
     {
-        entity.Correction = Typed.Text(ask.Reason);
+        entity.Correction = UserInput.Text(request.Reason);
         return Task.FromResult<Refusal?>(null);
     }
 }

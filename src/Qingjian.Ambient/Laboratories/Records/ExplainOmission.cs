@@ -1,15 +1,15 @@
 namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>说明缺项: why items that were asked for have no result. The report prints it.</summary>
-internal sealed class ExplainOmission : ActOn<LabSample, Reasoned>
+internal sealed class ExplainOmission : ActOn<LabSample, ReasonRequest>
 {
     public override Task<bool> Useful(LabSample entity, Work work) => Task.FromResult(entity.Missing() is not null);
 
-    public override Task<Refusal?> Do(LabSample entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(LabSample entity, ReasonRequest request, Work work)
     {
         if (entity.Missing() is not { } items)
             return Task.FromResult<Refusal?>(Refusal.Of("lab-complete", "待测项目都已有结果，请直接提交审核。"));
-        entity.Omission = Typed.Text(ask.Reason);
+        entity.Omission = UserInput.Text(request.Reason);
         work.Say($"说明缺项：{items}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -89,7 +89,7 @@ internal sealed class LabSample : ILiving<LabSampleState>, IHoldsFiles
     public void Strike(string item, string reason, Work work) =>
         Analyses = [
             .. Analyses.Select(each =>
-                each.Struck is null && ItemName.Same(each.Item, item) ? each with { Struck = new(work.Caller.Name, work.Now, Typed.Text(reason)) } : each
+                each.Struck is null && ItemName.Same(each.Item, item) ? each with { Struck = new(work.Caller.Name, work.Now, UserInput.Text(reason)) } : each
             ),
         ];
 

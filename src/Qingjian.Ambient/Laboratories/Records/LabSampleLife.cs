@@ -8,15 +8,15 @@ internal static class LabSampleLife
     public static readonly Life<LabSample, LabSampleState> Table = new Life<LabSample, LabSampleState>("lab-sample", "实验室样品")
         .Entering<TimeProvider>((_, sample, now) => (sample.Since, sample.Review) = (now, sample.State is Received ? null : sample.Review))
         .Act<AnalyseSample, AnalyseSample.Request>("analyse", "录入分析", Permission.ReviewData, From(Received))
-        .Act<Plain>("submit", "提交审核", Permission.ReviewData, From(Received).To(Analysed), not: (sample, _) => Unready(sample))
+        .Act<EmptyRequest>("submit", "提交审核", Permission.ReviewData, From(Received).To(Analysed), not: (sample, _) => Unready(sample))
         .Act<StrikeAnalysis, StrikeAnalysis.Request>("strike", "撤销一项", Permission.ReviewData, From(Received))
-        .Act<ExplainOmission, Reasoned>("omit", "说明缺项", Permission.ReviewData, From(Received))
-        .Act<ReviewLabSample, Plain>("review", "审核", Permission.ReviewData, From(Analysed).To(Reviewed))
-        .Act<Reasoned>("send-back", "退回", Permission.ReviewData, From(Analysed).To(Received))
-        .Act<SignLabReport, Plain>("sign", "签发", Permission.ApproveReports, From(Reviewed).To(LabSampleState.Issued))
-        .Act<Reasoned>("return", "不予签发", Permission.ApproveReports, From(Reviewed).To(Received))
-        .Act<CorrectLabReport, Reasoned>("correct", "更正", Permission.ReviewData, From(LabSampleState.Issued).To(Received))
-        .Act<Reasoned>("void", "作废", Permission.ReviewData, From(Received).To(LabSampleState.Void), not: (sample, _) =>
+        .Act<ExplainOmission, ReasonRequest>("omit", "说明缺项", Permission.ReviewData, From(Received))
+        .Act<ReviewLabSample, EmptyRequest>("review", "审核", Permission.ReviewData, From(Analysed).To(Reviewed))
+        .Act<ReasonRequest>("send-back", "退回", Permission.ReviewData, From(Analysed).To(Received))
+        .Act<SignLabReport, EmptyRequest>("sign", "签发", Permission.ApproveReports, From(Reviewed).To(LabSampleState.Issued))
+        .Act<ReasonRequest>("return", "不予签发", Permission.ApproveReports, From(Reviewed).To(Received))
+        .Act<CorrectLabReport, ReasonRequest>("correct", "更正", Permission.ReviewData, From(LabSampleState.Issued).To(Received))
+        .Act<ReasonRequest>("void", "作废", Permission.ReviewData, From(Received).To(LabSampleState.Void), not: (sample, _) =>
             sample.Reports.Count == 0 ? null : Refusal.Of("lab-reported", "这个样品已经出过报告，不能作废；请撤销有误的项目，再提交审核。")
         );
 

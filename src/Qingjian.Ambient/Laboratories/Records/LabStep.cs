@@ -3,7 +3,7 @@ using Qingjian.Matters.Contract;
 namespace Qingjian.Ambient.Laboratories.Records;
 
 /// <summary>A step after the analysis. Nobody takes two, and a calibration that was withdrawn meanwhile stops it.</summary>
-internal abstract class LabStep(IInstrumentRegister register) : ActOn<LabSample, Plain>
+internal abstract class LabStep(IInstrumentRegister register) : ActOn<LabSample, EmptyRequest>
 {
     public override async Task<Refusal?> Not(LabSample entity, Work work)
     {

@@ -57,9 +57,9 @@ internal static class ReceiveLabSample
             site.Name,
             MatrixOf(site.Kind),
             request.TakenAt,
-            Typed.Line(request.TakenBy),
-            Typed.Line(request.Wanted),
-            Typed.Line(request.Condition)
+            UserInput.Line(request.TakenBy),
+            UserInput.Line(request.Wanted),
+            UserInput.Line(request.Condition)
         );
         return await Begin(request.LaboratoryId, request.ReceivedAt, source with { SiteId = site.Id }, db, desk, ct);
     }
@@ -77,7 +77,7 @@ internal static class ReceiveLabSample
         if ((await Unreceived(db, bottles, ct)).Find(each => each.Id == request.BottleId) is not { } bottle)
             return Refusal.OfField("lab-bottle", "bottleId", "这个样品瓶已经接收、已有结果或者已经作废，请重新选择。").ToProblem();
         var origin = $"执法样品{bottle.Code}（封条{bottle.Seal}）";
-        var source = new Source(origin, request.Matrix, bottle.TakenAt, bottle.TakenBy, bottle.Factors, Typed.Line(request.Condition)) { Bottle = bottle };
+        var source = new Source(origin, request.Matrix, bottle.TakenAt, bottle.TakenBy, bottle.Factors, UserInput.Line(request.Condition)) { Bottle = bottle };
         return await Begin(request.LaboratoryId, request.ReceivedAt, source, db, desk, ct);
     }
 

@@ -5,16 +5,16 @@ namespace Qingjian.Ambient.Laboratories.Records;
 /// <summary>撤销一项: it stays in the record and is reported no more.</summary>
 internal sealed class StrikeAnalysis : ActOn<LabSample, StrikeAnalysis.Request>
 {
-    internal sealed record Request(long Version, [Asks("项目", Most = 40)] string Item, [Asks("理由", Most = 300)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, [Asks("项目", Most = 40)] string Item, [Asks("理由", Most = 300)] string Reason) : IRequest, IHasReason;
 
     public override Task<bool> Useful(LabSample entity, Work work) => Task.FromResult(entity.Counting().Count > 0);
 
-    public override Task<Refusal?> Do(LabSample entity, Request ask, Work work)
+    public override Task<Refusal?> Do(LabSample entity, Request request, Work work)
     {
-        if (entity.Counting().Find(each => ItemName.Same(each.Item, ask.Item)) is not { } analysis)
+        if (entity.Counting().Find(each => ItemName.Same(each.Item, request.Item)) is not { } analysis)
             return Task.FromResult<Refusal?>(Refusal.OfField("lab-no-analysis", "item", "这个项目没有结果，请从已录入的项目中选择。"));
         var missing = entity.Missing();
-        entity.Strike(analysis.Item, ask.Reason, work);
+        entity.Strike(analysis.Item, request.Reason, work);
         // What was said of the missing items did not mean this one.
         if (entity.Missing() != missing)
             entity.Omission = null;

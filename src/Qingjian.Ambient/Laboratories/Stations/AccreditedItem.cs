@@ -36,13 +36,13 @@ internal sealed class AccreditedItem : IScoped
 
     public bool HoldsOn(DateOnly day) => !(day < ValidFrom) && day <= ValidUntil;
 
-    public (string, SampleMatrix, string, string) Key() => (LaboratoryId, Matrix, ItemName.Key(Name), Typed.NameKey(Method));
+    public (string, SampleMatrix, string, string) Key() => (LaboratoryId, Matrix, ItemName.Key(Name), UserInput.NameKey(Method));
 }
 
 /// <summary>Certificates, standards and sites spell an item each in their own way: pH, PH值; 氨氮, 氨氮（以N计）.</summary>
 internal static partial class ItemName
 {
-    public static string Key(string name) => CountedAs().Replace(Typed.NameKey(name), "").TrimEnd('值');
+    public static string Key(string name) => CountedAs().Replace(UserInput.NameKey(name), "").TrimEnd('值');
 
     public static bool Same(string one, string other) => Key(one) == Key(other);
 

@@ -111,7 +111,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
     {
         var (limit, unit) = ((decimal?)null, cells.Text(Unit));
         if (cells.Optional(Limit) is { } typed)
-            if (!Typed.Measured(typed).Try(out var read, out var why))
+            if (!UserInput.Measured(typed).Try(out var read, out var why))
                 cells.Fault(Limit, why.Message);
             else if (read.Unit.Length == 0 || unit.Length == 0)
                 (limit, unit) = (read.Value, unit + read.Unit);
@@ -119,7 +119,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
                 cells.Fault(Limit, $"检出限的单位不能换算为{unit}，请核对。");
         if (cells.Optional(Matrix) is null)
             cells.Fault(Matrix, "请填写类别。");
-        var matrix = Signs.Where(each => Typed.Mention(cells.Text(Matrix), each.Sign) >= 0).Select(SampleMatrix? (each) => each.Matrix).FirstOrDefault()
+        var matrix = Signs.Where(each => UserInput.Mention(cells.Text(Matrix), each.Sign) >= 0).Select(SampleMatrix? (each) => each.Matrix).FirstOrDefault()
             ?? cells.Choice(Matrix, Matrices, SampleMatrix.Water);
         cells.Stores(Matrix, matrix.InChinese());
         if (limit is { } least)
@@ -147,8 +147,8 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
 
     private Laboratory? StationOf(Cells cells, List<Laboratory> stations)
     {
-        var key = Typed.NameKey(cells.Text(Station));
-        if (stations.FindAll(each => key.Length == 0 ? each.Id == db.Caller.OrganisationId : Typed.NameKey(each.Name) == key) is [var station])
+        var key = UserInput.NameKey(cells.Text(Station));
+        if (stations.FindAll(each => key.Length == 0 ? each.Id == db.Caller.OrganisationId : UserInput.NameKey(each.Name) == key) is [var station])
         {
             cells.Fills(Station, station.Name, "没有填写，按本单位。");
             return station;

@@ -51,7 +51,7 @@ internal static class KeepAccreditation
                 ? Refusal.OfField("accredited-until", "validUntil", "有效期早于批准日期，或者年份不对，请按证书填写。")
             : request.DetectionLimit is <= 0 or > Concentration.Most
                 ? Refusal.OfField("accredited-limit", "detectionLimit", "检出限应为方法给出的正数；没有检出限的请留空。")
-            : request.DetectionLimit is not null && Typed.Filled(request.Unit).Length == 0 ? Refusal.OfField("accredited-unit", "unit", "请填写检出限的单位。")
+            : request.DetectionLimit is not null && UserInput.Filled(request.Unit).Length == 0 ? Refusal.OfField("accredited-unit", "unit", "请填写检出限的单位。")
             : request.HoldingHours is < 1 or > MostHours
                 ? Refusal.OfField("accredited-holding", "holdingHours", $"保存期应在1到{MostHours}小时之间；方法没有规定的请留空。")
             : null
@@ -64,9 +64,9 @@ internal static class KeepAccreditation
             Division = station.Division,
             LaboratoryId = station.Id,
             Matrix = request.Matrix,
-            Name = Typed.Line(request.Name),
-            Method = Typed.Line(request.Method),
-            Unit = UnitOf(Typed.Filled(request.Unit)),
+            Name = UserInput.Line(request.Name),
+            Method = UserInput.Line(request.Method),
+            Unit = UnitOf(UserInput.Filled(request.Unit)),
             DetectionLimit = request.DetectionLimit,
             HoldingHours = request.HoldingHours,
             ValidFrom = request.ValidFrom,

@@ -39,9 +39,9 @@ internal static class KeepLaboratory
         {
             Id = card.Id,
             Division = card.Division[..6],
-            Name = Typed.Line(request.Name) is { Length: > 0 } name ? name : card.Name,
+            Name = UserInput.Line(request.Name) is { Length: > 0 } name ? name : card.Name,
             Area = request.Area,
-            Certificate = Typed.Narrow(request.Certificate ?? ""),
+            Certificate = UserInput.Narrow(request.Certificate ?? ""),
         };
         db.Add(station);
         await db.Commit(new Act("laboratory.register", Laboratory.Type, station.Id, $"登记监测站{station.Name}"), ct);
@@ -56,7 +56,7 @@ internal static class KeepLaboratory
         if ((AskedFields.Fault(request) ?? Fault(request.Area)) is { } fault)
             return fault.ToProblem();
         db.Expect(station, request.Version);
-        (station.Name, station.Area, station.Certificate) = (Typed.Line(request.Name), request.Area, Typed.Narrow(request.Certificate ?? ""));
+        (station.Name, station.Area, station.Certificate) = (UserInput.Line(request.Name), request.Area, UserInput.Narrow(request.Certificate ?? ""));
         await db.Commit(new Act("laboratory.amend", Laboratory.Type, id, $"修改监测站{station.Name}"), ct);
         live.Raise(Laboratory.Topic);
         return TypedResults.NoContent();

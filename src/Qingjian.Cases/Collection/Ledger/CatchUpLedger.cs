@@ -33,7 +33,7 @@ internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger
     {
         if (await Among(Behind, [.. ids], ct) is { Count: > 0 } behind)
             await Post(behind, ct);
-        await desk.Each<OpenCourtWindow, Plain>(await Among(Unwatched, [.. ids], ct), file => new(file.Version), ct);
+        await desk.Each<OpenCourtWindow, EmptyRequest>(await Among(Unwatched, [.. ids], ct), file => new(file.Version), ct);
     }
 
     private async Task Post(List<string> ids, CancellationToken ct)

@@ -7,7 +7,7 @@ internal static partial class DecisionNumbers
     private static partial Regex Serial { get; }
 
     /// <summary>Year and count of each number in a text, e.g. 2026-12.</summary>
-    public static IEnumerable<string> SerialsIn(string text) => Serial.Matches(Typed.NameKey(text)).Select(Said).Distinct();
+    public static IEnumerable<string> SerialsIn(string text) => Serial.Matches(UserInput.NameKey(text)).Select(Said).Distinct();
 
     /// <summary>Whether a text names some penalty by a number, known or not.</summary>
     public static bool Mentioned(string text) =>
@@ -16,7 +16,7 @@ internal static partial class DecisionNumbers
     /// <summary>Whether a text names this number.</summary>
     public static bool Names(string text, string number) => Plain(text).Contains(Plain(number), StringComparison.Ordinal);
 
-    private static string Plain(string text) => Serial.Replace(Typed.NameKey(text), found => $"〔{Said(found)}〕");
+    private static string Plain(string text) => Serial.Replace(UserInput.NameKey(text), found => $"〔{Said(found)}〕");
 
     private static string Said(Match found) => $"{found.Groups["year"].Value}-{found.Groups["count"].Value}";
 }

@@ -79,7 +79,7 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
             Number = number,
             Serial = DecisionNumbers.SerialsIn(number).FirstOrDefault() ?? "",
             Party = debtor.Party,
-            PartyKey = Typed.NameKey(debtor.Party),
+            PartyKey = UserInput.NameKey(debtor.Party),
             ImposedOn = book.Accounts is [var first, ..] ? first.From : from,
             DueOn = dueOn,
             FromDay = from.DayNumber,

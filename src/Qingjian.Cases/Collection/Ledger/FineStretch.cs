@@ -76,5 +76,5 @@ internal sealed class FineReceipt : IScoped
     public required string Number { get; init; }
 
     /// <summary>Width, blanks and capitals make no other receipt; nor do the noughts in front, which a list loses when an office program saves it.</summary>
-    public static string KeyOf(string receiptNo) => Typed.NameKey(receiptNo).TrimStart('0');
+    public static string KeyOf(string receiptNo) => UserInput.NameKey(receiptNo).TrimStart('0');
 }

@@ -75,7 +75,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
                 cells.Fault(Amount, amount is null ? "请填写缴款金额。" : "金额须大于零，最多两位小数；退款和冲正不在这里登记。");
             if (Debit.IsMatch(cells.Text(Side)) || Reversal.IsMatch(cells.Text(Remark)))
                 cells.Fault("", "这一笔是支出、退款或者冲正，不在这里登记。退还罚款的，请在案件中登记退款。");
-            else if (!Credit.IsMatch(Typed.NameKey(cells.Text(Side))))
+            else if (!Credit.IsMatch(UserInput.NameKey(cells.Text(Side))))
                 cells.Fault(Side, $"看不出“{cells.Text(Side)}”是收入还是支出。确是收到的款项，请改填“贷”或者“收入”。");
             if (fee < Money.Zero || fee > amount)
                 cells.Fault(Fee, "加处罚款应在零和缴款金额之间。");

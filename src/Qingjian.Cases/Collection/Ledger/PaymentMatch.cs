@@ -42,7 +42,7 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
 
     private async Task<Outcome<Found>> ByNumber(Candidate named, string payer)
     {
-        if (payer.Length > 0 && Typed.NameKey(payer) != Typed.NameKey(named.Party))
+        if (payer.Length > 0 && UserInput.NameKey(payer) != UserInput.NameKey(named.Party))
             return Refusal.Of("payer", $"{named.Number}的当事人是{named.Party}，不是“{payer}”。请核对文号；确系代缴的，把缴款人留空。");
         var book = await Book(named);
         // The number of a changed decision leads on to what it became.
@@ -53,7 +53,7 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
 
     private async Task<Outcome<Found>> ByParty(string payer, DateOnly on, Money amount)
     {
-        var key = Typed.NameKey(payer);
+        var key = UserInput.NameKey(payer);
         var (owing, fitting) = (new List<string>(), new List<Found>());
         foreach (var each in await Candidates(row => row.PartyKey == key && row.Unsettled && row.UntilDay == FineStretch.Never))
         {

@@ -55,7 +55,7 @@ internal sealed partial record DecisionNumber(string Head, int Year, string Seri
 
     /// <summary>Reads one in any width and with any of the usual brackets; null for what is none.</summary>
     public static DecisionNumber? Read(string typed) =>
-        Form.Match(Typed.NameKey(typed)) is { Success: true } parts
+        Form.Match(UserInput.NameKey(typed)) is { Success: true } parts
             ? new(parts.Groups["head"].Value, int.Parse(parts.Groups["year"].ValueSpan, CultureInfo.InvariantCulture), parts.Groups["serial"].Value)
             : null;
 

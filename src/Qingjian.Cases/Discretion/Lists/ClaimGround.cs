@@ -11,7 +11,7 @@ internal sealed class ClaimGround(CaseOffice office, Rulebook book, IWeighing we
     /// <param name="Kind">One of what may follow from it.</param>
     /// <param name="Proofs">For each condition that the file does not answer by itself.</param>
     /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(string ItemId, LeniencyKind Kind, IReadOnlyList<Shown> Proofs, long Version) : IAsk
+    internal sealed record Request(string ItemId, LeniencyKind Kind, IReadOnlyList<Shown> Proofs, long Version) : IRequest
     {
         /// <summary>Number of the violation; null is the first.</summary>
         public int? Violation { get; init; }

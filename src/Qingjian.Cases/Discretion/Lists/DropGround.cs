@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Discretion.Lists;
 /// <summary>撤回清单事项: its conditions are not met after all. A fine that was lowered for it is weighed anew.</summary>
 internal sealed class DropGround(CaseOffice office) : ActOnCase<DropGround.Request>(office)
 {
-    internal sealed record Request(string ItemId, string Reason, long Version) : IAsk, IReasoned
+    internal sealed record Request(string ItemId, string Reason, long Version) : IRequest, IHasReason
     {
         /// <summary>Number of the violation; null is the first.</summary>
         public int? Violation { get; init; }

@@ -190,7 +190,7 @@ internal static class ImportSheets
     {
         List<Refusal> faults = [];
         var head = AskedFields.ReadRequest(request, faults);
-        head = head with { Title = head.Title.Trim('《', '》'), Formula = Typed.Optional(request.Formula) };
+        head = head with { Title = head.Title.Trim('《', '》'), Formula = UserInput.Optional(request.Formula) };
         foreach (var (field, percent) in new[] { ("heavierMost", head.HeavierMost), ("lighterMost", head.LighterMost), ("mitigatedMost", head.MitigatedMost) })
             if (percent is < 0 or > 100)
                 faults.Add(field, "应在0至100之间。");

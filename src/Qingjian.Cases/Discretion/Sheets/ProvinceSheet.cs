@@ -22,7 +22,7 @@ internal sealed partial record SheetLine(string Place, IReadOnlyList<string> Cel
         sheet
             .Rows.Select(row => new SheetLine(
                 sheet.Name.Length > 0 ? $"工作表“{sheet.Name}”第{row.Number}行" : $"第{row.Number}行",
-                [.. row.Cells.Select(cell => Blanks.Replace(Typed.Text(cell), ""))]
+                [.. row.Cells.Select(cell => Blanks.Replace(UserInput.Text(cell), ""))]
             ))
             .Where(line => !string.Concat(line.Cells).Trim('-', '—').All(char.IsAsciiDigit) || line.Cells.Count(cell => cell is [>= '1' and <= '9']) > 2);
 }

@@ -52,7 +52,7 @@ internal static partial class SheetFigures
     private static partial Regex Product { get; }
 
     /// <summary>A cell without blanks and line breaks, in narrow signs.</summary>
-    public static string Plain(string cell) => string.Concat(Typed.Narrow(cell).Where(sign => !char.IsWhiteSpace(sign)));
+    public static string Plain(string cell) => string.Concat(UserInput.Narrow(cell).Where(sign => !char.IsWhiteSpace(sign)));
 
     /// <summary>A plain cell with its amounts in figures: 处以十万元 becomes 处10万元. Words that are not plainly one number stay as they are.</summary>
     public static string InFigures(string cell)
@@ -116,7 +116,7 @@ internal static partial class SheetFigures
             return null;
         var percent = match.Groups["percent"].Success ? Number(match, "percent") : Math.Round(100 * Number(match, "above") / Number(match, "below"), 12);
         var bare = match.Groups["percent"].Success && !match.Groups["sign"].Success;
-        return Math.Abs(percent) > 100 || (bare && percent != 0 && !inPercent) ? null : Typed.Trimmed(percent);
+        return Math.Abs(percent) > 100 || (bare && percent != 0 && !inPercent) ? null : UserInput.Trimmed(percent);
     }
 
     /// <summary>The fines of 2万元以上4万元以下, 一万元以下, 20万元 or 所收费用3倍以上3.5倍以下, and what their figures count.</summary>
@@ -152,8 +152,8 @@ internal static partial class SheetFigures
     private static (decimal Figure, string Counts) Amount(decimal figure, string unit) =>
         unit switch
         {
-            "万元" or "万" => (Typed.Trimmed(figure * 10_000), "元"),
-            "千元" => (Typed.Trimmed(figure * 1_000), "元"),
+            "万元" or "万" => (UserInput.Trimmed(figure * 10_000), "元"),
+            "千元" => (UserInput.Trimmed(figure * 1_000), "元"),
             _ => (figure, unit),
         };
 }

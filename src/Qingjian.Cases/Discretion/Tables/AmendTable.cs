@@ -7,7 +7,7 @@ internal sealed class AmendTable(Rulebook book) : ActOn<OwnTable, AmendTable.Req
     /// <param name="FirstDay">From which it holds.</param>
     /// <param name="LastDay">Up to which it holds; null while no end is known.</param>
     /// <param name="Tiers">Keys as <c>GET /{id}/tiers</c> gives them; null leaves them as they are.</param>
-    internal sealed record Request(long Version, DateOnly FirstDay, DateOnly? LastDay = null, IReadOnlyList<string>? Tiers = null) : IAsk;
+    internal sealed record Request(long Version, DateOnly FirstDay, DateOnly? LastDay = null, IReadOnlyList<string>? Tiers = null) : IRequest;
 
     /// <summary>Why the caller may not load or correct tables, or null.</summary>
     public static Refusal? NotKeeper(Caller caller) =>
@@ -23,13 +23,13 @@ internal sealed class AmendTable(Rulebook book) : ActOn<OwnTable, AmendTable.Req
 
     public override Task<Refusal?> Not(OwnTable entity, Work work) => Task.FromResult(NotKeeper(work.Caller));
 
-    public override Task<Refusal?> Do(OwnTable entity, Request ask, Work work) => Task.FromResult(Amend(entity, ask, work));
+    public override Task<Refusal?> Do(OwnTable entity, Request request, Work work) => Task.FromResult(Amend(entity, request, work));
 
-    private Refusal? Amend(OwnTable entity, Request ask, Work work)
+    private Refusal? Amend(OwnTable entity, Request request, Work work)
     {
-        if (WrongDays(ask.FirstDay, ask.LastDay) is { } wrong)
+        if (WrongDays(request.FirstDay, request.LastDay) is { } wrong)
             return wrong;
-        if (ask.Tiers is { } keys)
+        if (request.Tiers is { } keys)
         {
             var (all, table) = (TierChoice.All(book, work.Today, entity.Division), entity.IsItem ? null : entity.Read());
             var tiers = all.FindAll(tier => keys.Contains(tier.Key));
@@ -39,9 +39,9 @@ internal sealed class AmendTable(Rulebook book) : ActOn<OwnTable, AmendTable.Req
                 return Refusal.OfField("table-tiers", "tiers", $"表中的罚款数额不是按“{unfit.Said}”的法定幅度定的，不能用于该档。");
             entity.Bind(tiers);
         }
-        (entity.FirstDay, entity.LastDay, entity.AmendedBy) = (ask.FirstDay, ask.LastDay, work.Caller.PersonId);
-        var until = ask.LastDay is { } last ? $"至{BeijingTime.InChinese(last)}" : "";
-        work.Say($"更正适用范围：{BeijingTime.InChinese(ask.FirstDay)}起{until}{(ask.Tiers is null ? "" : $"，适用于{entity.Applies}")}");
+        (entity.FirstDay, entity.LastDay, entity.AmendedBy) = (request.FirstDay, request.LastDay, work.Caller.PersonId);
+        var until = request.LastDay is { } last ? $"至{BeijingTime.InChinese(last)}" : "";
+        work.Say($"更正适用范围：{BeijingTime.InChinese(request.FirstDay)}起{until}{(request.Tiers is null ? "" : $"，适用于{entity.Applies}")}");
         return null;
     }
 }

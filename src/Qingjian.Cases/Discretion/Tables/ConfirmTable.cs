@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Discretion.Tables;
 /// <summary>A second person has held the table against its text; from then on cases are weighed by it.</summary>
 internal sealed class ConfirmTable(IDivisions divisions) : ActOn<OwnTable, ConfirmTable.Request>
 {
-    internal sealed record Request(long Version, [Asks("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", Most = 200)] string Source) : IAsk;
+    internal sealed record Request(long Version, [Asks("对照的文件", Hint = "文件名称和出处，如省厅网站公布的文本", Most = 200)] string Source) : IRequest;
 
     public override Task<bool> Useful(OwnTable entity, Work work) => Task.FromResult(Confirms(work.Caller));
 
@@ -18,12 +18,12 @@ internal sealed class ConfirmTable(IDivisions divisions) : ActOn<OwnTable, Confi
 
     private static bool Confirms(Caller caller) => caller.May(Permission.ConfirmRules) || caller.May(Permission.DecideCases);
 
-    public override Task<Refusal?> Do(OwnTable entity, Request ask, Work work)
+    public override Task<Refusal?> Do(OwnTable entity, Request request, Work work)
     {
         entity.Guests = NameList.Of(Below(entity.Division));
         var until = entity.LastDay is { } last ? $"，至{BeijingTime.InChinese(last)}" : "";
         work.Say($"确认，自{BeijingTime.InChinese(entity.FirstDay)}起适用{until}")
-            .Because(ask.Source)
+            .Because(request.Source)
             .Fixed((entity.IsItem ? entity.ReadItem().Rule : entity.Read().Rule).Digest);
         return Task.FromResult<Refusal?>(null);
     }

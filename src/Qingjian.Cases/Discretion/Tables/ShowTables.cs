@@ -112,7 +112,7 @@ internal static class ShowTables
         if (await shelf.Own(id, ct) is not { } own)
             return Problems.NotFound();
         var (all, keys, table) = (TierChoice.All(shelf.Book, shelf.Db.Today, own.Division), own.TierKeys(), own.IsItem ? null : own.Read());
-        var (words, cited) = (Typed.Narrow(q ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries), Citation.Read(own.Cited) ?? []);
+        var (words, cited) = (UserInput.Narrow(q ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries), Citation.Read(own.Cited) ?? []);
         var found =
             words.Length > 0 ? all.FindAll(tier => words.All(word => $"{tier.Key}{tier.Said}".Contains(word, StringComparison.OrdinalIgnoreCase)))
             : own.IsItem ? TierChoice.OfDuty(all, cited)

@@ -78,7 +78,7 @@ internal sealed partial class TableReader
 
     // A heading is the same with or without its unit, and in either width.
     private static string? TitleOf(string cell, string[] titles) =>
-        Typed.NameKey(cell).Trim('*', ':') is var typed ? titles.FirstOrDefault(title => Typed.NameKey(title) == typed || title.Split('（')[0] == typed) : null;
+        UserInput.NameKey(cell).Trim('*', ':') is var typed ? titles.FirstOrDefault(title => UserInput.NameKey(title) == typed || title.Split('（')[0] == typed) : null;
 
     private void Sort(SheetTable sheet)
     {
@@ -119,7 +119,7 @@ internal sealed partial class TableReader
         var (title, issuer, document) = (Text(Head(Title), Title, true), Text(Head(Issuer), Issuer, true), Text(Head(Document), Document, true));
         var model = Text(Head(Model), Model, true).Length == 0 ? null : OneOf(Head(Model), Model, Models);
         var (causes, all) = (CausesOf(catalogue), Text(Head(Causes), Causes) == AllCauses);
-        if (!Typed.Day(Text(Head(FirstDay), FirstDay)).Try(out var day, out var noDay))
+        if (!UserInput.Day(Text(Head(FirstDay), FirstDay)).Try(out var day, out var noDay))
             faults.Add((Head(FirstDay).Place, $"{FirstDay}：{noDay.Message}"));
         var factors = Factors(model == "expression");
         if (model is not null && (factors.Count == 0) != (model == "interval"))
@@ -169,13 +169,13 @@ internal sealed partial class TableReader
     {
         var percent = Number(Head(title), title, 0, 100) ?? 0;
         if (percent is > 0 and < 1)
-            faults.Add((Head(title).Place, $"{title}不到1，可能是表格软件去掉了百分号，请写成{Typed.Trimmed(percent * 100)}。"));
+            faults.Add((Head(title).Place, $"{title}不到1，可能是表格软件去掉了百分号，请写成{UserInput.Trimmed(percent * 100)}。"));
         return percent;
     }
 
     private List<string> CausesOf(CauseCatalogue catalogue)
     {
-        var (line, typed) = (Head(Causes), Typed.NameKey(Text(Head(Causes), Causes, true)));
+        var (line, typed) = (Head(Causes), UserInput.NameKey(Text(Head(Causes), Causes, true)));
         var codes = CauseForm.Matches(typed).Select(each => each.Value).Distinct().ToList();
         if (typed is not ("" or AllCauses) && CauseForm.Replace(typed, "").Trim('、', ',', ';', '/') is { Length: > 0 } rest)
             faults.Add((line.Place, $"适用案由中的“{rest}”不是案由编号。请逐个填写，如V003、V004，或者填“{AllCauses}”。"));
@@ -190,7 +190,7 @@ internal sealed partial class TableReader
         foreach (var line in grades)
         {
             // People write what a factor's rows share into the first alone.
-            var id = Typed.NameKey(Text(line, FactorId, factors.Count == 0));
+            var id = UserInput.NameKey(Text(line, FactorId, factors.Count == 0));
             if (factors is [.., var last] && (id.Length == 0 || id == last.Id))
                 last.Lines.Add(line);
             else if (!IdForm.IsMatch(id) || factors.Exists(each => each.Id == id))
@@ -244,7 +244,7 @@ internal sealed partial class TableReader
 
     private JsonObject Vector(Line line)
     {
-        var (typed, choices) = (Typed.NameKey(Text(line, Chosen)), new JsonObject());
+        var (typed, choices) = (UserInput.NameKey(Text(line, Chosen)), new JsonObject());
         foreach (Match choice in Choice.Matches(typed))
             choices[choice.Groups["id"].Value] = choice.Groups["grade"].Success ? choice.Groups["grade"].Value : DiscretionFactor.NotApplicable;
         if (Choice.Replace(typed, "").Length > 0)
@@ -267,9 +267,9 @@ internal sealed partial class TableReader
 
     private string Text(Line line, string title, bool required = false)
     {
-        var whole = Typed.Line(line.Cells.GetValueOrDefault(title));
+        var whole = UserInput.Line(line.Cells.GetValueOrDefault(title));
         // 无 is a grade, and elsewhere a sign for nothing.
-        var text = title == Grade ? whole : Typed.Filled(whole);
+        var text = title == Grade ? whole : UserInput.Filled(whole);
         var fault =
             SheetText.IsError(text) ? $"{title}是没有结果或者出错的公式，请直接填写内容。"
             : text.Length > LongestText ? $"{title}不能超过{LongestText}个字。"
@@ -285,12 +285,12 @@ internal sealed partial class TableReader
 
     private decimal? Number(Line line, string title, string text, decimal least, decimal most)
     {
-        if (!Typed.Number(text).Try(out var number, out var why))
+        if (!UserInput.Number(text).Try(out var number, out var why))
             faults.Add((line.Place, $"{title}：{why.Message}"));
-        else if (number < least || number > most || (title == From && Typed.Narrow(text).EndsWith('%')))
+        else if (number < least || number > most || (title == From && UserInput.Narrow(text).EndsWith('%')))
             faults.Add((line.Place, $"{title}应为{least}至{most}之间的数，现在是“{text}”。"));
         else
-            return Typed.Trimmed(number);
+            return UserInput.Trimmed(number);
         return null;
     }
 
@@ -299,7 +299,7 @@ internal sealed partial class TableReader
 
     private T? Meant<T>(Line line, string title, string text, (string Word, T Value)[] words)
     {
-        if (Typed.Choice(text, [.. words.Select(each => each.Word)]) is >= 0 and var at)
+        if (UserInput.Choice(text, [.. words.Select(each => each.Word)]) is >= 0 and var at)
             return words[at].Value;
         faults.Add((line.Place, $"{title}“{text}”不在选项中，应为{string.Join('、', words.Select(each => each.Word))}之一。"));
         return default;

@@ -68,7 +68,7 @@ internal static class TableWords
 
     /// <summary>A formula with the signs that the parser knows.</summary>
     public static string Operators(string formula) =>
-        Typed.Narrow(formula.Replace("²", "^2", StringComparison.Ordinal)).Replace('×', '*').Replace('÷', '/').Replace('−', '-');
+        UserInput.Narrow(formula.Replace("²", "^2", StringComparison.Ordinal)).Replace('×', '*').Replace('÷', '/').Replace('−', '-');
 
     public static string WordOf<T>(IEnumerable<(string Word, T Value)> words, T value) => words.First(each => Equals(each.Value, value)).Word;
 }

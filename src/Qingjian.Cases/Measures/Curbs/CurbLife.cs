@@ -36,5 +36,5 @@ internal static class CurbLife
             From(Referred).Or(ShutDown, InForce, Lifted, FollowedUp)
         )
         .Under("限制生产停产整治办法第八条")
-        .Act<EndCurb, Reasoned>("end", "终止", Permission.DecideCases, From(CurbState.Ordered, InForce, Lifted).To(Ended));
+        .Act<EndCurb, ReasonRequest>("end", "终止", Permission.DecideCases, From(CurbState.Ordered, InForce, Lifted).To(Ended));
 }

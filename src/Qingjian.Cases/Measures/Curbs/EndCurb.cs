@@ -4,11 +4,11 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Measures.Curbs;
 
 /// <summary>终止: the order has lost its object, because the decision fell or the party has ceased to exist.</summary>
-internal sealed class EndCurb(CaseOffice office) : ActOnTrack<Curb, Reasoned>(office)
+internal sealed class EndCurb(CaseOffice office) : ActOnTrack<Curb, ReasonRequest>(office)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
-    protected override async Task<Refusal?> Do(Curb track, Reasoned request, CaseWork work)
+    protected override async Task<Refusal?> Do(Curb track, ReasonRequest request, CaseWork work)
     {
         (track.EndedOn, track.Unserved) = (track.EndedOn ?? work.Today, 0);
         await work.Clocks.EndAll(track.Id, work.Today, "终止", work.Cancellation);

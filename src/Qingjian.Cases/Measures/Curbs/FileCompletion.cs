@@ -14,7 +14,7 @@ internal sealed class FileCompletion(CaseOffice office, FileStore files) : ActOn
         long Version,
         [Asks("监测报告", Optional = true, Hint = "须附监测报告；决定自备案之日起解除")] IReadOnlyList<string>? FileIds = null,
         [Asks("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override async Task<Refusal?> Not(Curb track, CaseWork work) =>
         await work.NeitherPartyNorOfficer()

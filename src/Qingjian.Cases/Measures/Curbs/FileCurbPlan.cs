@@ -12,7 +12,7 @@ internal sealed class FileCurbPlan(CaseOffice office, FileStore files) : ActOnTr
         long Version,
         [Asks("附件", Optional = true)] IReadOnlyList<string>? FileIds = null,
         [Asks("收到日期", Optional = true, Hint = "仅执法人员登记书面材料时填写")] DateOnly? ReceivedOn = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<bool> Useful(Curb track, CaseWork work) => Task.FromResult(track.PlanOn is null);
 

@@ -12,7 +12,7 @@ internal sealed class FollowUpCurb(CaseOffice office, FileStore files) : ActOnTr
         [Asks("检查情况", Most = 2000)] string Reason,
         long Version,
         [Asks("笔录、监测报告", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Refusal? Closed(Curb entity) =>
         entity.State == CurbState.InForce

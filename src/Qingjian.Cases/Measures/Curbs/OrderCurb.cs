@@ -32,25 +32,25 @@ internal sealed class OrderCurb(CaseOffice office, MeasureLaw law, CurbTrust tru
             trust.Confirmed,
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "no-ground",
                 "有法定情形",
                 "限制生产停产整治办法第五条、第六条",
-                it => Ground(it.Work, it.Ask) is null,
+                it => Ground(it.Work, it.Request) is null,
                 "限制生产、停产整治须有法定情形，请从列表中选择。"
             )
             {
                 Field = "groundId",
             },
             new("curb-not-decided", "处罚决定中有这一种处罚", Articles, it =>
-                Kind(it.Work, it.Ask) is var kind && !it.Case.Decision!.Penalty.Has(kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop)
+                Kind(it.Work, it.Request) is var kind && !it.Case.Decision!.Penalty.Has(kind == CurbKind.Limit ? PenaltyKinds.Limit : PenaltyKinds.Stop)
                     ? kind.InChinese() + Undecided
                     : null
             ),
             new("curb-ordered", "还没有责令过", "", async it =>
-                Kind(it.Work, it.Ask) is var kind && (await it.Work.Tracks()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
+                Kind(it.Work, it.Request) is var kind && (await it.Work.Tracks()).OfType<Curb>().Any(other => other.Kind == kind && other.State != CurbState.Ended)
                     ? $"本案已经责令{kind.InChinese()}。再次责令的，须另行告知并决定。"
                     : null
             ),

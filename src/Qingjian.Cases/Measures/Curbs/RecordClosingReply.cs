@@ -12,7 +12,7 @@ internal sealed class RecordClosingReply(CaseOffice office, FileStore files) : A
         [Asks("批复文件")] IReadOnlyList<string> FileIds,
         long Version,
         [Asks("批复日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Task<Refusal?> Not(Curb track, CaseWork work) => work.Uncertified();
 

@@ -10,7 +10,7 @@ internal sealed class RecordHalt(CaseOffice office) : ActOnTrack<Curb, RecordHal
         [Asks("停止违法排污的日期", Hint = "自这一天起不再按日计罚", Past = true, Code = "measure-time")] DateOnly On,
         [Asks("核查情况", Most = 1000)] string Reason,
         long Version
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(Curb track, CaseWork work) => Task.FromResult(track.HaltedOn is null);
 

@@ -19,7 +19,7 @@ internal sealed class ReferForClosing(CaseOffice office, MeasureLaw law, CurbTru
         [Asks("事实和理由", Most = 2000)] string Reason,
         long Version,
         [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
-    ) : ITicked, IReasoned;
+    ) : ITicked, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.DailyFines;
 /// <summary>安排暗查 (按日办法 art 10): the day lies before the two officers, and nothing that the party reads tells it.</summary>
 internal sealed class PlanReinspection(CaseOffice office) : ActOnCase<PlanReinspection.Request>(office)
 {
-    internal sealed record Request([Asks("暗查日期", Hint = "不通知当事人，企业账号看不到")] DateOnly On, long Version) : IAsk;
+    internal sealed record Request([Asks("暗查日期", Hint = "不通知当事人，企业账号看不到")] DateOnly On, long Version) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -22,11 +22,11 @@ internal sealed class PlanReinspection(CaseOffice office) : ActOnCase<PlanReinsp
             },
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("reinspection-late", "暗查安排在今天至复查期限之间", "按日连续处罚办法第十条", async it =>
                 await it.Work.Clocks.Running(it.Case.Id, "daily_reinspection", it.Work.Cancellation) is var clock
-                && (it.Ask.On < it.Today || it.Ask.On > (clock?.DueOn ?? clock?.NotBefore))
+                && (it.Request.On < it.Today || it.Request.On > (clock?.DueOn ?? clock?.NotBefore))
                     ? $"暗查应安排在今天至复查期限（{clock?.Shown}）之间，逾期复查的不能按日计罚。"
                     : null
             )

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.DailyFines;
 /// <summary>提请按日连续处罚 (按日办法 arts 5, 7, 15): a case of its own, which goes the whole ordinary way with an amount that the rounds fix.</summary>
 internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoning) : ActOnCase<ProposeDailyFine.Request>(office)
 {
-    internal sealed record Request([Asks("立案理由", Most = 2000)] string Reason, long Version) : IAsk, IReasoned
+    internal sealed record Request([Asks("立案理由", Most = 2000)] string Reason, long Version) : IRequest, IHasReason
     {
         /// <summary>Number of the violation that goes on; needed where several can be fined by the day.</summary>
         [Asks("拒不改正的违法行为", Optional = true)]
@@ -31,13 +31,13 @@ internal sealed class ProposeDailyFine(CaseOffice office, DailyReckoning reckoni
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "no-violation",
                 "有多项违法排污行为的，选定拒不改正的一项",
                 "",
-                it => it.Ask.Violation is null && reckoning.Liable(it.Case).Count() > 1,
+                it => it.Request.Violation is null && reckoning.Liable(it.Case).Count() > 1,
                 "本案有多项违法排污行为，请选定拒不改正的一项。"
             )
             {

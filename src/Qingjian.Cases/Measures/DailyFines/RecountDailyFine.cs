@@ -9,7 +9,7 @@ internal sealed class RecountDailyFine(CaseOffice office, DailyReckoning reckoni
         [Asks("理由", Most = 1000, Hint = "按原案现有的各轮复查和原罚款数额重新计算")] string Reason,
         long Version,
         [Asks("查实已停止违法排污的日期", Optional = true, Hint = "自这一天起不计罚", Past = true, Code = "measure-time")] DateOnly? StoppedOn = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -17,13 +17,13 @@ internal sealed class RecountDailyFine(CaseOffice office, DailyReckoning reckoni
             .. CaseRules.Officers,
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "measure-time",
                 "停止排污的日期在责令改正决定书送达之后",
                 "",
-                it => it.Ask.StoppedOn < it.Case.Daily!.Stretches[0].ServedOn,
+                it => it.Request.StoppedOn < it.Case.Daily!.Stretches[0].ServedOn,
                 "停止排污的日期应在责令改正决定书送达之后、今天之前，请核对。"
             )
             {

@@ -13,7 +13,7 @@ internal sealed class DisposeOfEvidence(CaseOffice office, FileStore files) : Ac
         [Asks("处理情况", Most = 1000, Hint = "写入通知书；送交鉴定的写明鉴定机构")] string Reason,
         long Version,
         [Asks("保全的材料或者鉴定委托书", Optional = true, Hint = "上传后列入本案证据")] IReadOnlyList<string>? FileIds = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Refusal? Closed(Preservation entity) =>
         entity.State switch

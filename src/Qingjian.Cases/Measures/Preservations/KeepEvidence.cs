@@ -15,7 +15,7 @@ internal sealed class KeepEvidence(CaseOffice office) : ActOnTrack<Preservation,
         [Asks("见证人", Optional = true, Most = 50, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
         [Asks("紧急情况及负责人同意情况", Optional = true, Most = 500, Hint = "批准以前实施的必填：哪位负责人、何时、以何种即时通讯方式同意")]
             string? Urgency = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<Refusal?> Not(Preservation track, CaseWork work) => work.Uncertified();
 

@@ -13,7 +13,7 @@ internal static class PreservationLife
         .Act<RefusePreservation, Ticked>("refuse", "不予批准", Permission.DecideCases, From(Proposed, Unapproved).Or(Dropped, Disposed))
         .Act<KeepEvidence, KeepEvidence.Request>("keep", "实施登记保存", Permission.InvestigateCases, From(Proposed, Approved).Or(Unapproved, Kept))
         .Act<DisposeOfEvidence, DisposeOfEvidence.Request>("dispose", "作出处理", Permission.InvestigateCases, From(Kept).To(Disposed))
-        .Act<Reasoned>("withdraw", "不再实施", Permission.DecideCases, From(Approved).To(Dropped))
+        .Act<ReasonRequest>("withdraw", "不再实施", Permission.DecideCases, From(Approved).To(Dropped))
         .Under("生态环境行政处罚办法第三十二条、第三十三条")
         .House<LapsePreservation, TimeUp>("lapse", "自动解除", From(Unapproved, Kept).To(Lapsed))
         .House<PreservationServed, PaperServed>("served", "文书送达", From(Enum.GetValues<PreservationState>()));

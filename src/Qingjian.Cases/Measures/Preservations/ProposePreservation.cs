@@ -8,12 +8,12 @@ internal sealed class ProposePreservation(CaseOffice office) : ActOnCase<Propose
     /// <param name="Reason">Why it may be lost or hard to get later.</param>
     /// <param name="Things">The list.</param>
     /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request([Asks<Preservation>] string Reason, IReadOnlyList<HeldThing> Things, long Version) : IAsk, IReasoned;
+    internal sealed record Request([Asks<Preservation>] string Reason, IReadOnlyList<HeldThing> Things, long Version) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
-        [new("no-things", "列明登记保存的证据", "生态环境行政处罚办法第三十二条", it => Listed(it.Ask).Fault())];
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
+        [new("no-things", "列明登记保存的证据", "生态环境行政处罚办法第三十二条", it => Listed(it.Request).Fault())];
 
     private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "生态环境行政处罚办法第三十二条");
 

@@ -8,8 +8,8 @@ namespace Qingjian.Cases.Measures.Seizures;
 internal sealed class AnnounceClaim(CaseOffice office) : ActOnTrack<Seizure, AnnounceClaim.Request>(office)
 {
     internal sealed record Request([Asks("无法通知的情况", Most = 500)] string Reason, [Asks("公告的场所或者媒体")] string Medium, long Version)
-        : IAsk,
-            IReasoned;
+        : IRequest,
+            IHasReason;
 
     protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult(track.Kind == SeizureKind.Impounding);
 

@@ -11,7 +11,7 @@ internal sealed class ApplyForRelease(CaseOffice office, FileStore files) : ActO
         long Version,
         [Asks("证明材料", Optional = true)] IReadOnlyList<string>? FileIds = null,
         [Asks("收到日期", Optional = true, Hint = "仅执法人员登记书面申请时填写")] DateOnly? ReceivedOn = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(Seizure track, CaseWork work) => Task.FromResult(track.Application is null);
 

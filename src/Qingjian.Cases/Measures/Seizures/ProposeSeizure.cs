@@ -21,26 +21,26 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
         bool Related,
         bool NotSeizedElsewhere,
         long Version
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.AgainstFirm, .. CaseRules.Officers];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "no-ground",
                 "有法定情形",
                 "查封扣押办法第四条",
-                it => law.On(it.Today).Find(GroundFor.Seizure, it.Ask.GroundId) is null,
+                it => law.On(it.Today).Find(GroundFor.Seizure, it.Request.GroundId) is null,
                 "查封、扣押须有法定情形，请从列表中选择。"
             )
             {
                 Field = "groundId",
             },
-            new("no-things", "列明查封、扣押的场所、设施或者财物", "行政强制法第二十四条", it => Listed(it.Ask).Fault()),
+            new("no-things", "列明查封、扣押的场所、设施或者财物", "行政强制法第二十四条", it => Listed(it.Request).Fault()),
             new("not-seizable", "属于依法可以查封、扣押的类别", "", it =>
                 law.On(it.Today) is var rules
-                && Listed(it.Ask).Result().Find(thing => thing.Sort is null || !rules.SeizableSorts.Contains(thing.Sort)) is { } beyond
+                && Listed(it.Request).Result().Find(thing => thing.Sort is null || !rules.SeizableSorts.Contains(thing.Sort)) is { } beyond
                     ? $"依据{CaseText.Article(rules.SeizureBasis)}，只能查封、扣押{string.Join("、", rules.SeizableSorts)}，请核对“{beyond.Name}”的类别。"
                     : null
             )
@@ -51,7 +51,7 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
                 "unrelated",
                 "与违法行为有关",
                 "行政强制法第二十三条",
-                it => !it.Ask.Related,
+                it => !it.Request.Related,
                 "不得查封、扣押与违法行为无关的场所、设施或者财物，请核实后确认。"
             )
             {
@@ -61,13 +61,13 @@ internal sealed class ProposeSeizure(CaseOffice office, MeasureLaw law) : ActOnC
                 "seized-already",
                 "没有被其他国家机关查封",
                 "行政强制法第二十三条",
-                it => !it.Ask.NotSeizedElsewhere,
+                it => !it.Request.NotSeizedElsewhere,
                 "已被其他国家机关依法查封的，不得重复查封，请核实后确认。"
             )
             {
                 Field = "notSeizedElsewhere",
             },
-            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", it => SecondSeizure.OfHeldOrApproved(it.Work, Listed(it.Ask).Result())),
+            new("seized-already", "没有被本机关查封、扣押", "行政强制法第二十三条", it => SecondSeizure.OfHeldOrApproved(it.Work, Listed(it.Request).Result())),
         ];
 
     private static Outcome<List<HeldThing>> Listed(Request request) => HeldThing.Listed(request.Things, "行政强制法第二十四条");

@@ -23,7 +23,7 @@ internal sealed class RefuseSeizure(CaseOffice office, MeasureLaw law) : ActOnTr
         [Asks("可以不予实施的情形", Optional = true)] string? ExemptionId = null,
         [Asks("所报情形不成立", Optional = true)] bool Unfounded = false,
         [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
-    ) : ITicked, IReasoned;
+    ) : ITicked, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 

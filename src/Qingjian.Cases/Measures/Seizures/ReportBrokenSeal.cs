@@ -13,7 +13,7 @@ internal sealed class ReportBrokenSeal(CaseOffice office, FileStore files) : Act
         [Asks("公安机关", Picks = Picker.Police)] string Police,
         long Version,
         [Asks("照片、录像", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Task<Refusal?> Not(Seizure track, CaseWork work) => work.Uncertified();
 

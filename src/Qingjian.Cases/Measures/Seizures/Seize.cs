@@ -32,7 +32,7 @@ internal sealed class Seize(CaseOffice office, MeasureLaw law) : ActOnTrack<Seiz
         [Asks("见证人", Optional = true, Hint = "当事人不到场或者拒绝签名的必填")] string? Witness = null,
         [Asks("当事人的陈述申辩", Most = MostWords, Optional = true)] string? Statement = null,
         [Asks("紧急情况", Most = MostWords, Optional = true, Hint = "批准以前就已实施的才填")] string? Urgency = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<Refusal?> Not(Seizure track, CaseWork work) => work.Uncertified();
 

@@ -14,7 +14,7 @@ internal static class SeizureLife
         .Act<RefuseSeizure, RefuseSeizure.Request>("refuse", "不予实施", Permission.DecideCases, From(Proposed, Approved, Unapproved).Or(Dropped, Released))
         .Under("行政强制法第十八条、第十九条")
         .Act<ApplyForRelease, ApplyForRelease.Request>("apply-for-release", "申请解除", Permission.InvestigateCases, From(Seizure.Holding), also: Permission.StateDefence)
-        .Act<ReportSeizure, Reasoned>("report", "报请决定", Permission.InvestigateCases, From(Seized))
+        .Act<ReportSeizure, ReasonRequest>("report", "报请决定", Permission.InvestigateCases, From(Seized))
         .Under("查封扣押办法第十九条")
         .Act<ReleaseSeizure, ReleaseSeizure.Request>("release", "解除", Permission.DecideCases, From(Seized, Overdue).To(Released))
         .Act<ReleasePart, ReleasePart.Request>("release-part", "部分解除", Permission.DecideCases, From(Seized))
@@ -32,7 +32,7 @@ internal static class SeizureLife
         .Act<AnnounceClaim, AnnounceClaim.Request>("announce", "公告领回", Permission.InvestigateCases, From(Released, ToReturn).To(Announced))
         .Under("查封扣押办法第二十一条")
         .House<OverrunSeizure, TimeUp>("overrun", "期限届满", From(Unapproved, Seized).To(Overdue))
-        .House<ResumeSeizure, Plain>("resume", "更正后期限尚未届满", From(Overdue).Or(Unapproved, Seized))
+        .House<ResumeSeizure, EmptyRequest>("resume", "更正后期限尚未届满", From(Overdue).Or(Unapproved, Seized))
         .House<EndClaimNotice, TimeUp>("end-notice", "公告期满", From(Announced).To(Unclaimed))
         .House<SeizureServed, PaperServed>("served", "文书送达", From(Enum.GetValues<SeizureState>()).Or(ToReturn, Ended));
 }

@@ -15,7 +15,7 @@ internal sealed class TellTestDays(CaseOffice office) : ActOnTrack<Seizure, Tell
         [Asks("开始日期")] DateOnly From,
         [Asks("结束日期", Hint = "告知书在查封、扣押期满前送达的，这些日子才不计入期限")] DateOnly To,
         long Version
-    ) : IAsk;
+    ) : IRequest;
 
     public override Refusal? Closed(Seizure entity) => entity.State == SeizureState.Overdue ? entity.MustRelease() : null;
 

@@ -42,7 +42,7 @@ internal static class PaymentGuard
         },
         new("required", "有票据号", "", it => string.IsNullOrWhiteSpace(it.Payment.ReceiptNo), "请填写票据号。") { Field = "receiptNo" },
         new("payment-twice", "同一张票据只登记一次", "", it =>
-            it.Account.Payments.FirstOrDefault(each => Typed.NameKey(each.ReceiptNo) == Typed.NameKey(it.Payment.ReceiptNo)) is { } same
+            it.Account.Payments.FirstOrDefault(each => UserInput.NameKey(each.ReceiptNo) == UserInput.NameKey(it.Payment.ReceiptNo)) is { } same
                 ? $"这张票据已经登记（{BeijingTime.InChinese(same.On)}，{same.Sum()} 元），请核对票据号。"
                 : null
         )

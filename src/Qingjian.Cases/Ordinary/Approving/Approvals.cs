@@ -51,11 +51,11 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
     ];
 
     /// <summary>Adds the ticks to the commit of the act that is being done, or says which item stands in the way.</summary>
-    public async Task<Outcome<Approval>> Tick(ITicked ask, string caseId, string division, Work work)
+    public async Task<Outcome<Approval>> Tick(ITicked request, string caseId, string division, Work work)
     {
         var step = law.Of(work.Act.Kind, work.Today);
-        var approves = step.Acts.Contains(work.Act.Kind) && !ask.Refuses();
-        var sheet = new Ticking(step, ask.Items ?? [], approves);
+        var approves = step.Acts.Contains(work.Act.Kind) && !request.Refuses();
+        var sheet = new Ticking(step, request.Items ?? [], approves);
         if (work.CheckNow(Rules, sheet) is { } why)
             return why;
         var approval = new Approval

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Approving;
 
 /// <summary>The request of an act whose items stand in <c>law/approval-items</c>. The act need not check, keep or print them.</summary>
-internal interface ITicked : IAsk
+internal interface ITicked : IRequest
 {
     /// <summary>Label of the items in forms and papers.</summary>
     const string Label = "审核事项";
@@ -18,4 +18,4 @@ internal sealed record Ticked(
     long Version,
     [Asks("意见和理由", Most = 2000)] string Reason,
     [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
-) : ITicked, IReasoned;
+) : ITicked, IHasReason;

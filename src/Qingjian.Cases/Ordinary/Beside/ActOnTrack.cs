@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Beside;
 
 /// <summary>One act on a side track. It works with the papers, roles and evidence of the case; the papers and clocks that it makes are the track's.</summary>
-internal abstract class ActOnTrack<T, TAsk>(CaseOffice office) : ActOn<T, TAsk>
+internal abstract class ActOnTrack<T, TRequest>(CaseOffice office) : ActOn<T, TRequest>
     where T : SideTrack
 {
     /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not.</summary>
@@ -14,7 +14,7 @@ internal abstract class ActOnTrack<T, TAsk>(CaseOffice office) : ActOn<T, TAsk>
     protected virtual Task<Refusal?> Not(T track, CaseWork work) => Task.FromResult<Refusal?>(null);
 
     /// <summary>Does it, or says why not.</summary>
-    protected abstract Task<Refusal?> Do(T track, TAsk request, CaseWork work);
+    protected abstract Task<Refusal?> Do(T track, TRequest request, CaseWork work);
 
     public sealed override async Task<bool> Useful(T entity, Work work) => await Useful(entity, await OnCase(entity, work));
 
@@ -26,12 +26,12 @@ internal abstract class ActOnTrack<T, TAsk>(CaseOffice office) : ActOn<T, TAsk>
             : await Not(entity, onCase) ?? await onCase.Check(PaperHeading.RulesFor(GetType()));
     }
 
-    public sealed override async Task<Refusal?> Do(T entity, TAsk ask, Work work)
+    public sealed override async Task<Refusal?> Do(T entity, TRequest request, Work work)
     {
         var onCase = await OnCase(entity, work);
         if (Role is { } role && onCase.Enter(role) is { } same)
             return same;
-        if ((await onCase.Tick(ask) ?? await Do(entity, ask, onCase)) is { } why)
+        if ((await onCase.Tick(request) ?? await Do(entity, request, onCase)) is { } why)
             return why;
         if (office.Clocks.LateNow(entity.Id) is { } late)
             work.Say($"{work.Act.Title}（{late}）");

@@ -68,7 +68,7 @@ internal static class FindCauses
     private static Ok<Answer> Handle(Request request, Rulebook book, CaseLaw law, Statutes statutes, CallerContext caller)
     {
         var (day, catalogue) = (request.ActDay, book.Causes(request.ActDay).In(caller.Current.Division));
-        var (text, element) = Typed.Text(request.Words) is { Length: > 0 } words ? (words, "") : (Typed.Text(request.Facts), request.Element ?? "");
+        var (text, element) = UserInput.Text(request.Words) is { Length: > 0 } words ? (words, "") : (UserInput.Text(request.Facts), request.Element ?? "");
         var hits = text.Length == 0 ? [] : catalogue.Search(text[..Math.Min(text.Length, Longest)], element, day);
         var kept = (request.Keep ?? []).Except(hits.Select(hit => hit.Row.Code)).Take(MostKept).Select(code => law.Cause(code ?? "", day)).OfType<Cause>();
         return TypedResults.Ok(new Answer([.. hits.Select(hit => Offer(hit.Row, hit.Sure))], [.. kept.Where(Here).Select(row => Offer(row, false))]));

@@ -66,7 +66,7 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
 
     private async Task Keep(string typed, CancellationToken ct)
     {
-        var words = Typed.Narrow(Typed.Line(typed));
+        var words = UserInput.Narrow(UserInput.Line(typed));
         if (words.Length is < 2 or > Longest || LongNumber.IsMatch(words) || Finds(words) || await db.Set<MissedSearch>().CountAsync(ct) >= Most)
             return;
         db.Add(

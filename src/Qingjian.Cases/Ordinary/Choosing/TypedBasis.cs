@@ -35,7 +35,7 @@ internal sealed partial record TypedBasis([Asks("违法行为的名称", Most = 
     public Outcome<LawCandidate> Read(DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
     {
         List<Refusal> faults = [];
-        var name = AskedFields.ReadRequest(this with { Name = Typed.Line(Name).TrimEnd('案', '。') }, faults, "typedBasis.").Name;
+        var name = AskedFields.ReadRequest(this with { Name = UserInput.Line(Name).TrimEnd('案', '。') }, faults, "typedBasis.").Name;
         var duty = Cited(faults, "typedBasis.duty", "违反的条款", Duty, actDay, statutes);
         var penalty = CitedPenalty(faults, "typedBasis.penalty", Penalty, actDay, catalogue, statutes);
         var tier = new TypedPenalty(FineMin, FineMax, Shall, May).Read(faults, "typedBasis");
@@ -124,7 +124,7 @@ internal sealed partial record TypedBasis([Asks("违法行为的名称", Most = 
     /// <summary>The places that a citation means as lawyers write it; null where it cannot be read.</summary>
     public static List<Citation>? Places(string text, Statutes statutes)
     {
-        var bare = string.Concat(Typed.Narrow(text).Where(sign => !char.IsWhiteSpace(sign))).TrimEnd('。').Replace(';', '；');
+        var bare = string.Concat(UserInput.Narrow(text).Where(sign => !char.IsWhiteSpace(sign))).TrimEnd('。').Replace(';', '；');
         var plain = Ordinal.Replace(bare.Replace("、《", "；《", StringComparison.Ordinal), found => $"第{Digits(found.Groups[1].Value)}");
         if (Citation.Read(plain) is not { } read || read.Any(place => place.Law.Contains('第', StringComparison.Ordinal) || place.Article == 0))
             return null;

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>催告 (DOC39): once the time to pay is over and something is still owed.</summary>
 [Issues("DOC39")]
-internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<Plain>(office)
+internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<EmptyRequest>(office)
 {
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -33,7 +33,7 @@ internal sealed class DemandPayment(CaseOffice office, Debts debts) : ActOnCase<
             ),
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Plain request)
+    protected override async Task<Refusal?> Do(CaseWork work, EmptyRequest request)
     {
         var file = work.Case;
         var debt = (await debts.Of(file, work.Today, work.Cancellation))!;

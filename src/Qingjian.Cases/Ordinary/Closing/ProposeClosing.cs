@@ -8,7 +8,7 @@ internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates ma
         [Asks("结案理由", Code = "closing-ground")] string Ground,
         [Asks("处理结果和说明", Most = AsksAttribute.Paragraphs)] string Result,
         long Version
-    ) : IAsk;
+    ) : IRequest;
 
     /// <summary>Grounds of 办法30 art 77.</summary>
     public static IReadOnlyList<string> Grounds => ClosingGrounds.All;
@@ -19,9 +19,9 @@ internal sealed class ProposeClosing(CaseOffice office, Debts debts, Mandates ma
 
     protected override Rule<CaseWork>[] Rules => [.. ClosingGrounds.Rules(debts), CaseRules.NoOpenHint(hints)];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            ClosingGrounds.Fits(debts).For<Sent<Request>>(it => (it.Work, it.Ask.Ground)),
+            ClosingGrounds.Fits(debts).For<CaseRequest<Request>>(it => (it.Work, it.Request.Ground)),
             new("ordered-by-law", "条文规定应当办理的限产停产、其他处罚和移送，已经办理或者写明理由", "", async it =>
                 await Open(it.Work) is [var first, ..] ? first.Why : null
             ),

@@ -17,7 +17,7 @@ internal sealed class RecordPayment(CaseOffice office, Debts debts, IReceipts re
         [Asks("缴款方式", Optional = true)] string Channel,
         long Version,
         [Asks("没收的违法所得（元）", Optional = true)] Money? Confiscated = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override async Task<bool> Useful(CaseWork work) => (await debts.Owed(work)).Yuan > 0;
 

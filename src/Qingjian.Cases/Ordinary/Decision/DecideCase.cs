@@ -21,7 +21,7 @@ internal sealed class DecideCase(
         [Asks("罚款数额（元）", Optional = true)] Money? Fine,
         [Asks("改变数额的理由（写入决定书）", Most = AsksAttribute.Paragraphs, Optional = true)] string? Reason,
         long Version
-    ) : IAsk
+    ) : IRequest
     {
         /// <summary>Each argument of the party at the hearing, with the answer. Without them the decision quotes the record.</summary>
         [Asks("对当事人听证意见的答复（写入决定书）", Optional = true)]
@@ -65,19 +65,19 @@ internal sealed class DecideCase(
             Doubts.Reviewed,
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "no-hearing",
                 "举行了听证的，才答复听证意见",
                 "",
-                it => it.Ask.HearingFindings is [_, ..] && it.Case.Hearing is not { RecordedAt: not null, PartyAbsent: false },
+                it => it.Request.HearingFindings is [_, ..] && it.Case.Hearing is not { RecordedAt: not null, PartyAbsent: false },
                 "本案没有举行听证，不填对听证意见的答复。"
             )
             {
                 Field = "hearingFindings",
             },
-            CaseRules.Reasoned("hearingFindings").For<Sent<Request>>(it => it.Ask.HearingFindings ?? []),
+            CaseRules.Reasoned("hearingFindings").For<CaseRequest<Request>>(it => it.Request.HearingFindings ?? []),
         ];
 
     protected override IEnumerable<RuleHeading> ResultRules => Decided("").Select(rule => rule.For<CaseWork>(Proposal.Latest));

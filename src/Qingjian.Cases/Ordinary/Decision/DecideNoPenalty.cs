@@ -13,7 +13,7 @@ internal sealed class DecideNoPenalty(CaseOffice office, ICrimeHints hints) : Ac
             string Basis,
         [Asks("教育内容和改正情况", Most = AsksAttribute.Paragraphs)] string Education,
         long Version
-    ) : IAsk;
+    ) : IRequest;
 
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;
 
@@ -34,13 +34,13 @@ internal sealed class DecideNoPenalty(CaseOffice office, ICrimeHints hints) : Ac
             CaseRules.NoOpenHint(hints),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "required",
                 "写明不予处罚的依据和理由，或者适用了清单事项",
                 "生态环境行政处罚办法第四十二条",
-                async it => string.IsNullOrWhiteSpace(CaseGround.Pardoning(it.Case, await CaseGround.Of(it.Work)) + it.Ask.Basis),
+                async it => string.IsNullOrWhiteSpace(CaseGround.Pardoning(it.Case, await CaseGround.Of(it.Work)) + it.Request.Basis),
                 "请填写不予处罚的依据和理由。"
             )
             {

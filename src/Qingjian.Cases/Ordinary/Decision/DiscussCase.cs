@@ -15,7 +15,7 @@ internal sealed class DiscussCase(CaseOffice office, HeadsMeeting meeting) : Act
         [Asks("记录人", Picks = Picker.Person)] string RecorderName,
         [Asks("结论", Most = AsksAttribute.Paragraphs)] string Conclusion,
         long Version
-    ) : IAsk
+    ) : IRequest
     {
         /// <summary>Who attends without a vote beside the investigators, as the record names them.</summary>
         [Asks("其他列席人员", Optional = true, Hint = "如大队长、法制审核人员；写姓名，用顿号隔开。调查人员不用填。")]
@@ -28,7 +28,7 @@ internal sealed class DiscussCase(CaseOffice office, HeadsMeeting meeting) : Act
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.BasisCurrent];
 
-    protected override Rule<Sent<Request>>[] RequestRules => [HeadsMeeting.Follows.For<Sent<Request>>(it => (it.Ask.On, Follows(it.Case)))];
+    protected override Rule<CaseRequest<Request>>[] RequestRules => [HeadsMeeting.Follows.For<CaseRequest<Request>>(it => (it.Request.On, Follows(it.Case)))];
 
     protected override IEnumerable<RuleHeading> ResultRules => meeting.Rules;
 

@@ -15,7 +15,7 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
         [Asks("参加人及表决", Hint = "调查人员列席，不参与表决。", Optional = true)] IReadOnlyList<DiscussCase.VoteGiven>? Votes,
         [Asks("记录人", Picks = Picker.Person, Optional = true)] string? RecorderName,
         [Asks("结论", Most = AsksAttribute.Paragraphs, Optional = true)] string? Conclusion
-    ) : IAsk, IReasoned
+    ) : IRequest, IHasReason
     {
         /// <inheritdoc cref="DiscussCase.Request.Attending"/>
         [Asks("其他列席人员", Optional = true)]
@@ -26,13 +26,13 @@ internal sealed class ExtendDecision(CaseOffice office, HeadsMeeting meeting) : 
 
     protected override Rule<CaseWork>[] Rules => [.. Extendable];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "discussion-needed",
                 "第二次延长须经负责人集体讨论",
                 "生态环境行政处罚办法第五十七条",
-                async it => await Clock(it.Work) is { Extensions.Count: 1 } && it.Ask is not { On: not null, Votes.Count: > 0 },
+                async it => await Clock(it.Work) is { Extensions.Count: 1 } && it.Request is not { On: not null, Votes.Count: > 0 },
                 "第二次延长办案期限须经负责人集体讨论，请填写集体讨论的时间、地点、参加人及表决、结论。"
             )
             {

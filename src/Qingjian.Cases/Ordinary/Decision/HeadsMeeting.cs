@@ -92,7 +92,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
         }
         var (place, recorder, conclusion) = (request.Place.Trim(), request.RecorderName.Trim(), request.Conclusion.Trim());
         var paper = await work.Issue("DOC24", _ =>
-            DiscussionRecord.Blocks(work.Case, request.On, place, votes, Typed.Optional(request.Attending), recorder, proposed, conclusion)
+            DiscussionRecord.Blocks(work.Case, request.On, place, votes, UserInput.Optional(request.Attending), recorder, proposed, conclusion)
         );
         await work.AskToSign(paper, "参加人", votes.Select(vote => vote.PersonId));
         return new Discussion(request.On, place, votes, recorder, conclusion, work.Case.EvidenceVersion, paper.Id, work.Now);

@@ -45,10 +45,10 @@ internal sealed class PassLegalReview(CaseOffice office, IOfficers people) : Act
             CaseRules.BasisCurrent,
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("typed-basis-unconfirmed", "自填的依据已经对照原文核对", "", it =>
-                it.Case.HasTypedBasis() && !it.Ask.ConfirmsTypedBasis ? $"本案的{TypedBases.NeedsReview}。请对照原文核对后确认；有误的请退回补充调查。" : null
+                it.Case.HasTypedBasis() && !it.Request.ConfirmsTypedBasis ? $"本案的{TypedBases.NeedsReview}。请对照原文核对后确认；有误的请退回补充调查。" : null
             )
             {
                 Field = "confirmsTypedBasis",

@@ -9,28 +9,28 @@ internal sealed class ResumeDecision(CaseOffice office) : ActOnCase<ResumeDecisi
         long Version,
         [Asks("事由")] TimeNotCounted Ground,
         [Asks("不计入的最后一天", Hint = "收到报告、公告期满或者送达的那一天。", Past = true, Code = "pause-day")] DateOnly Until
-    ) : IAsk;
+    ) : IRequest;
 
     protected override async Task<bool> Useful(CaseWork work) => (await Open(work)).Count > 0;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("no-pause", "这一事由正在扣除", "", async it => await Pause(it) is null ? $"没有正在扣除的{it.Ask.Ground.InChinese()}，请核对事由。" : null)
+            new("no-pause", "这一事由正在扣除", "", async it => await Pause(it) is null ? $"没有正在扣除的{it.Request.Ground.InChinese()}，请核对事由。" : null)
             {
                 Field = "ground",
             },
             new("pause-day", "最后一天不早于第一天", "", async it =>
-                await Pause(it) is { } pause && it.Ask.Until < pause.From ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。" : null
+                await Pause(it) is { } pause && it.Request.Until < pause.From ? $"最后一天应在{BeijingTime.InChinese(pause.From)}之后、今天之前。" : null
             )
             {
                 Field = "until",
             },
         ];
 
-    private static async Task<PausedDays?> Pause(Sent<Request> it) =>
-        (await Open(it.Work)).Find(each => each.ReasonCode == PauseDecision.CodeOf(it.Ask.Ground));
+    private static async Task<PausedDays?> Pause(CaseRequest<Request> it) =>
+        (await Open(it.Work)).Find(each => each.ReasonCode == PauseDecision.CodeOf(it.Request.Ground));
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>提请法制审核 (办法30 art 49).</summary>
-internal sealed class SubmitToLegalReview(CaseOffice office) : ActOnCase<Plain>(office)
+internal sealed class SubmitToLegalReview(CaseOffice office) : ActOnCase<EmptyRequest>(office)
 {
     // After the discussion only where a review is still owed.
     protected override async Task<bool> Useful(CaseWork work) =>
@@ -11,7 +11,7 @@ internal sealed class SubmitToLegalReview(CaseOffice office) : ActOnCase<Plain>(
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Reviewed.When(it => it.Case.Notice is null), CaseRules.BasisCurrent];
 
-    protected override Task<Refusal?> Do(CaseWork work, Plain request)
+    protected override Task<Refusal?> Do(CaseWork work, EmptyRequest request)
     {
         work.Say("提请法制审核", CaseGuards.LegalReviewNeeded(work.Case) ?? "依照本机关规定提请审核");
         return Task.FromResult<Refusal?>(null);

@@ -14,7 +14,7 @@ internal sealed class ApproveFiling(CaseOffice office, UnitHeads heads) : ActOnC
         [Asks("审批意见", Most = AsksAttribute.Paragraphs)] string Opinion,
         long Version,
         [Asks("对责任人员的立案一并批准", Optional = true)] bool Linked = false
-    ) : IAsk;
+    ) : IRequest;
 
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 

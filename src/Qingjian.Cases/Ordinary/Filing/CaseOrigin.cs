@@ -284,7 +284,7 @@ internal sealed partial class CaseOrigin(
                         asked.Person == record.Content.PartyName || asked.Person == record.Content.LegalRepresentative
                             ? EvidenceKind.PartyStatement
                             : EvidenceKind.Testimony,
-                        $"对{Typed.Optional(asked.Duty) ?? "有关人员"}的《调查询问笔录》（{record.Number}{(record.Content.Interviews.Count > 1 ? $"之{ChineseNumber.Of(at + 1)}" : "")}）",
+                        $"对{UserInput.Optional(asked.Duty) ?? "有关人员"}的《调查询问笔录》（{record.Number}{(record.Content.Interviews.Count > 1 ? $"之{ChineseNumber.Of(at + 1)}" : "")}）",
                         "interview",
                         $"{record.Id}/{at + 1}",
                         null,

@@ -9,7 +9,7 @@ internal sealed class EndorseFiling(CaseOffice office) : ActOnCase<EndorseFiling
         [Asks("机构意见", Most = 500)] string Opinion,
         long Version,
         [Asks("对责任人员的立案一并签署", Optional = true)] bool Linked = false
-    ) : IAsk;
+    ) : IRequest;
 
     /// <summary>Whether the proposal lies before him. One that was stored before the step, or before his post was filled, does too.</summary>
     public static bool Open(Case file) =>

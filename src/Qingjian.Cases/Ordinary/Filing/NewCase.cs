@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
 {
     /// <summary>The case without its cause, which <see cref="Rest"/> gives it.</summary>
-    public Case Of(Clue clue, CaseDraft draft, ProposeFiling.Request ask, Party party, Agency agency, IEnumerable<CaseRole> officers) =>
+    public Case Of(Clue clue, CaseDraft draft, ProposeFiling.Request request, Party party, Agency agency, IEnumerable<CaseRole> officers) =>
         new()
         {
             Id = NewId.Make(),
@@ -26,29 +26,29 @@ internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
             FoundOn = draft.FoundOn,
             Place = draft.Place,
             Facts =
-                !string.IsNullOrWhiteSpace(ask.Facts) ? ask.Facts.Trim()
+                !string.IsNullOrWhiteSpace(request.Facts) ? request.Facts.Trim()
                 : draft.Facts.Length > 0 ? draft.Facts
                 : $"线索（{clue.Number}）反映的事项，具体事实有待调查",
-            ActFrom = ask.ActFrom ?? draft.ActFrom,
-            ActTo = ask.ActTo ?? draft.ActTo,
-            CauseCode = ask.CauseCode,
+            ActFrom = request.ActFrom ?? draft.ActFrom,
+            ActTo = request.ActTo ?? draft.ActTo,
+            CauseCode = request.CauseCode,
             CauseName = "",
             Roles = [.. officers],
-            Filing = new Filing(ask.Reason.Trim(), ask.Conditions, db.Caller.PersonId, db.Caller.Name, db.Now),
+            Filing = new Filing(request.Reason.Trim(), request.Conditions, db.Caller.PersonId, db.Caller.Name, db.Now),
             CreatedAt = db.Now,
         };
 
     /// <summary>Gives it cause and title, and the tier that was asked for as its basis where that takes nothing further.</summary>
     /// <returns>Why the basis is left to the investigation, as a sentence; empty where it is not, or none was asked for.</returns>
-    public Outcome<string> Rest(Case file, ProposeFiling.Request ask)
+    public Outcome<string> Rest(Case file, ProposeFiling.Request request)
     {
-        if (!picks.Settle(file.Violations()[0], ask, file.Division).Try(out var one, out var why))
+        if (!picks.Settle(file.Violations()[0], request, file.Division).Try(out var one, out var why))
             return why;
         var left = "";
-        if (ask.BasisKey is not null && !one.IsTyped())
+        if (request.BasisKey is not null && !one.IsTyped())
         {
             var candidates = law.Candidates(one.CauseCode, one.ActTo, db.Today);
-            if (candidates.FirstOrDefault(each => each.Key == ask.BasisKey) is not { } chosen)
+            if (candidates.FirstOrDefault(each => each.Key == request.BasisKey) is not { } chosen)
                 return Refusal.OfField("no-candidate", "basisKey", "所选档次不属于这个案由，或者在行为终了日不适用，请重新选择。");
             var basis = new LawChoice(chosen, candidates, "立案时对照条文选定，适用行为发生时的法律。", db.Caller.Name, db.Now);
             var applied = law.Applied(file, one with { Law = basis }, db.Today, Imposed.Unknown);

@@ -109,32 +109,32 @@ internal sealed class ProposeFiling(
     }
 
     // The case of a clue, which begins with the clue's own act.
-    private async Task<Outcome<string>> Begin(Clue entity, Request ask, Work work)
+    private async Task<Outcome<string>> Begin(Clue entity, Request request, Work work)
     {
-        var along = await origin.Along(entity, ask.ActFrom, ask.ActTo, work.Cancellation);
+        var along = await origin.Along(entity, request.ActFrom, request.ActTo, work.Cancellation);
         var draft = await origin.Draft(entity, along, work.Cancellation);
-        if ((AskedFields.Fault(ask) ?? await work.Check(Rules, new(ask, draft, work.Today))) is { } why)
+        if ((AskedFields.Fault(request) ?? await work.Check(Rules, new(request, draft, work.Today))) is { } why)
             return why;
         var party = draft.Party;
-        if (ask.Party is { } entered && !entered.Read(draft.Party).Try(out party, out why))
+        if (request.Party is { } entered && !entered.Read(draft.Party).Try(out party, out why))
             return why;
-        if ((ask.OwnName ? draft.Branch : draft.Agency) is not { } agency)
+        if ((request.OwnName ? draft.Branch : draft.Agency) is not { } agency)
             return NoAgency;
-        var file = making.Of(entity, draft, ask, party, agency, []);
-        if (!making.Rest(file, ask).Try(out var left, out why))
+        var file = making.Of(entity, draft, request, party, agency, []);
+        if (!making.Rest(file, request).Try(out var left, out why))
             return why;
         var one = file.Violations()[0];
         IReadOnlyList<string?> ids =
-            draft.Officers.Count >= 2 && ask.SecondOfficerId is null
+            draft.Officers.Count >= 2 && request.SecondOfficerId is null
                 ? [.. draft.Officers.Take(2).Select(o => o.PersonId)]
-                : [work.Caller.PersonId, ask.SecondOfficerId];
+                : [work.Caller.PersonId, request.SecondOfficerId];
         var pair = new NamedOfficers(db, officers, ids, entity.Division, entity.EnterpriseId, work.Cancellation);
         if (
             (
                 await work.Check([FilingRules.InTime], (law, one))
                 ?? await work.Check([FilingRules.FinedOnce], (db, entity.ThreadId, one, null, work.Cancellation))
                 ?? await work.Check(NamedOfficers.Rules, pair)
-                ?? await work.Check(OneFine.Rules, await once.Explain(file, ask.AnotherAct, work.Cancellation))
+                ?? await work.Check(OneFine.Rules, await once.Explain(file, request.AnotherAct, work.Cancellation))
             ) is
             { } barred
         )
@@ -153,7 +153,7 @@ internal sealed class ProposeFiling(
         if (entity.FilingExtendedOn is { } extended)
             await clocks.Extend(id, "case_filing", "机关负责人", entity.FilingExtensionReason ?? "", extended, work.Cancellation);
         file.Acted(work.Now, await clocks.Running(id, work.Cancellation));
-        if (await linked.AtFiling(file, ask.Responsible, work.Because(ask.Reason)) is { } unlinked)
+        if (await linked.AtFiling(file, request.Responsible, work.Because(request.Reason)) is { } unlinked)
             return unlinked;
         var line =
             file.HasTypedBasis() ? $"提请立案{TypedBasis.Mark}"

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class ResubmitFiling(CaseOffice office, CausePicks picks, CaseLaw law, UnitHeads heads) : ActOnCase<ResubmitFiling.Request>(office)
 {
     /// <summary>What is left out stays as it is.</summary>
-    internal sealed record Request([Asks("立案理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IAsk, IReasoned, IPicksCause
+    internal sealed record Request([Asks("立案理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason, IPicksCause
     {
         [Asks("违法事实", Most = AsksAttribute.Paragraphs, Hint = "时间、地点、行为、情节、后果。", Optional = true)]
         public string? Facts { get; init; }
@@ -38,9 +38,9 @@ internal sealed class ResubmitFiling(CaseOffice office, CausePicks picks, CaseLa
             .. CaseRules.Officers,
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules => [new("required", "违法事实和违法地点不能清空", "", it => it.Ask.Facts?.Trim() is ""
+    protected override Rule<CaseRequest<Request>>[] RequestRules => [new("required", "违法事实和违法地点不能清空", "", it => it.Request.Facts?.Trim() is ""
                     ? Refusal.OfField("required", "facts", "请填写违法事实。")
-                : it.Ask.Place?.Trim() is "" ? Refusal.OfField("required", "place", "请填写违法地点。")
+                : it.Request.Place?.Trim() is "" ? Refusal.OfField("required", "place", "请填写违法地点。")
                 : null)];
 
     protected override IEnumerable<RuleHeading> ResultRules => [FilingRules.InTime, .. Finding.Rules];

@@ -13,14 +13,14 @@ internal sealed class BeginInterview(CaseOffice office, QuestionBanks banks) : A
         long Version,
         [Asks("被询问人姓名", Most = 50, Hint = "询问应当个别进行，每人一份笔录")] string Person,
         [Asks("被询问人是")] InterviewedAs Capacity
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var opening = banks.On(work.Today).FirstOrDefault(bank => bank.ViolationCodes.Count == 0)?.Questions.Take(OpeningQuestions) ?? [];
-        var known = await Known(work, Typed.Line(request.Person));
+        var known = await Known(work, UserInput.Line(request.Person));
         var interview = new CaseInterview
         {
             Number = $"{work.Case.Number}询问第{(await work.Tracks()).OfType<CaseInterview>().Count() + 1}份",
@@ -35,14 +35,14 @@ internal sealed class BeginInterview(CaseOffice office, QuestionBanks banks) : A
     // What the cases of the act and the record of the visit already say of somebody of this name. The officers can change it all.
     private static async Task<InterviewText> Known(CaseWork work, string name)
     {
-        var (file, key) = (work.Case, Typed.NameKey(name));
+        var (file, key) = (work.Case, UserInput.NameKey(name));
         var first = file.FirmCaseId ?? file.Id;
         var family = await work.Db.Set<Case>().AsNoTracking().Where(each => each.Id == first || each.FirmCaseId == first).ToListAsync(work.Cancellation);
         var parties = family.ConvertAll(each => each.Party);
-        var own = parties.Find(each => (each.Kind == PartyKind.Person || each.Unnamed()) && Typed.NameKey(each.Name) == key);
-        var led = parties.Find(each => each.Kind == PartyKind.Organisation && Typed.NameKey(each.LegalRepresentative ?? "") == key);
+        var own = parties.Find(each => (each.Kind == PartyKind.Person || each.Unnamed()) && UserInput.NameKey(each.Name) == key);
+        var led = parties.Find(each => each.Kind == PartyKind.Organisation && UserInput.NameKey(each.LegalRepresentative ?? "") == key);
         var record = await work.Db.Set<Inspection>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == file.InspectionId, work.Cancellation);
-        var met = record is not null && Typed.NameKey(record.Content.SiteContact) == key ? record.Content : null;
+        var met = record is not null && UserInput.NameKey(record.Content.SiteContact) == key ? record.Content : null;
         return new()
         {
             Person = name,

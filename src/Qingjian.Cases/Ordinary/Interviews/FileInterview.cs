@@ -10,7 +10,7 @@ internal sealed class FileInterview(CaseOffice office) : ActOnTrack<CaseIntervie
         [Asks("签名的笔录", Hint = "最好扫描成一个文件；逐页拍照的，按页序上传")] IReadOnlyList<string> FileIds,
         [Asks("证明内容", Most = 500, Hint = "写入告知书和决定书的证据清单")] string Proves,
         [Asks("被询问人拒绝签名的情况", Optional = true, Most = 500, Hint = "拒绝签名的才填：理由和见证人或者录像，并在笔录上注明")] string? Refused = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override async Task<Refusal?> Not(CaseInterview track, CaseWork work) =>
         await work.Uncertified()
@@ -27,7 +27,7 @@ internal sealed class FileInterview(CaseOffice office) : ActOnTrack<CaseIntervie
         if (stored.Count != ids.Count)
             return Refusal.OfField("no-file", "fileIds", "有文件没有找到，请重新上传。");
         var before = await work.Db.Set<CaseEvidence>().CountAsync(each => each.CaseId == file.Id, work.Cancellation);
-        var refused = Typed.Optional(request.Refused);
+        var refused = UserInput.Optional(request.Refused);
         var name = $"对{track.Text.Person}的《调查询问笔录》{(refused is null ? "" : "（被询问人拒绝签名）")}";
         foreach (var (at, scan) in ids.Select(id => stored[id]).Index())
         {

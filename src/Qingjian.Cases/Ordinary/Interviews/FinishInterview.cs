@@ -7,17 +7,17 @@ using static Qingjian.Platform.Papers.Passages;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>定稿: the text is whole and stays as it is printed. Its check code tells a signed sheet from an earlier print.</summary>
-internal sealed class FinishInterview(CaseOffice office) : ActOnTrack<CaseInterview, Plain>(office)
+internal sealed class FinishInterview(CaseOffice office) : ActOnTrack<CaseInterview, EmptyRequest>(office)
 {
     private const int CodeLength = 12;
 
     protected override Task<Refusal?> Not(CaseInterview track, CaseWork work) => work.Uncertified();
 
-    protected override async Task<Refusal?> Do(CaseInterview track, Plain request, CaseWork work)
+    protected override async Task<Refusal?> Do(CaseInterview track, EmptyRequest request, CaseWork work)
     {
         var text = track.Text with
         {
-            Person = Typed.Line(track.Text.Person),
+            Person = UserInput.Line(track.Text.Person),
             Identity = CodeText.Normalise(track.Text.Identity, out _),
             Rows = [.. track.Text.Rows.Where(row => !string.IsNullOrWhiteSpace(row.Asked + row.Answered))],
         };

@@ -3,11 +3,11 @@ using Qingjian.Cases.Ordinary.Beside;
 namespace Qingjian.Cases.Ordinary.Interviews;
 
 /// <summary>退回修改, where the person wants something put right before he signs, or 作废: the printed sheet no longer counts.</summary>
-internal sealed class UnfixInterview(CaseOffice office) : ActOnTrack<CaseInterview, Reasoned>(office)
+internal sealed class UnfixInterview(CaseOffice office) : ActOnTrack<CaseInterview, ReasonRequest>(office)
 {
     protected override Task<Refusal?> Not(CaseInterview track, CaseWork work) => work.Check([CaseRules.Handler]);
 
-    protected override Task<Refusal?> Do(CaseInterview track, Reasoned request, CaseWork work)
+    protected override Task<Refusal?> Do(CaseInterview track, ReasonRequest request, CaseWork work)
     {
         track.Sheet = null;
         return Task.FromResult<Refusal?>(null);

@@ -19,18 +19,18 @@ internal sealed class AddEvidence(CaseOffice office) : ActOnCase<AddEvidence.Req
         [Asks("结果告知日期", Optional = true, Hint = "已告知的填写；未告知的在证据列表中制作监测结果告知书并送达。")] DateOnly? ResultToldOn,
         long Version,
         [Asks("证明哪一项", Optional = true, Hint = "营业执照、质控记录等请选明；也可以随后在“对应证据”中逐项勾选。")] ProofPoint? Point = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("future-day", "提取日期不晚于今天", "", it => it.Ask.TakenOn > it.Today, "提取日期不能晚于今天。") { Field = "takenOn" },
+            new("future-day", "提取日期不晚于今天", "", it => it.Request.TakenOn > it.Today, "提取日期不能晚于今天。") { Field = "takenOn" },
             new(
                 "told-day",
                 "告知监测结果的日期在提取日期和今天之间",
                 "",
-                it => it.Ask.ResultToldOn > it.Today || it.Ask.ResultToldOn < it.Ask.TakenOn,
+                it => it.Request.ResultToldOn > it.Today || it.Request.ResultToldOn < it.Request.TakenOn,
                 "告知监测结果的日期不能早于取得报告的提取日期，也不能晚于今天；尚未告知的请不填。"
             )
             {

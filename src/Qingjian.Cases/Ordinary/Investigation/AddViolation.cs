@@ -20,7 +20,7 @@ internal sealed class AddViolation(CaseOffice office, CaseLaw law, CausePicks pi
         [Asks("发现日期", Hint = "调查中才发现的，请改为那一天。")] DateOnly FoundOn,
         [Asks("危害后果", Hint = "决定追责期限的长短。")] HarmDone Harm,
         long Version
-    ) : IAsk, IPicksCause
+    ) : IRequest, IPicksCause
     {
         /// <inheritdoc/>
         public string? CauseKey { get; init; }
@@ -42,13 +42,13 @@ internal sealed class AddViolation(CaseOffice office, CaseLaw law, CausePicks pi
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "found-day",
                 "发现日期在违法行为的起始日和今天之间",
                 "",
-                it => it.Ask.FoundOn < it.Ask.ActFrom || it.Ask.FoundOn > it.Today,
+                it => it.Request.FoundOn < it.Request.ActFrom || it.Request.FoundOn > it.Today,
                 "发现日期不能早于违法行为的起始日，也不能晚于今天。"
             )
             {

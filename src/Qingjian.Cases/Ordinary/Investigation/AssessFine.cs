@@ -18,7 +18,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
         Money Confirmed,
         string Reason,
         long Version
-    ) : IAsk, IReasoned
+    ) : IRequest, IHasReason
     {
         /// <summary>Why the amount is not the table's; null takes <see cref="Reason"/> for it.</summary>
         public string? Deviation { get; init; }
@@ -138,7 +138,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
             AdjustmentPercent = request.AdjustmentPercent,
             OtherLaw = await OtherWeighing.Of(work, weighing, one, request, assessment, CaseGround.CutOf(grounds)),
             Outlier = outlier,
-            OutlierReason = outlier is null ? null : Typed.Optional(request.OutlierReason),
+            OutlierReason = outlier is null ? null : UserInput.Optional(request.OutlierReason),
         };
         file.Put(one with { Assessment = assessment });
         if (assessment.Suggested is not null || file.Further.Count > 0)
@@ -181,7 +181,7 @@ internal sealed class AssessFine(CaseOffice office, IWeighing weighing) : ActOnC
             Paragraph = result.Paragraph,
             Steps = result.Steps,
             Unknown = [.. table.Factors.Where(factor => result.Unknown.Contains(factor.Id)).Select(factor => factor.Name)],
-            Deviation = follows ? null : Typed.Optional(request.Deviation) ?? request.Reason.Trim(),
+            Deviation = follows ? null : UserInput.Optional(request.Deviation) ?? request.Reason.Trim(),
         };
     }
 

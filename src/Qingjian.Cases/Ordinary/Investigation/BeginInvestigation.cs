@@ -4,17 +4,17 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class BeginInvestigation(CaseOffice office) : ActOnCase<BeginInvestigation.Request>(office)
 {
     /// <param name="NoConflict">Neither officer has a reason to withdraw.</param>
-    internal sealed record Request([Asks("两名承办人均无应当回避的情形")] bool NoConflict, long Version) : IAsk;
+    internal sealed record Request([Asks("两名承办人均无应当回避的情形")] bool NoConflict, long Version) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "withdrawal",
                 "两名承办人确认没有应当回避的情形",
                 "生态环境行政处罚办法第六条",
-                it => !it.Ask.NoConflict,
+                it => !it.Request.NoConflict,
                 "请确认两名办案人员均无须回避的情形；有应当回避情形的，请由负责人更换人员。"
             )
             {

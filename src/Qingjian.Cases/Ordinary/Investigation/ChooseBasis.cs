@@ -9,7 +9,7 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
     /// <param name="Key">Key of the candidate, e.g. V003/code, or V040/code/plan#defied for a further tier.</param>
     /// <param name="Reason">选择理由.</param>
     /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(string Key, string Reason, long Version) : IAsk, IReasoned
+    internal sealed record Request(string Key, string Reason, long Version) : IRequest, IHasReason
     {
         /// <summary>The base in yuan or the number of units, where the chosen fine or that of the other law counts from one.</summary>
         public decimal? Counted { get; init; }
@@ -55,7 +55,7 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
         {
             Counted = request.Counted,
             Found = found,
-            Compared = Typed.Optional(request.Compared),
+            Compared = UserInput.Optional(request.Compared),
             NamesEarlierDuty = !chosen.InForceOnActDay,
             Power = law.Power(chosen, file.Division, work.Today),
         };
@@ -63,10 +63,10 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
         basis = basis with
         {
             Within = applied.Compared?.Only,
-            Condition = found.Count > 0 || chosen.Terms().If is not null || applied.Compared?.Only is not null ? Typed.Optional(request.Condition) : null,
-            OldLawReason = applied.Compared is null ? null : Typed.Optional(request.OldLawReason),
+            Condition = found.Count > 0 || chosen.Terms().If is not null || applied.Compared?.Only is not null ? UserInput.Optional(request.Condition) : null,
+            OldLawReason = applied.Compared is null ? null : UserInput.Optional(request.OldLawReason),
         };
-        var typed = chosen.ViolatedLaw.Length == 0 || Typed.Optional(request.DutyReason) is not null;
+        var typed = chosen.ViolatedLaw.Length == 0 || UserInput.Optional(request.DutyReason) is not null;
         applied = applied with { Choice = basis, DutyTyped = typed, ConditionWaits = chosen.Terms().Id is null };
         if (work.Unit.CheckNow([.. BasisRules.Choice, .. BasisRules.Reasons], applied) is { } barred)
             return barred;
@@ -79,7 +79,7 @@ internal sealed class ChooseBasis(CaseOffice office, CaseLaw law, Statutes statu
                 return Refusal.OfField("required", "violated", "请填写违反的条款（目录中没有，请查对法律原文）。");
             basis = basis with { Chosen = chosen with { ViolatedLaw = request.Violated!.Trim() } };
         }
-        else if (Typed.Optional(request.DutyReason) is { } dutyReason)
+        else if (UserInput.Optional(request.DutyReason) is { } dutyReason)
         {
             List<Refusal> faults = [];
             var duty = TypedBasis.Written(TypedBasis.Cited(faults, "violated", "违反的条款", request.Violated ?? "", one.ActTo, statutes));

@@ -6,19 +6,19 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class DropViolation(CaseOffice office) : ActOnCase<DropViolation.Request>(office)
 {
     /// <param name="Violation">Its number, from 2.</param>
-    internal sealed record Request(int Violation, [Asks("撤回的理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IAsk, IReasoned;
+    internal sealed record Request(int Violation, [Asks("撤回的理由", Most = AsksAttribute.Paragraphs)] string Reason, long Version) : IRequest, IHasReason;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Further.Count > 0);
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "first-violation",
                 "不是立案时的那一项违法行为",
                 "",
-                it => it.Ask.Violation == 1,
+                it => it.Request.Violation == 1,
                 "第一项是立案时的违法行为，不能撤回。认定有误的，请“认定违法事实”更正。"
             )
             {

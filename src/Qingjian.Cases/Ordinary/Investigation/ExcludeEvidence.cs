@@ -27,20 +27,20 @@ internal sealed class ExcludeEvidence(CaseOffice office) : ActOnCase<ExcludeEvid
         [Asks("证据", Code = "no-evidence")] string EvidenceId,
         [Asks("法定理由")] Exclusion Ground,
         [Asks("具体情况", Most = AsksAttribute.Paragraphs)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "no-site-data",
                 "以现场数据为准的，排除的是自动监测数据，且案卷中有现场监测报告",
                 "生态环境行政处罚办法第三十条",
                 async it =>
-                    it.Ask.Ground == Exclusion.SiteDataPrevail
+                    it.Request.Ground == Exclusion.SiteDataPrevail
                     && await it.Work.Evidence() is var all
-                    && all.FirstOrDefault(e => e.Id == it.Ask.EvidenceId) is { } piece
+                    && all.FirstOrDefault(e => e.Id == it.Request.EvidenceId) is { } piece
                     && (piece.Origin != "verdict" || !all.Any(e => e.MonitoringReport)),
                 "这一理由只用于自动监测数据，且案卷中须有现场监测报告，请先登记报告。"
             )

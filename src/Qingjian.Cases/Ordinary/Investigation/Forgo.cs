@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
 /// <summary>An officer records why a step that the law orders is not taken. The heads read it in the report and in the form of closing.</summary>
-internal abstract class Forgo(CaseOffice office, Mandates mandates, string step) : ActOnCase<Reasoned>(office)
+internal abstract class Forgo(CaseOffice office, Mandates mandates, string step) : ActOnCase<ReasonRequest>(office)
 {
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -14,7 +14,7 @@ internal abstract class Forgo(CaseOffice office, Mandates mandates, string step)
             },
         ];
 
-    protected override async Task<Refusal?> Do(CaseWork work, Reasoned request)
+    protected override async Task<Refusal?> Do(CaseWork work, ReasonRequest request)
     {
         var mandate = (await Open(work))!;
         work.Forgo(step, mandate.Article, request.Reason);

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotation quotation) : ActOnCase<OrderRectification.Request>(office)
 {
     /// <param name="Due">改正期限, a Beijing day.</param>
-    internal sealed record Request([Asks("改正内容", Most = AsksAttribute.Paragraphs)] string Content, [Asks("改正期限")] DateOnly Due, long Version) : IAsk
+    internal sealed record Request([Asks("改正内容", Most = AsksAttribute.Paragraphs)] string Content, [Asks("改正期限")] DateOnly Due, long Version) : IRequest
     {
         /// <summary>Beijing day on which the monitoring report that shows the discharge came in; the order is due from it (按日办法 art 8).</summary>
         [Asks("取得监测报告的日期", Optional = true)]
@@ -37,14 +37,14 @@ internal sealed class OrderRectification(CaseOffice office, CaseLaw law, Quotati
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("due-past", "改正期限不早于今天", "", it => it.Ask.Due < it.Today, "改正期限不能早于今天。") { Field = "due" },
+            new("due-past", "改正期限不早于今天", "", it => it.Request.Due < it.Today, "改正期限不能早于今天。") { Field = "due" },
             new(
                 "report-day",
                 "取得监测报告的日期在违法行为发生之后，不晚于今天",
                 "",
-                it => it.Ask.ReportOn > it.Today || it.Ask.ReportOn < it.Case.Violations().Min(one => one.ActFrom),
+                it => it.Request.ReportOn > it.Today || it.Request.ReportOn < it.Case.Violations().Min(one => one.ActFrom),
                 "取得监测报告的日期应在违法行为发生之后、今天之前。"
             )
             {

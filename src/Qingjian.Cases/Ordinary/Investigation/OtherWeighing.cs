@@ -7,15 +7,15 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed record OtherWeighing(string Key, Money? Fine, IReadOnlyList<FineStep> Steps)
 {
     /// <summary>Null where the law has not changed, or the fine is to be carried to the same place in the other range.</summary>
-    public static async Task<OtherWeighing?> Of(CaseWork work, IWeighing weighing, Violation one, AssessFine.Request ask, FineAssessment own, FineCut? cut)
+    public static async Task<OtherWeighing?> Of(CaseWork work, IWeighing weighing, Violation one, AssessFine.Request request, FineAssessment own, FineCut? cut)
     {
         if (work.Law.Compared(work.Case, one, work.Today, Imposed.Unknown) is not { Other: { } other, Options.Count: > 0 } || other.Terms().Fine is null)
             return null;
         var tables = await weighing.Tables(work.Case, one with { Law = one.Law! with { Chosen = other } }, work.Cancellation);
         if (tables.FirstOrDefault(each => each.Rule.Id == own.TableId) is not { } table)
             return own is { TableId.Length: > 0, ExampleOnly: false } && tables.Any(each => !each.ExampleOnly) ? new(other.Key, null, []) : null;
-        var adjustment = new Adjustment(ask.Adjustment, ask.AdjustmentPercent, ask.Reason) { Cut = cut };
-        return own.Suggested == own.Confirmed && Judgement.Discretion.Suggest(table, AssessFine.ByFactor(ask.Choices), adjustment).Try(out var result, out _)
+        var adjustment = new Adjustment(request.Adjustment, request.AdjustmentPercent, request.Reason) { Cut = cut };
+        return own.Suggested == own.Confirmed && Judgement.Discretion.Suggest(table, AssessFine.ByFactor(request.Choices), adjustment).Try(out var result, out _)
             ? new(other.Key, result.Final, result.Steps)
             : null;
     }

@@ -15,7 +15,7 @@ internal sealed class RecordFacts(CaseOffice office, CausePicks picks) : ActOnCa
         [Asks("违法行为终了日", Hint = "法律依据按终了日选取。")] DateOnly ActTo,
         [Asks("案由（违法行为）")] string CauseCode,
         long Version
-    ) : IAsk, IPicksCause
+    ) : IRequest, IPicksCause
     {
         /// <summary>What the act did; null leaves what was said at filing.</summary>
         [Asks("危害后果", Optional = true, Hint = "决定追责期限的长短。")]

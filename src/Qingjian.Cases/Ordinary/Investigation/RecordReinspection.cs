@@ -12,7 +12,7 @@ internal sealed class RecordReinspection(CaseOffice office, FileStore files) : A
         [Asks("复查结果", Hint = "登记为已改正的，不再按日连续处罚。")] ReinspectionFinding Finding,
         [Asks("复查情况", Most = AsksAttribute.Paragraphs)] string Note,
         long Version
-    ) : IAsk
+    ) : IRequest
     {
         /// <summary>Stored files of its record; they become evidence of this case and of a daily fine that follows.</summary>
         [Asks("复查笔录", Optional = true, Hint = "登记为证据，按日连续处罚时随案带入。")]
@@ -44,13 +44,13 @@ internal sealed class RecordReinspection(CaseOffice office, FileStore files) : A
             },
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "reinspection-day",
                 "复查日期在送达之后，不晚于今天",
                 "",
-                it => it.Ask.On < it.Case.Rectification!.ServedOn || it.Ask.On > it.Today,
+                it => it.Request.On < it.Case.Rectification!.ServedOn || it.Request.On > it.Today,
                 "复查日期应在送达之后、今天之前。"
             )
             {

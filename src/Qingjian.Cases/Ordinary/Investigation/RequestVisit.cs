@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 /// <summary>申请再次检查: the handler has a task sent out for the case. It counts as no visit of the year; its record comes back by itself.</summary>
 internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCase<RequestVisit.Request>(office)
 {
-    internal sealed record Request(long Version, [Asks("目的")] VisitPurpose Purpose, [Asks("待查事项", Most = 1000)] string Matter) : IAsk;
+    internal sealed record Request(long Version, [Asks("目的")] VisitPurpose Purpose, [Asks("待查事项", Most = 1000)] string Matter) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -15,13 +15,13 @@ internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCas
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "visit-after-report",
                 "补充调查在调查终结以前进行",
                 "生态环境行政处罚办法第四十条",
-                it => it.Ask.Purpose == VisitPurpose.Supplement && it.Case.State is not (CaseState.Filed or CaseState.Investigating),
+                it => it.Request.Purpose == VisitPurpose.Supplement && it.Case.State is not (CaseState.Filed or CaseState.Investigating),
                 "调查已经终结；需要补充调查的，请先退回补充调查。"
             )
             {
@@ -31,7 +31,7 @@ internal sealed class RequestVisit(CaseOffice office, MakeTask maker) : ActOnCas
                 "order-not-served",
                 "复查在责令改正决定书送达以后进行",
                 "生态环境行政处罚办法第九条",
-                it => it.Ask.Purpose == VisitPurpose.Reinspection && it.Case.Rectification?.ServedOn is null,
+                it => it.Request.Purpose == VisitPurpose.Reinspection && it.Case.Rectification?.ServedOn is null,
                 "责令改正决定书送达以后才能复查，请先责令改正并登记送达。"
             )
             {

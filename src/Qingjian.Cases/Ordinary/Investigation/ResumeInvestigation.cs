@@ -7,7 +7,7 @@ internal sealed class ResumeInvestigation(CaseOffice office) : ActOnCase<ResumeI
         long Version,
         [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason,
         [Asks("中止情形消除的日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

@@ -17,7 +17,7 @@ internal sealed class ReviewMonitor(CaseOffice office) : ActOnCase<ReviewMonitor
         [Asks("设备经过审核，符合标准、设置合理、标志明显")] bool Conforms,
         [Asks("设置地点已向社会公布")] bool Published,
         [Asks("记录真实、清晰、完整、准确", Hint = "三项都要打开才算通过；有一项关着，自动监测数据就不再作为本案证据。填错了可以重新审核。")] bool Faithful
-    ) : IAsk;
+    ) : IRequest;
 
     protected override async Task<bool> Useful(CaseWork work) => work.Case.MonitorReview is not { Faults.Count: 0 } && await Data(work).AnyAsync(work.Cancellation);
 

@@ -22,7 +22,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         [Asks("涉及重大公共利益（须法制审核）", Optional = true)] bool PublicInterest,
         long Version,
         [Asks("警告或者其他种类的依据", Optional = true, Hint = "所选档次没有规定该种类，须另有依据，例如“某法第10条第1款”。")] string? OtherBasis = null
-    ) : IAsk
+    ) : IRequest
     {
         /// <summary>Unlawful gains that are to be confiscated, yuan.</summary>
         [Asks("没收违法所得（元）", Optional = true)]
@@ -90,17 +90,17 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
             CaseRules.NoOpenHint(hints),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            new("fine-barred", "人民法院已经判处罚金的，不再罚款", "行政处罚法第三十五条", async it => it.Ask.WithFine ? await it.Work.FineBarred() : null)
+            new("fine-barred", "人民法院已经判处罚金的，不再罚款", "行政处罚法第三十五条", async it => it.Request.WithFine ? await it.Work.FineBarred() : null)
             {
                 Field = "withFine",
             },
             .. ProposedFines.Rules.Select(rule =>
-                rule.For<Sent<Request>>(async it => (new(it.Ask.Warning, null, it.Ask.Other), it.Ask.WithFine, it.Case, await CaseGround.Of(it.Work)))
+                rule.For<CaseRequest<Request>>(async it => (new(it.Request.Warning, null, it.Request.Other), it.Request.WithFine, it.Case, await CaseGround.Of(it.Work)))
             ),
             new("penalty-kind", "处罚种类是法定的", "行政处罚法第九条", it =>
-                PenaltyKinds.Unknown(it.Ask.Other) is { } unknown ? $"没有“{unknown}”这种处罚种类，请从列表中选择。" : null
+                PenaltyKinds.Unknown(it.Request.Other) is { } unknown ? $"没有“{unknown}”这种处罚种类，请从列表中选择。" : null
             )
             {
                 Field = "other",
@@ -109,7 +109,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
                 "confiscation",
                 "没收的数额大于零，精确到分",
                 "",
-                it => it.Ask.Confiscated is { } gains && (gains <= Money.Zero || !gains.IsWholeFen || !it.Ask.Other.Contains(PenaltyKinds.Confiscation)),
+                it => it.Request.Confiscated is { } gains && (gains <= Money.Zero || !gains.IsWholeFen || !it.Request.Other.Contains(PenaltyKinds.Confiscation)),
                 "没收的数额须大于零、精确到分，并同时勾选“没收违法所得”。"
             )
             {
@@ -173,7 +173,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         var (evidence, grounds) = (await work.Evidence(), await CaseGround.Of(work));
         var proposed = Proposed(work, request, grounds);
         await Excuses(work, request, proposed, await penalties.Proofs(work));
-        if (Typed.Optional(request.AnotherAct) is not null)
+        if (UserInput.Optional(request.AnotherAct) is not null)
             await once.Explain(file, request.AnotherAct, work.Cancellation);
         if (await work.Check(ProposalRules, new(work, proposed)) is { } why)
             return why;
@@ -207,7 +207,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         var proposed = ProposedFines.With(new(request.Warning, null, request.Other), request.WithFine, file, grounds) with
         {
             Confiscated = request.Confiscated,
-            GainsFound = request.Other.Contains(PenaltyKinds.Confiscation) ? Typed.Optional(request.GainsFound) : null,
+            GainsFound = request.Other.Contains(PenaltyKinds.Confiscation) ? UserInput.Optional(request.GainsFound) : null,
             Goods = request.Other.Contains(PenaltyKinds.Goods) ? Phrase(request.Goods) : null,
             Licence = request.Other.Any(PenaltyKinds.TakesLicence) ? Phrase(request.Licence) : null,
             Instead = request.Instead,
@@ -221,7 +221,7 @@ internal sealed class SubmitReport(CaseOffice office, CaseLaw law, Mandates mand
         );
         return proposed with { OtherBasis = Beyond(new(work, proposed)).Count > 0 ? request.OtherBasis?.Trim() : file.Daily?.Basis, Parts = parts?.ToList() };
 
-        static string? Phrase(string? typed) => Typed.Optional(typed?.Trim().TrimEnd('。', '；'));
+        static string? Phrase(string? typed) => UserInput.Optional(typed?.Trim().TrimEnd('。', '；'));
     }
 
     private static IEnumerable<string> Kinds(Penalty penalty) => penalty.Warning ? penalty.Other.Prepend(PenaltyKinds.Warning) : penalty.Other;

@@ -14,7 +14,7 @@ internal sealed class TellResult(CaseOffice office) : ActOnCase<TellResult.Reque
         [Asks("监测结果", Most = AsksAttribute.Paragraphs)] string Result,
         [Asks("超标情况", Most = AsksAttribute.Paragraphs)] string Exceeded,
         long Version
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [

@@ -109,7 +109,7 @@ internal static partial class Doubts
             yield return $"案由库对所选依据有提示：{reading}。";
         if (work.Law.Foreign(work.Case, one, work.Today) is { } other)
             yield return $"案情更像“{other.Name}”，它的处罚权须经当地分工。请核对案由和本机关的处罚权。";
-        if (AboveLimit.Matches(Typed.Narrow(one.Facts)).FirstOrDefault(said => Figure(said, "value") <= Figure(said, "limit")) is { } within)
+        if (AboveLimit.Matches(UserInput.Narrow(one.Facts)).FirstOrDefault(said => Figure(said, "value") <= Figure(said, "limit")) is { } within)
             yield return $"案情写的是“{within.Value}”，测得的数值并不高于限值。请对照监测报告核对。";
         if (HighestFine.Is(law, fine))
             yield return "罚款达到或者接近法定最高额。请核对从重的情节都有证据，处罚与危害相当。";

@@ -88,7 +88,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     public async Task<IReadOnlyList<SameAct>> Explain(Case file, string? reason, CancellationToken ct)
     {
         var open = await Open(file, ct);
-        if (Typed.Optional(reason) is not { } said)
+        if (UserInput.Optional(reason) is not { } said)
             return open;
         file.Filing = file.Filing with
         {
@@ -174,13 +174,13 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     private static bool SameParty(Party one, string? itsSource, Party other, string? otherSource)
     {
         if (one.Post is not null || other.Post is not null)
-            return one.Post is { } mine && other.Post is { } theirs && one.IsPerson(other) && Typed.NameKey(mine.Firm) == Typed.NameKey(theirs.Firm);
+            return one.Post is { } mine && other.Post is { } theirs && one.IsPerson(other) && UserInput.NameKey(mine.Firm) == UserInput.NameKey(theirs.Firm);
         // A 个体工商户 and the person who runs it are one.
         if (one.IdNumber() is { Length: > 0 } number && other.IdNumber() is { Length: > 0 } otherNumber)
             return number == otherNumber;
         if (one.Kind == other.Kind && Code(one) is { } code && Code(other) is { } otherCode)
             return code == otherCode;
-        return itsSource is not null && otherSource is not null ? itsSource == otherSource : Typed.NameKey(one.Name) == Typed.NameKey(other.Name);
+        return itsSource is not null && otherSource is not null ? itsSource == otherSource : UserInput.NameKey(one.Name) == UserInput.NameKey(other.Name);
     }
 
     // A firm and its branch; or, where neither codes nor the register tell them apart, two ways to write one name.
@@ -188,7 +188,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     {
         if (one.Kind != PartyKind.Organisation || other.Kind != PartyKind.Organisation)
             return false;
-        var names = new[] { one.Name, other.Name }.Select(Typed.NameKey).OrderBy(name => name.Length).ToList();
+        var names = new[] { one.Name, other.Name }.Select(UserInput.NameKey).OrderBy(name => name.Length).ToList();
         if (names[0].EndsWith("公司", StringComparison.Ordinal) && names[1] != names[0] && names[1].StartsWith(names[0], StringComparison.Ordinal))
             return true;
         var cores = names.Select(name => LeftOutOfNames.Replace(name, "")).OrderBy(name => name.Length).ToList();
@@ -199,7 +199,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     }
 
     // Old lists have the 组织机构代码, which became the symbols 9 to 17 of the credit code.
-    private static string? Code(Party party) => party.CreditCode is { Length: 18 } whole ? whole[8..17] : Typed.Optional(party.CreditCode);
+    private static string? Code(Party party) => party.CreditCode is { Length: 18 } whole ? whole[8..17] : UserInput.Optional(party.CreditCode);
 
     private static bool LikeFacts(string one, string other)
     {
@@ -208,7 +208,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
 
         static HashSet<(char, char)> Pairs(string facts)
         {
-            var words = LeftOutOfFacts.Replace(Typed.Narrow(facts), "");
+            var words = LeftOutOfFacts.Replace(UserInput.Narrow(facts), "");
             return [.. words.Zip(words.Skip(1))];
         }
     }
@@ -229,7 +229,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
             other.OnTheSpot
             && (mine.ActTo.AddDays(1) == theirs.ActFrom || theirs.Facts.Contains($"终了于{BeijingTime.InChinese(mine.ActTo)}", StringComparison.Ordinal));
         // One act that breaks two articles is fined once, under the one with the higher fine.
-        if (meets && Typed.NameKey(mine.Facts.TrimEnd('。')) == Typed.NameKey(theirs.Facts.TrimEnd('。')))
+        if (meets && UserInput.NameKey(mine.Facts.TrimEnd('。')) == UserInput.NameKey(theirs.Facts.TrimEnd('。')))
             return true;
         if (mine.CauseCode == theirs.CauseCode && !mine.IsTyped())
             return mine.IsSameAct(theirs with { ActFrom = mine.ActFrom, ActTo = mine.ActTo }) ? meets : null;

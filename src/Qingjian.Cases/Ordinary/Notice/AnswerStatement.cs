@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary;
 internal sealed class AnswerStatement(CaseOffice office) : ActOnCase<AnswerStatement.Request>(office)
 {
     /// <param name="Findings">Each argument with the finding on it.</param>
-    internal sealed record Request([Asks("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IAsk;
+    internal sealed record Request([Asks("逐条复核")] IReadOnlyList<ArgumentFinding> Findings, long Version) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Task.FromResult(work.Case.Defence?.Unanswered == true);
 
@@ -22,7 +22,7 @@ internal sealed class AnswerStatement(CaseOffice office) : ActOnCase<AnswerState
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules => [CaseRules.Reasoned("findings").For<Sent<Request>>(it => it.Ask.Findings)];
+    protected override Rule<CaseRequest<Request>>[] RequestRules => [CaseRules.Reasoned("findings").For<CaseRequest<Request>>(it => it.Request.Findings)];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

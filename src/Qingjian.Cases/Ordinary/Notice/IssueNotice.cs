@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary;
 
 /// <summary>制作事先告知书 (DOC18): the proposed penalty of the reviewed report; offers the hearing at and above the threshold of the area.</summary>
 [Issues("DOC18", "DOC18H")]
-internal sealed class IssueNotice(CaseOffice office, CaseLaw law, PaperTrust trust, DiscussionLaw discussion) : ActOnCase<Plain>(office)
+internal sealed class IssueNotice(CaseOffice office, CaseLaw law, PaperTrust trust, DiscussionLaw discussion) : ActOnCase<EmptyRequest>(office)
 {
     protected override async Task<bool> Useful(CaseWork work) =>
         work.Case.Notice is null && (work.Case.Report?.Proposed.Fine is null || await work.FineBarred() is null);
@@ -37,7 +37,7 @@ internal sealed class IssueNotice(CaseOffice office, CaseLaw law, PaperTrust tru
 
     public override bool Stands(Case file) => file.Notice is { PaperId: not Elsewhere.Id };
 
-    protected override async Task<Refusal?> Do(CaseWork work, Plain request)
+    protected override async Task<Refusal?> Do(CaseWork work, EmptyRequest request)
     {
         var file = work.Case;
         var penalty = OrderedPenalties.WithReferred(law, file, file.Report!.Proposed, work.Today);

@@ -18,7 +18,7 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
         [Asks("主持人", Picks = Picker.ColleagueId, Hint = "不得是本案调查人员。", Code = "no-chair")] string ChairId,
         [Asks("记录员", Picks = Picker.Person, Hint = "不得是本案调查人员。")] string RecorderName,
         long Version
-    ) : IAsk
+    ) : IRequest
     {
         /// <summary>听证员, four at most; none may have investigated the case.</summary>
         [Asks("听证员", Picks = Picker.ColleagueId, Optional = true, Hint = "可以不设，不得是本案调查人员。")]
@@ -54,13 +54,13 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("hearing-secret", "不公开举行的，有法定事由并写明具体情况", "行政处罚法第六十四条", it =>
-                (it.Ask.Secret is null) != (Typed.Line(it.Ask.SecretReason).Length == 0) || (it.Ask.Secret is { } ground && !Enum.IsDefined(ground))
+                (it.Request.Secret is null) != (UserInput.Line(it.Request.SecretReason).Length == 0) || (it.Request.Secret is { } ground && !Enum.IsDefined(ground))
                     ? Refusal.OfField(
                         "hearing-secret",
-                        it.Ask.Secret is null ? "secret" : "secretReason",
+                        it.Request.Secret is null ? "secret" : "secretReason",
                         "涉及国家秘密、商业秘密或者个人隐私的，听证才不公开举行。请选择事由并写明具体情况；公开举行的，两项都不填。"
                     )
                     : null
@@ -69,23 +69,23 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
                 "hearing-bench",
                 $"听证员最多{MostAssessors}名，不重复，也不是主持人",
                 "",
-                it => it.Ask.AssessorIds is { } ids && (ids.Count > MostAssessors || ids.Append(it.Ask.ChairId).Distinct().Count() <= ids.Count),
+                it => it.Request.AssessorIds is { } ids && (ids.Count > MostAssessors || ids.Append(it.Request.ChairId).Distinct().Count() <= ids.Count),
                 $"听证员最多{MostAssessors}名，不能重复，也不能是主持人，请重新选择。"
             )
             {
                 Field = "assessorIds",
             },
             new("withdrawal", "主持人、听证员没有回避，也不是本案的调查人员", "行政处罚法第六十四条", it =>
-                Barred(it.Case, it.Ask.ChairId, CaseRoleKind.HearingChair, "chairId")
-                ?? it.Ask.AssessorIds?.Select(id => Barred(it.Case, id, CaseRoleKind.HearingAssessor, "assessorIds")).FirstOrDefault(why => why is not null)
+                Barred(it.Case, it.Request.ChairId, CaseRoleKind.HearingChair, "chairId")
+                ?? it.Request.AssessorIds?.Select(id => Barred(it.Case, id, CaseRoleKind.HearingAssessor, "assessorIds")).FirstOrDefault(why => why is not null)
             ),
             new("hearing-too-soon", "能够在法定的通知期以前通知当事人", "行政处罚法第六十四条", it =>
-                TooSoon(it.Ask.At, it.Today, book, Postpone(it.Today, book))
+                TooSoon(it.Request.At, it.Today, book, Postpone(it.Today, book))
             ),
             new("same-person", "记录员不是本案的调查人员", "环境行政处罚听证程序规定第八条", it =>
                 it.Case.Roles.Find(held =>
                     held.Role is CaseRoleKind.Investigator or CaseRoleKind.FormerInvestigator
-                    && new HearingRecord(it.Ask.At, "", "", "", it.Ask.RecorderName.Trim(), "").RecordedBy(held.Name)
+                    && new HearingRecord(it.Request.At, "", "", "", it.Request.RecorderName.Trim(), "").RecordedBy(held.Name)
                 )
                     is { } officer
                     ? $"{officer.Name}是本案的{CaseSeparation.WordOf(officer.Role)}，不得担任记录员，请另选一人。"
@@ -99,7 +99,7 @@ internal sealed class NoticeHearing(CaseOffice office, Rulebook book, IOfficers 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        var (ids, reason) = (request.AssessorIds ?? [], Typed.Line(request.SecretReason));
+        var (ids, reason) = (request.AssessorIds ?? [], UserInput.Line(request.SecretReason));
         if (!(await Seat(work, request.ChairId, CaseRoleKind.HearingChair, "chairId")).Try(out var chair, out var why))
             return why;
         var assessors = new List<Assessor>();

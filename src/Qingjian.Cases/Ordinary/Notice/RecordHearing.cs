@@ -12,7 +12,7 @@ internal sealed class RecordHearing(CaseOffice office) : ActOnCase<RecordHearing
         [Asks("主持人意见", Most = AsksAttribute.Paragraphs)] string Opinion,
         [Asks("当事人无正当理由未到场", Optional = true)] bool PartyAbsent,
         long Version
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [

@@ -11,14 +11,14 @@ internal sealed class RecordStatement(CaseOffice office, FileStore files) : ActO
         [Asks("当事人提交的材料", Optional = true), Called("附件")] IReadOnlyList<string> FileIds,
         long Version,
         [Asks("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToState.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
-        [PartyWindow.DayFits.For<Sent<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Ask.On))];
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
+        [PartyWindow.DayFits.For<CaseRequest<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Request.On))];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {

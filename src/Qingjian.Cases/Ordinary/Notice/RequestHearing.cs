@@ -11,16 +11,16 @@ internal sealed class RequestHearing(CaseOffice office, FileStore files) : ActOn
         long Version,
         [Asks("提出日期", Optional = true, Hint = "当面提交的填收到的日期，邮寄的填邮戳日期。")] DateOnly? On = null,
         [Asks("听证申请书", Optional = true)] string? FileId = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
     protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToAskHearing.Select(rule => rule.For<CaseWork>(PartyWindow.ToEnter))];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
-            PartyWindow.DayFits.For<Sent<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Ask.On)),
-            PartyWindow.AskedInTime.For<Sent<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Ask.On)),
+            PartyWindow.DayFits.For<CaseRequest<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Request.On)),
+            PartyWindow.AskedInTime.For<CaseRequest<Request>>(async it => (await PartyWindow.ToEnter(it.Work), it.Request.On)),
         ];
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)

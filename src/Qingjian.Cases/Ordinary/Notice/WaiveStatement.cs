@@ -12,7 +12,7 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
         [Asks("一并放弃听证", Optional = true), Called("同时放弃听证")] bool Hearing,
         [Asks("当事人签名的放弃声明", Optional = true)] string? FileId,
         long Version
-    ) : IAsk;
+    ) : IRequest;
 
     protected override async Task<bool> Useful(CaseWork work) =>
         await Allowed(work)
@@ -20,21 +20,21 @@ internal sealed class WaiveStatement(CaseOffice office, FileStore files) : ActOn
 
     protected override Rule<CaseWork>[] Rules => [.. PartyWindow.ToWaive.Select(rule => rule.For<CaseWork>(it => it.Case))];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "already-stated",
                 "已经陈述申辩的，只能放弃听证",
                 "",
-                it => it.Case.Defence?.Statement is not null && !it.Ask.Hearing,
+                it => it.Case.Defence?.Statement is not null && !it.Request.Hearing,
                 PartyWindow.AlreadyStated
             ),
-            new("not-confirmed", "当事人确认知悉放弃的权利及后果", "", it => !it.Ask.Confirmed, "请确认已知悉放弃的权利及后果。") { Field = "confirmed" },
+            new("not-confirmed", "当事人确认知悉放弃的权利及后果", "", it => !it.Request.Confirmed, "请确认已知悉放弃的权利及后果。") { Field = "confirmed" },
             new(
                 "no-waiver-paper",
                 "代为登记的，有当事人签名的书面声明",
                 "生态环境行政处罚办法第四十四条",
-                async it => it.Caller.EnterpriseId is null && (it.Ask.FileId is null || (await files.Find([it.Ask.FileId], it.Work.Cancellation)).Count == 0),
+                async it => it.Caller.EnterpriseId is null && (it.Request.FileId is null || (await files.Find([it.Request.FileId], it.Work.Cancellation)).Count == 0),
                 "代为登记放弃陈述申辩的，须上传当事人签名的书面声明。"
             )
             {

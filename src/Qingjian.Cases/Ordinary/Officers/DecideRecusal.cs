@@ -15,7 +15,7 @@ internal sealed class DecideRecusal(CaseOffice office, Successor successor) : Ac
         [Asks("决定")] bool Granted,
         [Asks("决定的理由", Most = AsksAttribute.Paragraphs)] string Reason,
         [Asks("接替的承办人", Picks = Picker.ColleagueId, Optional = true)] string? SuccessorId = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 

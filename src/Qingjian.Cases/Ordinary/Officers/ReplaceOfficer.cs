@@ -11,24 +11,24 @@ internal sealed class ReplaceOfficer(CaseOffice office, Successor successor) : A
         [Asks("不再承办", Code = "not-handler")] string PersonId,
         [Asks("接替的承办人", Picks = Picker.ColleagueId, Code = "two-officers")] string SuccessorId,
         [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "not-handler",
                 "被更换的是本案的承办人",
                 "",
-                it => it.Case.Investigators.All(each => each.PersonId != it.Ask.PersonId),
+                it => it.Case.Investigators.All(each => each.PersonId != it.Request.PersonId),
                 "所选人员不是本案的承办人，请重新选择。"
             )
             {
                 Field = "personId",
             },
             new("recusal-open", "对他的回避申请不在等待决定", "生态环境行政处罚办法第六条", it =>
-                it.Case.Recusal is { Granted: null } leaves && leaves.PersonId == it.Ask.PersonId
+                it.Case.Recusal is { Granted: null } leaves && leaves.PersonId == it.Request.PersonId
                     ? $"对{leaves.Name}的回避申请还没有决定，请在“决定回避”中更换。"
                     : null
             )

@@ -11,7 +11,7 @@ internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecus
         [Asks("申请回避的人员", Code = "no-person")] string Name,
         [Asks("理由", Most = AsksAttribute.Paragraphs)] string Reason,
         [Asks("本人自行回避（不勾选为登记当事人的申请）", Optional = true)] bool Own = false
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     /// <summary>Who can be asked to withdraw.</summary>
     public static IEnumerable<(string PersonId, string Name)> People(Case file) =>
@@ -37,13 +37,13 @@ internal sealed class RequestRecusal(CaseOffice office) : ActOnCase<RequestRecus
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "recusal-own",
                 "自行回避由本人提出",
                 "生态环境行政处罚办法第六条",
-                it => it.Ask.Own && People(it.Case).FirstOrDefault(each => each.Name == it.Ask.Name.Trim()).PersonId is { } id && !it.Caller.Is(id),
+                it => it.Request.Own && People(it.Case).FirstOrDefault(each => each.Name == it.Request.Name.Trim()).PersonId is { } id && !it.Caller.Is(id),
                 "自行回避由本人提出，请选择自己。"
             )
             {

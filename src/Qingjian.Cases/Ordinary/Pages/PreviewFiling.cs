@@ -46,35 +46,35 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
         CancellationToken ct
     ) => preview.Read(clue, request, ct);
 
-    private async Task<Results<Ok<Outlook>, ProblemHttpResult>> Read(string id, ProposeFiling.Request ask, CancellationToken ct)
+    private async Task<Results<Ok<Outlook>, ProblemHttpResult>> Read(string id, ProposeFiling.Request request, CancellationToken ct)
     {
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } clue)
             return Problems.NotFound();
-        var along = await origin.Along(clue, ask.ActFrom, ask.ActTo, ct);
+        var along = await origin.Along(clue, request.ActFrom, request.ActTo, ct);
         var draft = await origin.Draft(clue, along, ct);
-        if ((ask.OwnName ? draft.Branch : draft.Agency) is not { } agency)
+        if ((request.OwnName ? draft.Branch : draft.Agency) is not { } agency)
             return ProposeFiling.NoAgency.ToProblem();
-        if (FilingRules.ActDays.WhyNow((ask.ActFrom ?? draft.ActFrom, ask.ActTo ?? draft.ActTo, db.Today)) is { } days)
+        if (FilingRules.ActDays.WhyNow((request.ActFrom ?? draft.ActFrom, request.ActTo ?? draft.ActTo, db.Today)) is { } days)
             return days.ToProblem();
         var officers = draft.Officers.Take(2).Select(one => new CaseRole(one.PersonId, one.Name, CaseRoleKind.Investigator, one.Certificate, "", db.Today));
-        var file = making.Of(clue, draft, ask, SoFar(ask.Party, draft.Party), agency, officers);
-        var rests = making.Rest(file, ask).Try(out var left, out _) || making.Rest(file, ask with { BasisKey = null }).Try(out left, out _);
+        var file = making.Of(clue, draft, request, SoFar(request.Party, draft.Party), agency, officers);
+        var rests = making.Rest(file, request).Try(out var left, out _) || making.Rest(file, request with { BasisKey = null }).Try(out left, out _);
         await heads.Ask(file, db.Caller, ct);
         var (one, evidence) = (file.Violations()[0], await origin.Evidence(clue, along, file, ct));
         var candidates = law.Candidates(file, one, db.Today);
         var unproven = (await elements.Proven(file, evidence, db, ct)).Where(each => each.EvidenceIds.Count == 0);
         var doubles = rests ? await once.Open(file, ct) : [];
         if (doubles.Count > 0)
-            await once.Explain(file, ask.AnotherAct, ct);
-        var chosen = one.Law?.Chosen ?? candidates.FirstOrDefault(each => each.Key == ask.BasisKey);
+            await once.Explain(file, request.AnotherAct, ct);
+        var chosen = one.Law?.Chosen ?? candidates.FirstOrDefault(each => each.Key == request.BasisKey);
         return TypedResults.Ok(
             new Outlook(
                 rests ? file.Heading() : null,
                 left is { Length: > 0 } ? left : OldOrLighter.Note(candidates, one.ActTo, db.Today) ?? OldOrLighter.Lasting(candidates, one.ActFrom),
                 law.Lapsed(one)?.Message,
                 law.Threshold(file.Division, db.Today).Said(file.Party.CountsAs()),
-                [.. unproven.Select(each => new Gap(each.Element.Name, each.Element.How)), .. BeforeReport(file, chosen, evidence, ask)],
-                [.. BeforeNotice(file, ask)],
+                [.. unproven.Select(each => new Gap(each.Element.Name, each.Element.How)), .. BeforeReport(file, chosen, evidence, request)],
+                [.. BeforeNotice(file, request)],
                 ProofItem.Of(file, evidence),
                 file.Filing.Unit!.Lacking(),
                 ReadPaper.PaperSheet.Of(new("DOC12", agency.Name, "立案审批表", null, FilingApproval.Proposed(file)))
@@ -90,25 +90,25 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
         typed is null ? known
         : typed.Read(known).Try(out var party, out _) || (typed with { CreditCode = null, IdNumber = null, Phone = null }).Read(known).Try(out party, out _)
             ? party
-        : known with { Name = Typed.Line(typed.Name) };
+        : known with { Name = UserInput.Line(typed.Name) };
 
-    private static IEnumerable<Gap> BeforeReport(Case file, LawCandidate? chosen, IReadOnlyList<CaseEvidence> evidence, ProposeFiling.Request ask)
+    private static IEnumerable<Gap> BeforeReport(Case file, LawCandidate? chosen, IReadOnlyList<CaseEvidence> evidence, ProposeFiling.Request request)
     {
         if (file.Law is null)
             yield return new("法律依据和档次", "调查中对照条文选定", "causeCode");
         if (chosen?.Terms().Further.Any(each => each is { Order: Ordered.Shall, If: null } && each.Kinds.Contains(PenaltyKinds.Confiscation)) == true)
             yield return new("违法所得有多少", "条文规定应当没收：合同、销售记录和转账流水");
-        foreach (var person in ask.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
+        foreach (var person in request.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
             yield return new($"{person.Name.Trim()}负什么责任", "任职文件、分工和本人的询问笔录");
         if (file.RestsOnUnreviewedData(evidence))
             yield return new("自动监测数据的审核", "经法制和技术审核才能作为证据");
     }
 
-    private static IEnumerable<Gap> BeforeNotice(Case file, ProposeFiling.Request ask)
+    private static IEnumerable<Gap> BeforeNotice(Case file, ProposeFiling.Request request)
     {
         foreach (var word in file.Party.Lacks())
             yield return new($"当事人的{word}", "决定书必须写明", "party.name");
-        foreach (var person in ask.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
+        foreach (var person in request.Responsible?.Persons.Where(each => !string.IsNullOrWhiteSpace(each?.Name)) ?? [])
             if (string.IsNullOrWhiteSpace(person.IdNumber) || string.IsNullOrWhiteSpace(person.Address))
                 yield return new($"{person.Name.Trim()}的证件号码和住址", "对他的决定书必须写明", "responsible.persons");
         if (file.HasTypedBasis())

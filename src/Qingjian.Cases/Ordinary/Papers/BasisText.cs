@@ -19,7 +19,7 @@ internal static partial class BasisText
         var said = $"{whose}{(fine.Order == Ordered.May ? "依法可以处罚款，" : "")}法定罚款{(fine.Min == fine.Max ? "数额" : "幅度")}为{fine.InWords()}";
         if (law.Counted is not { } counted || (fine.BaseName() ?? fine.UnitName()) is null || law.Range() is not { Max: { } most } range)
             return $"{said}。";
-        var from = fine.BaseName() is { } name ? $"{name}为{Yuan(counted)}" : $"共{Typed.Trimmed(counted)}{fine.UnitName()}";
+        var from = fine.BaseName() is { } name ? $"{name}为{Yuan(counted)}" : $"共{UserInput.Trimmed(counted)}{fine.UnitName()}";
         var result =
             range.Min == most ? Yuan(most)
             : range.Min > 0 ? $"{Yuan(range.Min)}至{Yuan(most)}"

@@ -17,7 +17,7 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
         string? Phone,
         string? Reason,
         long Version
-    ) : IAsk
+    ) : IRequest
     {
         /// <summary>Number of the identity document of a 自然人 or of the 经营者.</summary>
         public string? IdNumber { get; init; }
@@ -102,7 +102,7 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
         var (file, was) = (work.Case, work.Case.Party);
         if (!Read(request, was).Try(out var party, out var unfit))
             return unfit;
-        var (changes, reason) = (PartyChange.Between(was, party), Typed.Text(request.Reason));
+        var (changes, reason) = (PartyChange.Between(was, party), UserInput.Text(request.Reason));
         if (changes.Count == 0 && file.PartyChange is not null)
         {
             file.PartyChange = null;
@@ -110,7 +110,7 @@ internal sealed class CorrectParty(CaseOffice office, ISources sources) : ActOnC
             return null;
         }
         // Under the same code another name is still the same party, until a decision bears the former one.
-        var renamed = Typed.NameKey(party.Name) != Typed.NameKey(was.Name);
+        var renamed = UserInput.NameKey(party.Name) != UserInput.NameKey(was.Name);
         var another =
             party.Kind != was.Kind
             || party.CountsAs() != was.CountsAs()

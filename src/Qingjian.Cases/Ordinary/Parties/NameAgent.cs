@@ -12,7 +12,7 @@ internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<
         [Asks("代理权限", Example = "例如：陈述、申辩、质证，签收文书")] string Powers,
         [Asks("授权委托书")] IReadOnlyList<string> FileIds,
         [Asks("不再委托的代理人", Optional = true, Most = 40, Hint = "更换代理人的，填写原代理人的姓名。")] string? Replaces = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Task<bool> Useful(CaseWork work) => Allowed(work);
 
@@ -27,10 +27,10 @@ internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("no-agent", "不再委托的是本案的代理人", "", it =>
-                Typed.Line(it.Ask.Replaces) is { Length: > 0 } leaves && it.Case.Defence!.Agents.All(agent => agent.Name != leaves)
+                UserInput.Line(it.Request.Replaces) is { Length: > 0 } leaves && it.Case.Defence!.Agents.All(agent => agent.Name != leaves)
                     ? $"{leaves}不是本案的代理人，请核对姓名。"
                     : null
             )
@@ -38,7 +38,7 @@ internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<
                 Field = "replaces",
             },
             new("agents-too-many", "最多委托二人", "行政处罚法第六十四条", it =>
-                Staying(it.Case.Defence!, it.Ask) is { Count: >= Most } staying
+                Staying(it.Case.Defence!, it.Request) is { Count: >= Most } staying
                     ? $"最多委托二人代理，已经委托{string.Join("、", staying.Select(agent => agent.Name))}。更换的，请写明不再委托哪一位。"
                     : null
             )
@@ -49,18 +49,18 @@ internal sealed class NameAgent(CaseOffice office, FileStore files) : ActOnCase<
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        var (defence, name, leaves) = (work.Case.Defence!, Typed.Line(request.Name), Typed.Line(request.Replaces));
+        var (defence, name, leaves) = (work.Case.Defence!, UserInput.Line(request.Name), UserInput.Line(request.Replaces));
         var staying = Staying(defence, request);
         var sheets = await files.Find([.. request.FileIds], work.Cancellation);
         if (sheets.Count != request.FileIds.Distinct().Count())
             return Refusal.OfField("no-file", "fileIds", "没有找到授权委托书，请重新上传。");
         foreach (var sheet in sheets)
             work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
-        work.Case.Defence = defence with { Agents = [.. staying, new(name, Typed.Line(request.Post), Typed.Line(request.Powers), request.FileIds)] };
+        work.Case.Defence = defence with { Agents = [.. staying, new(name, UserInput.Line(request.Post), UserInput.Line(request.Powers), request.FileIds)] };
         work.Say($"委托听证代理人{name}{(leaves.Length > 0 && leaves != name ? $"，不再委托{leaves}" : "")}", request.Powers);
         return null;
     }
 
     private static List<HearingAgent> Staying(Defence defence, Request request) =>
-        [.. defence.Agents.Where(agent => agent.Name != Typed.Line(request.Replaces) && agent.Name != Typed.Line(request.Name))];
+        [.. defence.Agents.Where(agent => agent.Name != UserInput.Line(request.Replaces) && agent.Name != UserInput.Line(request.Name))];
 }

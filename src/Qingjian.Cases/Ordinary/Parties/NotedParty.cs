@@ -47,14 +47,14 @@ internal sealed record NotedParty(PartyForm Form, string Name, string CreditCode
     /// <param name="registered">The register has it with a credit code, so its name and code there hold.</param>
     public Party Over(Party known, bool registered)
     {
-        var address = Typed.Optional(Address) ?? known.Address;
-        var number = Typed.Optional(IdNumber) ?? (known.Name == Name ? known.IdNumber() : null);
+        var address = UserInput.Optional(Address) ?? known.Address;
+        var number = UserInput.Optional(IdNumber) ?? (known.Name == Name ? known.IdNumber() : null);
         if (Form == PartyForm.NaturalPerson)
             return new(PartyKind.Person, Name, number, null, address, known.Phone) { Form = Form };
-        var code = Typed.Optional(CreditCode) ?? (known.Kind == PartyKind.Organisation ? known.CreditCode : null);
+        var code = UserInput.Optional(CreditCode) ?? (known.Kind == PartyKind.Organisation ? known.CreditCode : null);
         var party = registered
             ? known.Completed(Representative, Address)
-            : new(PartyKind.Organisation, Name, code, Typed.Optional(Representative) ?? known.LegalRepresentative, address, known.Phone);
+            : new(PartyKind.Organisation, Name, code, UserInput.Optional(Representative) ?? known.LegalRepresentative, address, known.Phone);
         return party with { Form = Form, OperatorNumber = Form == PartyForm.IndividualBusiness ? number : null };
     }
 }

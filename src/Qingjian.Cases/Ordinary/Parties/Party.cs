@@ -74,14 +74,14 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
     /// <summary>Whether the record of a visit is about it. A record names the firm and not its manager, and a farm or a shop rather than who runs it.</summary>
     public bool IsMeantBy(RecordContent record)
     {
-        var named = Typed.NameKey(record.PartyName);
+        var named = UserInput.NameKey(record.PartyName);
         var runs = Form switch
         {
             PartyForm.NaturalPerson => Name,
             PartyForm.IndividualBusiness => LegalRepresentative,
             _ => null,
         };
-        return named == Typed.NameKey(Post?.Firm ?? Name)
+        return named == UserInput.NameKey(Post?.Firm ?? Name)
             || (runs is { Length: > 0 } && $"{named} {record.LegalRepresentative} {record.SiteContact}".Contains(runs, StringComparison.Ordinal));
     }
 
@@ -97,7 +97,7 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
     public bool IsPerson(Party other) =>
         Kind == PartyKind.Person
         && other.Kind == PartyKind.Person
-        && (CreditCode is null || other.CreditCode is null ? Typed.NameKey(Name) == Typed.NameKey(other.Name) : CreditCode == other.CreditCode);
+        && (CreditCode is null || other.CreditCode is null ? UserInput.NameKey(Name) == UserInput.NameKey(other.Name) : CreditCode == other.CreditCode);
 
     /// <summary>As the registry has a source.</summary>
     public static Party Of(SourceEnterprise source) =>

@@ -28,7 +28,7 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
         [Asks("资质认定证书（CMA）编号")] string Accreditation,
         [Asks("证书有效期至")] DateOnly AccreditedUntil,
         [Asks("监测项目和方法在资质认定的范围内", Optional = true)] bool Covered
-    ) : IAsk;
+    ) : IRequest;
 
     [GeneratedRegex(@"[、，,；;\s和]+")]
     private static partial Regex Between { get; }
@@ -37,13 +37,13 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "no-report",
                 "是本案的监测报告",
                 "",
-                async it => !(await it.Work.Evidence()).Any(each => each.MonitoringReport && each.Id == it.Ask.EvidenceId),
+                async it => !(await it.Work.Evidence()).Any(each => each.MonitoringReport && each.Id == it.Request.EvidenceId),
                 "没有找到这份监测报告，或者它已经排除，请刷新后再选。"
             )
             {
@@ -53,7 +53,7 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
                 "sampling-day",
                 "采样不晚于取得报告",
                 "",
-                async it => (await it.Work.Evidence()).Any(each => each.Id == it.Ask.EvidenceId && each.TakenOn < it.Ask.On),
+                async it => (await it.Work.Evidence()).Any(each => each.Id == it.Request.EvidenceId && each.TakenOn < it.Request.On),
                 "采样日期不能晚于取得报告的提取日期，请核对。"
             )
             {
@@ -64,7 +64,7 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
                 "required",
                 "其他采样方式写明标准和它要求的样品数",
                 "",
-                it => Method(it) is { Samples: null } && (it.Ask.Demanded is null || string.IsNullOrWhiteSpace(it.Ask.Standard)),
+                it => Method(it) is { Samples: null } && (it.Request.Demanded is null || string.IsNullOrWhiteSpace(it.Request.Standard)),
                 "请写明规定样品数量的标准和条款，以及它要求几个样品。"
             )
             {
@@ -74,7 +74,7 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
                 "required",
                 "采样人员不少于两人",
                 "",
-                it => Between.Split(it.Ask.Samplers).Where(name => name.Length > 0).Distinct().Count() < 2,
+                it => Between.Split(it.Request.Samplers).Where(name => name.Length > 0).Distinct().Count() < 2,
                 "请填写两名以上采样人员的姓名，用顿号隔开；只有一人采样的报告不能使用，请“排除证据”。"
             )
             {
@@ -84,7 +84,7 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
                 "required",
                 "写明在场人或者见证人",
                 "",
-                it => it.Ask.Attendance != Attendance.Nobody && string.IsNullOrWhiteSpace(it.Ask.Attended),
+                it => it.Request.Attendance != Attendance.Nobody && string.IsNullOrWhiteSpace(it.Request.Attended),
                 "请写明在场人或者见证人。"
             )
             {
@@ -97,7 +97,7 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
         var (row, evidence) = (await EvidenceLinks.Of(work), await work.Evidence());
         var report = evidence.Single(each => each.Id == request.EvidenceId);
         var recordId = row.Samplings.FirstOrDefault(each => each.ReportId == report.Id && evidence.Any(piece => piece.Id == each.RecordId))?.RecordId;
-        if (Typed.Optional(request.FileId) is { } fileId)
+        if (UserInput.Optional(request.FileId) is { } fileId)
         {
             var record = new AddEvidence.Request(
                 EvidenceKind.Documentary,
@@ -147,5 +147,5 @@ internal sealed partial class RecordSampling(CaseOffice office, ElementLaw law) 
         return null;
     }
 
-    private SamplingMethod? Method(Sent<Request> it) => law.Methods(it.Case.ActTo).FirstOrDefault(each => each.Id == it.Ask.Method);
+    private SamplingMethod? Method(CaseRequest<Request> it) => law.Methods(it.Case.ActTo).FirstOrDefault(each => each.Id == it.Request.Method);
 }

@@ -7,7 +7,7 @@ internal sealed class FileResponsible(CaseOffice office, LinkedCases linked) : A
 {
     /// <param name="Reason">立案理由.</param>
     /// <param name="Version">Version of the case shown.</param>
-    internal sealed record Request(IReadOnlyList<ResponsibleInput> Persons, string Reason, long Version) : IAsk, IReasoned;
+    internal sealed record Request(IReadOnlyList<ResponsibleInput> Persons, string Reason, long Version) : IRequest, IHasReason;
 
     protected override bool AfterArchive => true;
 
@@ -21,7 +21,7 @@ internal sealed class FileResponsible(CaseOffice office, LinkedCases linked) : A
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
-        work.Say($"提请对责任人员立案：{string.Join('、', request.Persons.Select(each => Typed.Line(each.Name)))}");
+        work.Say($"提请对责任人员立案：{string.Join('、', request.Persons.Select(each => UserInput.Line(each.Name)))}");
         return await linked.Later(work, request.Persons, request.Reason);
     }
 }

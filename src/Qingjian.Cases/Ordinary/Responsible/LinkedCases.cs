@@ -20,7 +20,7 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
     {
         if (choice is null or { Persons.Count: 0, Alone: false })
         {
-            if (Typed.Text(choice?.WhyNot) is { Length: > 0 } reason && file.Violations().SelectMany(Provisions).FirstOrDefault() is { } ordering)
+            if (UserInput.Text(choice?.WhyNot) is { Length: > 0 } reason && file.Violations().SelectMany(Provisions).FirstOrDefault() is { } ordering)
                 file.Forgone = [.. file.Forgone, new(Step, PersonsLaw.Article(ordering), reason, work.Caller.Name, work.Today)];
             return null;
         }
@@ -86,7 +86,7 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
                 return why;
             if (persons.Exists(each => each.IsPerson(person)))
                 return Refusal.OfField("act-twice", $"{field}name", $"{person.Name}填写了两次。");
-            if (file.Party is { Form: PartyForm.IndividualBusiness } trader && Typed.NameKey(trader.LegalRepresentative ?? "") == Typed.NameKey(person.Name))
+            if (file.Party is { Form: PartyForm.IndividualBusiness } trader && UserInput.NameKey(trader.LegalRepresentative ?? "") == UserInput.NameKey(person.Name))
                 return Refusal.OfField("act-twice", $"{field}name", "个体工商户的罚款由经营者本人承担，不能再把他作为责任人员罚款（行政处罚法第二十九条）。");
             persons.Add(person);
         }

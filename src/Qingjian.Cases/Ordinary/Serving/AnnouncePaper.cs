@@ -16,7 +16,7 @@ internal sealed class AnnouncePaper(CaseOffice office) : ActOnPaper<AnnouncePape
         [Asks("公告送达的原因和经过", Most = 1000, Hint = "当事人下落不明，或者用其他方式无法送达的，才可以公告。")] string Reason,
         [Asks("公告载体", Most = 100, Hint = "报纸、网站或者公告栏的名称。")] string Medium,
         [Asks("刊登日期", DaysAhead = FarthestDays, Code = "announce-day")] DateOnly PublishedOn
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     protected override Rule<CaseWork>[] PaperRules =>
         [
@@ -28,7 +28,7 @@ internal sealed class AnnouncePaper(CaseOffice office) : ActOnPaper<AnnouncePape
             ),
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("announced", "还没有公告过", "", async it =>
                 await Announcement.Of(it.Work, it.Work.Sheet) is { } earlier
@@ -39,7 +39,7 @@ internal sealed class AnnouncePaper(CaseOffice office) : ActOnPaper<AnnouncePape
 
     protected override async Task<Refusal?> Do(CaseWork work, Paper paper, Request request)
     {
-        var (file, on, medium) = (work.Case, request.PublishedOn, Typed.Line(request.Medium));
+        var (file, on, medium) = (work.Case, request.PublishedOn, UserInput.Line(request.Medium));
         var notice = await work.Issue("ANNOUNCE", head => ServicePapers.Announcement(file, paper, medium, on, work.Limits, head));
         work.Db.Add(
             new Announcement

@@ -12,7 +12,7 @@ internal sealed class ConfirmAddress(CaseOffice office) : ActOnCase<ConfirmAddre
         [Asks("收件人", Most = 40)] string Receiver,
         [Asks("电话", Most = 40, Phone = true)] string Phone,
         [Asks("同意电子送达的地址", Optional = true, Most = 100, Hint = "传真、电子邮箱或者手机号码；当事人不同意电子送达的留空")] string? Electronic = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
@@ -23,9 +23,9 @@ internal sealed class ConfirmAddress(CaseOffice office) : ActOnCase<ConfirmAddre
     /// <param name="signed">Who confirms it online now; null leaves a line for the party's pen.</param>
     public static async Task Issue(CaseWork work, Request request, string? signed)
     {
-        var (address, receiver) = (Typed.Line(request.Address), Typed.Line(request.Receiver));
-        var electronic = Typed.Line(request.Electronic) is { Length: > 0 } agreed ? agreed : null;
-        var paper = await work.Issue("DOC37", _ => ServicePapers.Address(work.Case, address, receiver, Typed.Line(request.Phone), electronic, signed));
+        var (address, receiver) = (UserInput.Line(request.Address), UserInput.Line(request.Receiver));
+        var electronic = UserInput.Line(request.Electronic) is { Length: > 0 } agreed ? agreed : null;
+        var paper = await work.Issue("DOC37", _ => ServicePapers.Address(work.Case, address, receiver, UserInput.Line(request.Phone), electronic, signed));
         work.Db.Add(
             new ServiceAddress
             {

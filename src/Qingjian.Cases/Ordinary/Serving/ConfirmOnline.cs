@@ -10,7 +10,7 @@ internal sealed class ConfirmOnline(CaseOffice office) : ActOnCase<ConfirmOnline
         [Asks("收件人", Most = 40), Called("收件人")] string Receiver,
         [Asks("电话", Most = 40, Phone = true), Called("电话")] string Phone,
         [Asks("是否同意网上送达"), Called("同意网上送达本案文书，包括处罚决定书；到达本账号之日为送达日期")] bool Agrees
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [

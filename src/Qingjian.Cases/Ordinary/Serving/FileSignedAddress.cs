@@ -7,7 +7,7 @@ internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : Ac
         long Version,
         [Asks("当事人签名的日期", Past = true, Code = "signed-day")] DateOnly SignedOn,
         [Asks("签名的确认书")] IReadOnlyList<string> FileIds
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules =>
         [
@@ -23,12 +23,12 @@ internal sealed class FileSignedAddress(CaseOffice office, FileStore files) : Ac
             },
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("signed-day", "签名日期不早于确认书制作之日", "", async it =>
                 (await ServiceAddress.Of(it.Work))[0].PaperId is var id
                 && (await it.Work.Db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == id, it.Work.Cancellation)).PrintedOn is var made
-                && it.Ask.SignedOn < made
+                && it.Request.SignedOn < made
                     ? $"签名日期应在确认书制作之日（{BeijingTime.InChinese(made)}）和今天之间。"
                     : null
             )

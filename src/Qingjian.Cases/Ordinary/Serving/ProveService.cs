@@ -7,18 +7,18 @@ namespace Qingjian.Cases.Ordinary.Serving;
 internal sealed class ProveService(CaseOffice office) : ActOnPaper<ProveService.Request>(office)
 {
     internal sealed record Request(long Version, [Asks("送达凭证")] string FileId, [Asks("更换的理由", Optional = true, Most = 500)] string? Reason = null)
-        : IAsk;
+        : IRequest;
 
     protected override Rule<CaseWork>[] PaperRules =>
         [new("not-served", "文书已经登记送达", "", it => it.Sheet is { Service: null } paper ? $"《{paper.Title}》还没有登记送达，请先登记。" : null)];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "required",
                 "更换凭证的，写明理由",
                 "",
-                it => it.Work.Sheet.Service!.ProofFileId is not null && string.IsNullOrWhiteSpace(it.Ask.Reason),
+                it => it.Work.Sheet.Service!.ProofFileId is not null && string.IsNullOrWhiteSpace(it.Request.Reason),
                 "已有送达凭证，请写明更换的理由。"
             )
             {

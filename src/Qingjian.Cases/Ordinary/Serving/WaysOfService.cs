@@ -118,13 +118,13 @@ internal static class WaysOfService
     public static async Task<string> Through(CaseWork work, Paper paper, ServePaper.Request request) =>
         request.Method switch
         {
-            ServiceMethod.Post or ServiceMethod.Entrusted or ServiceMethod.Forwarded => Typed.Line(request.Through),
+            ServiceMethod.Post or ServiceMethod.Entrusted or ServiceMethod.Forwarded => UserInput.Line(request.Through),
             ServiceMethod.Electronic => (await Agreed(work, request))!,
             ServiceMethod.PublicNotice => $"{(await Announcement.Of(work, paper))!.Medium}，{BeijingTime.InChinese(request.ReceivedOn)}刊登",
             _ => "",
         };
 
-    private static bool Unnamed(ServePaper.Request request) => Typed.Line(request.Through).Length == 0;
+    private static bool Unnamed(ServePaper.Request request) => UserInput.Line(request.Through).Length == 0;
 
     private static async Task<string?> Agreed(CaseWork work, ServePaper.Request request) =>
         (await ServiceAddress.Of(work)).Find(each => each.SignedOn <= request.ReceivedOn)?.Electronic;

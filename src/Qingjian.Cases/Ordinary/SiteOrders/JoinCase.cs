@@ -7,13 +7,13 @@ internal sealed class JoinCase(MattersDb db) : ActOn<SiteOrder, JoinCase.Request
         long Version,
         [Asks("理由", Most = 500, Hint = "写明为什么是同一当事人的同一行为")] string Reason,
         [Asks("立案文号", Optional = true, Hint = "这个当事人有几个在办案件时才填")] string? CaseNumber = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override async Task<bool> Useful(SiteOrder entity, Work work) => await Cases(entity, work.Cancellation) is [_, ..];
 
-    public override async Task<Refusal?> Do(SiteOrder entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(SiteOrder entity, Request request, Work work)
     {
-        var (all, number) = (await Cases(entity, work.Cancellation), Typed.Text(ask.CaseNumber));
+        var (all, number) = (await Cases(entity, work.Cancellation), UserInput.Text(request.CaseNumber));
         if (all.Count == 0)
             return Refusal.Of("no-case", "这个当事人没有在办的案件。这次检查批准立案时会自动并入。");
         if (all.FindAll(each => number.Length == 0 || each.Number == number) is not [var file])

@@ -19,7 +19,7 @@ internal static class OrdersOfCase
     }
 
     /// <summary>Whether it joins without anybody being asked.</summary>
-    public static bool Takes(this Case file, SiteOrder order) => Typed.NameKey(file.Party.Name) == Typed.NameKey(order.PartyName) && file.HasRoomFor(order);
+    public static bool Takes(this Case file, SiteOrder order) => UserInput.NameKey(file.Party.Name) == UserInput.NameKey(order.PartyName) && file.HasRoomFor(order);
 
     /// <summary>It comes before or after the rounds that the case has. Rounds that overlap would have their days fined twice.</summary>
     public static bool HasRoomFor(this Case file, SiteOrder order) =>
@@ -91,10 +91,10 @@ internal sealed class TakeSiteOrder(CaseOffice office) : ActOnCase<SiteOrder>(of
 /// <summary>The order goes along with an act on its case.</summary>
 internal sealed class FollowCase : ActOn<SiteOrder, Case>
 {
-    public override Task<Refusal?> Do(SiteOrder entity, Case ask, Work work)
+    public override Task<Refusal?> Do(SiteOrder entity, Case request, Work work)
     {
-        entity.CaseId = ask.Id;
-        work.Say($"并入案件 {ask.Number}").At($"/cases/{ask.Id}");
+        entity.CaseId = request.Id;
+        work.Say($"并入案件 {request.Number}").At($"/cases/{request.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -9,27 +9,27 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
         [Asks("复查结果")] ReinspectionFinding Finding,
         [Asks("复查情况", Most = 2000)] string Note,
         [Asks("复查笔录和照片", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(SiteOrder entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(SiteOrder entity, Request request, Work work)
     {
-        if (ask.On < entity.ServedOn)
+        if (request.On < entity.ServedOn)
             return Refusal.OfField("reinspection-day", "on", $"复查日期不能早于送达的{BeijingTime.InChinese(entity.ServedOn)}。");
-        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lost)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lost)
             return lost;
-        entity.FileIds = [.. ask.FileIds ?? []];
+        entity.FileIds = [.. request.FileIds ?? []];
         foreach (var sheet in await files.Find(entity.FileIds, work.Cancellation))
             work.Act.TakeIn(sheet.Id, sheet.Sha256, sheet.Size);
-        if (ask.Finding == ReinspectionFinding.Continuing && ask.On <= entity.MendBy && !await AtOnce(entity, work.Cancellation))
+        if (request.Finding == ReinspectionFinding.Continuing && request.On <= entity.MendBy && !await AtOnce(entity, work.Cancellation))
         {
-            entity.FindingNote = ask.Note.Trim();
+            entity.FindingNote = request.Note.Trim();
             entity.SetDue(book);
-            work.Say($"{BeijingTime.InChinese(ask.On)}复查：尚未改正，期限届满后须再次复查").Because(ask.Note);
+            work.Say($"{BeijingTime.InChinese(request.On)}复查：尚未改正，期限届满后须再次复查").Because(request.Note);
             return null;
         }
-        (entity.ReinspectedOn, entity.Finding, entity.FindingNote, entity.ReinspectedBy) = (ask.On, ask.Finding, ask.Note.Trim(), work.Caller.Name);
-        entity.State = ask.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped ? SiteOrderState.Closed : SiteOrderState.Defied;
-        work.Say($"{BeijingTime.InChinese(ask.On)}复查：{ask.Finding.InChinese()}").Because(ask.Note);
+        (entity.ReinspectedOn, entity.Finding, entity.FindingNote, entity.ReinspectedBy) = (request.On, request.Finding, request.Note.Trim(), work.Caller.Name);
+        entity.State = request.Finding is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped ? SiteOrderState.Closed : SiteOrderState.Defied;
+        work.Say($"{BeijingTime.InChinese(request.On)}复查：{request.Finding.InChinese()}").Because(request.Note);
         return null;
     }
 
@@ -43,9 +43,9 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
 }
 
 /// <summary>A re-inspection that was entered wrongly is taken back. The time line keeps it.</summary>
-internal sealed class ReopenSiteOrder(Rulebook book) : ActOn<SiteOrder, Reasoned>
+internal sealed class ReopenSiteOrder(Rulebook book) : ActOn<SiteOrder, ReasonRequest>
 {
-    public override Task<Refusal?> Do(SiteOrder entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(SiteOrder entity, ReasonRequest request, Work work)
     {
         (entity.ReinspectedOn, entity.Finding, entity.FindingNote, entity.ReinspectedBy, entity.FileIds) = (null, null, null, null, []);
         entity.SetDue(book);

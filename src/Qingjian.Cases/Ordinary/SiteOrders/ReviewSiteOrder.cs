@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>审核: a head or supervision officer who was not on site has read the order, and lets it stand.</summary>
-internal sealed class ReviewSiteOrder(MattersDb db) : ActOn<SiteOrder, Plain>
+internal sealed class ReviewSiteOrder(MattersDb db) : ActOn<SiteOrder, EmptyRequest>
 {
     public override Task<bool> Useful(SiteOrder entity, Work work) => Task.FromResult(entity.ReviewedBy is null);
 
@@ -12,7 +12,7 @@ internal sealed class ReviewSiteOrder(MattersDb db) : ActOn<SiteOrder, Plain>
         : await db.Inspections.AnyAsync(record => record.NotebookId == entity.NotebookId && record.SealedAt != null, work.Cancellation) ? null
         : Refusal.Of("record-unfiled", "决定所依据的笔录还没有入卷。请先处理这次检查的现场记录；不能入卷的，请局领导撤销决定。");
 
-    public override Task<Refusal?> Do(SiteOrder entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(SiteOrder entity, EmptyRequest request, Work work)
     {
         entity.ReviewedBy = work.Caller.Name;
         return Task.FromResult<Refusal?>(null);

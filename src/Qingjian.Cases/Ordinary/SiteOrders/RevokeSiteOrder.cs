@@ -2,9 +2,9 @@ namespace Qingjian.Cases.Ordinary.SiteOrders;
 
 /// <summary>撤销: the party holds the order, so it is told by a paper.</summary>
 [Issues("ORDER-REVOKE")]
-internal sealed class RevokeSiteOrder(MattersDb db) : ActOn<SiteOrder, Reasoned>
+internal sealed class RevokeSiteOrder(MattersDb db) : ActOn<SiteOrder, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(SiteOrder entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(SiteOrder entity, ReasonRequest request, Work work)
     {
         if (
             await db.Set<Case>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == entity.CaseId, work.Cancellation) is { } file
@@ -17,7 +17,7 @@ internal sealed class RevokeSiteOrder(MattersDb db) : ActOn<SiteOrder, Reasoned>
                 [
                     Passages.Flush($"{entity.PartyName}："),
                     Passages.Body(
-                        $"我局于{PaperWords.Of(BeijingTime.DayOf(entity.MadeAt))}作出《责令改正违法行为决定书》（{entity.Number}）。经审查，{Passages.Ended(ask.Reason)}"
+                        $"我局于{PaperWords.Of(BeijingTime.DayOf(entity.MadeAt))}作出《责令改正违法行为决定书》（{entity.Number}）。经审查，{Passages.Ended(request.Reason)}"
                     ),
                     Passages.Body("现决定撤销该决定，该决定不再执行。需要重新作出决定的，我局另行送达。"),
                     head.Sign,

@@ -8,17 +8,17 @@ internal sealed class LinkEvidence(CaseOffice office, ElementLaw law) : ActOnCas
 {
     /// <param name="Version">Version of the case shown.</param>
     /// <param name="Links">Every tick of the table.</param>
-    internal sealed record Request(long Version, IReadOnlyList<EvidenceLink> Links) : IAsk;
+    internal sealed record Request(long Version, IReadOnlyList<EvidenceLink> Links) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("evidence-unfit", "所勾选的证据能够证明该要件", "行政处罚法第四十六条", async it =>
                 (
                     from piece in await it.Work.Evidence()
                     from element in law.For(it.Case)
-                    where it.Ask.Links.Contains(new(element.Id, piece.Id)) && !element.Fits(piece)
+                    where it.Request.Links.Contains(new(element.Id, piece.Id)) && !element.Fits(piece)
                     select $"“{piece.Name}”不能证明“{element.Name}”。这一要件须由{element.Accepts}证明，请取消勾选。"
                 ).FirstOrDefault()
             )

@@ -10,7 +10,7 @@ internal sealed class AnswerObjection : ActOn<FileReview, AnswerObjection.Reques
         long Version,
         [Asks("异议成立", Hint = "成立的，原评分作废，案卷重新评查；不成立的，原评分确定")] bool Upheld,
         [Asks("答复", Most = 2000)] string Answer
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(FileReview entity, Work work) =>
         Task.FromResult(
@@ -18,17 +18,17 @@ internal sealed class AnswerObjection : ActOn<FileReview, AnswerObjection.Reques
                 ?? (work.Caller.Is(entity.Scoring?.ById) ? Refusal.OfCaller("review-own-score", "这份案卷由您评分，异议请由其他人员答复。") : null)
         );
 
-    public override Task<Refusal?> Do(FileReview entity, Request ask, Work work)
+    public override Task<Refusal?> Do(FileReview entity, Request request, Work work)
     {
-        var answered = entity.Objections[^1] with { Upheld = ask.Upheld, Answer = ask.Answer.Trim(), AnsweredByName = work.Caller.Name };
+        var answered = entity.Objections[^1] with { Upheld = request.Upheld, Answer = request.Answer.Trim(), AnsweredByName = work.Caller.Name };
         entity.Objections = [.. entity.Objections.SkipLast(1), answered];
         entity.ActedAt = work.Now;
-        if (ask.Upheld)
+        if (request.Upheld)
         {
             entity.Score(null);
             entity.State = FileReviewState.Waiting;
         }
-        work.Say(ask.Upheld ? "异议成立，重新评查" : "异议不成立，维持评分").Because(ask.Answer);
+        work.Say(request.Upheld ? "异议成立，重新评查" : "异议不成立，维持评分").Because(request.Answer);
         return Task.FromResult<Refusal?>(null);
     }
 }

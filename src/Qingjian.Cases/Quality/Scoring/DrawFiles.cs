@@ -10,7 +10,7 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Value">The public value as it was published.</param>
-    internal sealed record Request(long Version, [Asks("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IAsk;
+    internal sealed record Request(long Version, [Asks("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;
 
     public override Task<Refusal?> Not(ReviewRound entity, Work work) =>
         Task.FromResult(
@@ -19,9 +19,9 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
                 : null
         );
 
-    public override async Task<Refusal?> Do(ReviewRound entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(ReviewRound entity, Request request, Work work)
     {
-        entity.Value = EnterValue.Plain(ask.Value);
+        entity.Value = EnterValue.Plain(request.Value);
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         foreach (var (place, pick) in pool.Draw(entity.Value, secrets).Index())
         {

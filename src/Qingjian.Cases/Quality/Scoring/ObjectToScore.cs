@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Quality.Scoring;
 
 /// <summary>提出异议: an officer of the case says why the scoring is wrong.</summary>
-internal sealed class ObjectToScore : ActOn<FileReview, Reasoned>
+internal sealed class ObjectToScore : ActOn<FileReview, ReasonRequest>
 {
     public override Task<Refusal?> Not(FileReview entity, Work work) =>
         Task.FromResult(
@@ -9,9 +9,9 @@ internal sealed class ObjectToScore : ActOn<FileReview, Reasoned>
                 ?? (work.Now > entity.ObjectBy ? Refusal.Of("objection-late", $"评分后{FileReview.ObjectionDays}日的异议期已满，不能再提出异议。") : null)
         );
 
-    public override Task<Refusal?> Do(FileReview entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(FileReview entity, ReasonRequest request, Work work)
     {
-        entity.Objections = [.. entity.Objections, new(entity.Scoring!, ask.Reason.Trim(), work.Caller.Name, work.Now)];
+        entity.Objections = [.. entity.Objections, new(entity.Scoring!, request.Reason.Trim(), work.Caller.Name, work.Now)];
         entity.ActedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
     }

@@ -18,56 +18,56 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : ActOn<FileR
         IReadOnlyList<int> Deductions,
         IReadOnlyList<DefectReason> Defects,
         IReadOnlyList<DefectReason> Dismissed
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(FileReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override async Task<Refusal?> Do(FileReview entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FileReview entity, Request request, Work work)
     {
         if (await reader.Read(entity.CaseId, work.Cancellation) is not { } file)
             return Refusal.Of("review-no-file", "您不能查看这个案件，请由其他人员评查。");
         var rules = law.On(BeijingTime.DayOf(entity.DrawnAt)).Body;
         var items = ItemOnFile.Of(rules.SheetOf(entity.Kind), file).Where(each => each.Present || each.Item.Absent != WhenAbsent.Skip).ToList();
-        var fatal = ask.Defects.Count > 0;
-        if ((Unknown(ask, rules, items) ?? Unreasoned(ask, FatalDefects.Of(file))) is { } why)
+        var fatal = request.Defects.Count > 0;
+        if ((Unknown(request, rules, items) ?? Unreasoned(request, FatalDefects.Of(file))) is { } why)
             return why;
         foreach (var item in items)
-            if (Unfit(item, ask.Marks.SingleOrDefault(mark => mark.Item == item.Item.Name), fatal) is { } fault)
+            if (Unfit(item, request.Marks.SingleOrDefault(mark => mark.Item == item.Item.Name), fatal) is { } fault)
                 return Refusal.OfField("review-mark", "marks", $"“{item.Item.Name}”{fault}");
 
-        var got = ask.Marks.Sum(mark => mark.Points);
-        var standard = items.Where(each => !each.Item.Bonus).Sum(each => each.Item.Worth) - ask.Marks.Sum(mark => mark.Waived);
-        var deducted = rules.Deductions.Where(each => ask.Deductions.Contains(each.Ordinal)).Sum(each => each.Worth);
+        var got = request.Marks.Sum(mark => mark.Points);
+        var standard = items.Where(each => !each.Item.Bonus).Sum(each => each.Item.Worth) - request.Marks.Sum(mark => mark.Waived);
+        var deducted = rules.Deductions.Where(each => request.Deductions.Contains(each.Ordinal)).Sum(each => each.Worth);
         var score = rules.Score(got, standard, deducted, fatal);
         var working = fatal
-            ? $"存在重大问题（第{string.Join('、', ask.Defects.Select(each => each.Ordinal).Order())}项），评为0分"
+            ? $"存在重大问题（第{string.Join('、', request.Defects.Select(each => each.Ordinal).Order())}项），评为0分"
             : FormattableString.Invariant(
                 $"{rules.LegalityPoints:0.##} + {rules.FormPoints:0.##} × {got:0.##} ÷ {standard:0.##} − {deducted:0.##} = {score:0.##}"
             );
         entity.Score(
-            new(ask.Marks, [.. ask.Deductions.Distinct().Order()], ask.Defects, ask.Dismissed, score, working, work.Caller.PersonId, work.Caller.Name, work.Now)
+            new(request.Marks, [.. request.Deductions.Distinct().Order()], request.Defects, request.Dismissed, score, working, work.Caller.PersonId, work.Caller.Name, work.Now)
         );
         entity.ActedAt = work.Now;
         work.Say($"评分：{working}").Keep(entity.Scoring!);
         return null;
     }
 
-    private static Refusal? Unknown(Request ask, ScoringRules rules, List<ItemOnFile> items)
+    private static Refusal? Unknown(Request request, ScoringRules rules, List<ItemOnFile> items)
     {
-        List<DefectReason> named = [.. ask.Defects, .. ask.Dismissed];
+        List<DefectReason> named = [.. request.Defects, .. request.Dismissed];
         return
-            ask.Marks.Any(mark => mark is null || !items.Exists(each => each.Item.Name == mark.Item))
-            || ask.Marks.DistinctBy(mark => mark.Item).Count() < ask.Marks.Count
-            || ask.Deductions.Any(ordinal => rules.Deductions.All(each => each.Ordinal != ordinal))
+            request.Marks.Any(mark => mark is null || !items.Exists(each => each.Item.Name == mark.Item))
+            || request.Marks.DistinctBy(mark => mark.Item).Count() < request.Marks.Count
+            || request.Deductions.Any(ordinal => rules.Deductions.All(each => each.Ordinal != ordinal))
             || named.Exists(one => one is null || rules.Defects.All(each => each.Ordinal != one.Ordinal))
             || named.DistinctBy(one => one.Ordinal).Count() < named.Count
             ? Refusal.Of("review-unknown", "有的项目不在本案卷的评查表上，或者填了两次。请刷新后重新评分。")
             : null;
     }
 
-    private static Refusal? Unreasoned(Request ask, IReadOnlyList<DefectFound> found)
+    private static Refusal? Unreasoned(Request request, IReadOnlyList<DefectFound> found)
     {
-        List<DefectReason> named = [.. ask.Defects, .. ask.Dismissed];
+        List<DefectReason> named = [.. request.Defects, .. request.Dismissed];
         if (named.Find(one => string.IsNullOrWhiteSpace(one.Reason) || one.Reason.Length > LongestText) is { } silent)
             return Refusal.OfField("review-reason", "defects", $"第{silent.Ordinal}项重大问题须说明具体理由，不超过{LongestText}个字（评查细则第一部分）。");
         return found.FirstOrDefault(seen => !named.Exists(one => one.Ordinal == seen.Ordinal)) is { } open

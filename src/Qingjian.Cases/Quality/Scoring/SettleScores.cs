@@ -11,6 +11,6 @@ internal sealed class SettleScores(MattersDb db, Desk<FileReview> desk) : IRecur
             .Where(each => each.State == FileReviewState.Scored && each.ObjectBy < now)
             .Select(each => each.Id)
             .ToListAsync(ct);
-        await desk.Each<LetScoreStand, Plain>(over, review => new(review.Version), ct);
+        await desk.Each<LetScoreStand, EmptyRequest>(over, review => new(review.Version), ct);
     }
 }

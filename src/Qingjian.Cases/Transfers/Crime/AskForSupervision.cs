@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>建议立案监督 (衔接办法 arts 12, 13): against a decision of the police, or once their time for one is over.</summary>
 [Issues("CRIME-WATCH")]
-internal sealed class AskForSupervision(CaseOffice office) : ActOnTrack<CrimeTransfer, Reasoned>(office)
+internal sealed class AskForSupervision(CaseOffice office) : ActOnTrack<CrimeTransfer, ReasonRequest>(office)
 {
     protected override async Task<bool> Useful(CrimeTransfer track, CaseWork work) => await Waiting(track, work) is null;
 
@@ -18,7 +18,7 @@ internal sealed class AskForSupervision(CaseOffice office) : ActOnTrack<CrimeTra
                 : null
         );
 
-    protected override async Task<Refusal?> Do(CrimeTransfer track, Reasoned request, CaseWork work)
+    protected override async Task<Refusal?> Do(CrimeTransfer track, ReasonRequest request, CaseWork work)
     {
         var paper = await work.Issue("CRIME-WATCH", head => CrimePapers.Supervision(work.Case, track, request.Reason, head));
         track.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);

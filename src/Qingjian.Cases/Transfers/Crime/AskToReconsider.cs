@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>申请复议 of the police that did not file (衔接办法 art 11).</summary>
 [Issues("CRIME-AGAIN")]
-internal sealed class AskToReconsider(CaseOffice office) : ActOnTrack<CrimeTransfer, Reasoned>(office)
+internal sealed class AskToReconsider(CaseOffice office) : ActOnTrack<CrimeTransfer, ReasonRequest>(office)
 {
     public override Refusal? Closed(CrimeTransfer entity) =>
         Refusal.Of(
@@ -21,7 +21,7 @@ internal sealed class AskToReconsider(CaseOffice office) : ActOnTrack<CrimeTrans
                 : null
         );
 
-    protected override async Task<Refusal?> Do(CrimeTransfer track, Reasoned request, CaseWork work)
+    protected override async Task<Refusal?> Do(CrimeTransfer track, ReasonRequest request, CaseWork work)
     {
         var paper = await work.Issue("CRIME-AGAIN", head => CrimePapers.Reconsideration(work.Case, track, request.Reason, work.Limits, head));
         track.Wrote(work, request.Reason, [Enclosure.Of(TransferMaterial.Other, paper)]);

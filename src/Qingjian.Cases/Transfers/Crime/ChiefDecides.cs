@@ -10,7 +10,7 @@ internal sealed record ChiefsWord(
     [Asks("意见和理由", Most = 1000)] string Reason,
     [Asks("我是主持工作的副职负责人", Optional = true, Hint = "涉嫌犯罪移送由正职负责人或者主持工作的负责人审批")] bool Presides,
     [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
-) : ITicked, IReasoned;
+) : ITicked, IHasReason;
 
 /// <summary>The chief decides on the report (DOC44); either way his reasons are kept (移送规定 art 5).</summary>
 [Issues("DOC44")]

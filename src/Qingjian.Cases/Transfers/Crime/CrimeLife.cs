@@ -12,7 +12,7 @@ internal static class CrimeLife
 
     public static readonly Life<CrimeTransfer, CrimeState> Table = new Life<CrimeTransfer, CrimeState>(CrimeTransfer.Type, "涉嫌犯罪移送")
         .AllSingly("涉嫌犯罪移送须逐件办理。")
-        .House<ReportCrime, Plain>("report", "提交书面报告", From(Proposed))
+        .House<ReportCrime, EmptyRequest>("report", "提交书面报告", From(Proposed))
         .Act<ApproveCrimeTransfer, ChiefsWord>("approve", "批准移送", Permission.DecideCases, From(Proposed).To(Approved))
         .Act<RefuseCrimeTransfer, ChiefsWord>("refuse", "不批准移送", Permission.DecideCases, From(Proposed).To(Refused))
         .Under($"{TransferLaw.Crimes}第五条")
@@ -31,13 +31,13 @@ internal static class CrimeLife
         .Act<HandOverGoods, HandOverGoods.Request>("hand-over", "移交涉案物品", Permission.InvestigateCases, From(Filed).To(Prosecuting))
         .Act<DropCrime, Replying>("drop", "撤销案件", Permission.AnswerTransfers, From(Filed, Prosecuting).To(Dropped))
         .Under($"{TransferLaw.Link}第九条、第十条")
-        .Act<AskToReconsider, Reasoned>("reconsider", "申请复议", Permission.InvestigateCases, From(Declined).To(Reconsidering))
+        .Act<AskToReconsider, ReasonRequest>("reconsider", "申请复议", Permission.InvestigateCases, From(Declined).To(Reconsidering))
         .Under($"{TransferLaw.Link}第十一条")
-        .Act<AskForSupervision, Reasoned>("ask-supervision", "建议立案监督", Permission.InvestigateCases, From([.. Denied, .. Deciding]).To(Supervised))
+        .Act<AskForSupervision, ReasonRequest>("ask-supervision", "建议立案监督", Permission.InvestigateCases, From([.. Denied, .. Deciding]).To(Supervised))
         .Act<OrderFiling, Replying>("order-filing", "通知公安立案", Permission.SuperviseTransfers, From([.. Denied, Supervised]).To(CrimeState.Ordered))
         .Act<UpholdDenial, Replying>("uphold", "不立案理由成立", Permission.SuperviseTransfers, From(Supervised).To(Returned))
         .Under($"{TransferLaw.Link}第十二条、第十五条")
-        .Act<TakeCaseBack, Reasoned>("take-back", "接收退回", Permission.InvestigateCases, From(Denied).To(Returned))
+        .Act<TakeCaseBack, ReasonRequest>("take-back", "接收退回", Permission.InvestigateCases, From(Denied).To(Returned))
         .Act<TellCriminalResult, TellCriminalResult.Request>(
             "result",
             "告知刑事处理结果",

@@ -12,7 +12,7 @@ internal sealed class DeliverCrimeTransfer(CaseOffice office, Materials material
         [Asks("公安机关", Picks = Picker.Police, Most = 60)] string Police,
         [Asks("抄送的人民检察院（衔接办法第六条）", Picks = Picker.Procuratorate, Most = 60)] string Procuratorate,
         [Asks("移送案发地的县级机关", Optional = true, Hint = "不选则移送本局的同级机关；选了的，请核对上面的名称")] bool ToCounty
-    ) : IAsk;
+    ) : IRequest;
 
     public override Refusal? Closed(CrimeTransfer entity) =>
         entity.State is CrimeState.Proposed or CrimeState.Refused

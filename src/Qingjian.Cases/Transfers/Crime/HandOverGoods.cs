@@ -12,7 +12,7 @@ internal sealed class HandOverGoods(CaseOffice office, FileStore files) : ByHand
         [Asks("公安机关接收人", Most = 60)] string Receiver,
         [Asks("交接手续（衔接办法第十条）")] IReadOnlyList<string> FileIds,
         [Asks("移交日期", Optional = true, Past = true, Hint = EventDay.Hint)] DateOnly? On = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Refusal? Closed(CrimeTransfer entity) =>
         entity.TakenOver() ? null : Refusal.Of("not-filed", $"接到公安机关的立案通知以后才移交涉案物品（{TransferLaw.Link}第十条）。");

@@ -15,7 +15,7 @@ internal sealed class ProposeCrimeTransfer(CaseOffice office, HintsOfCase hints)
         [Asks<CrimeTransfer>(Hint = "涉嫌犯罪的事实；案卷中的违法事实和证据会自动写入调查报告")] string Facts,
         [Asks<CrimeTransfer>] string Suspects,
         [Asks("专案组其他成员", Picks = Picker.Colleagues, Optional = true, Hint = "两名承办人已是专案组成员")] string? Others
-    ) : IAsk;
+    ) : IRequest;
 
     /// <summary>A case that is over goes to the police only when the procuratorate demands it.</summary>
     public static readonly CaseState[] OnDemand = [CaseState.NotFiled, CaseState.FilingRevoked, CaseState.Closed];
@@ -67,6 +67,6 @@ internal sealed class ProposeCrimeTransfer(CaseOffice office, HintsOfCase hints)
             demand.TransferId = track.Id;
         work.Begins(track, "propose", $"提请移送涉嫌{track.Charge}");
         work.Say($"提请移送涉嫌{track.Charge}");
-        return await work.Along<CrimeTransfer, ReportCrime, Plain>(track, new(track.Version));
+        return await work.Along<CrimeTransfer, ReportCrime, EmptyRequest>(track, new(track.Version));
     }
 }

@@ -5,9 +5,9 @@ namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>The written report, from which the chief's time runs.</summary>
 [Issues("CRIME-REPORT")]
-internal sealed class ReportCrime(CaseOffice office) : ActOnTrack<CrimeTransfer, Plain>(office)
+internal sealed class ReportCrime(CaseOffice office) : ActOnTrack<CrimeTransfer, EmptyRequest>(office)
 {
-    protected override async Task<Refusal?> Do(CrimeTransfer track, Plain request, CaseWork work)
+    protected override async Task<Refusal?> Do(CrimeTransfer track, EmptyRequest request, CaseWork work)
     {
         var evidence = await work.Evidence();
         await work.Issue("CRIME-REPORT", head => CrimePapers.Report(work.Case, track, evidence, head.Day));

@@ -3,9 +3,9 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Crime;
 
 /// <summary>接收退回: the agency has no objection and deals with the case itself (衔接办法 art 17).</summary>
-internal sealed class TakeCaseBack(CaseOffice office) : ByHandler<CrimeTransfer, Reasoned>(office)
+internal sealed class TakeCaseBack(CaseOffice office) : ByHandler<CrimeTransfer, ReasonRequest>(office)
 {
-    protected override async Task<Refusal?> Do(CrimeTransfer track, Reasoned request, CaseWork work)
+    protected override async Task<Refusal?> Do(CrimeTransfer track, ReasonRequest request, CaseWork work)
     {
         await work.End("crime_reconsider", "不申请复议");
         if (work.Case.State == CaseState.Closed)

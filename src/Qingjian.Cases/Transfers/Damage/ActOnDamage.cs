@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>What every entry of a claim says.</summary>
-internal interface IDamageNote : IAsk
+internal interface IDamageNote : IRequest
 {
     /// <summary>Beijing day on which it happened.</summary>
     DateOnly On { get; }
@@ -20,16 +20,16 @@ internal sealed record DamageNote(
 ) : IDamageNote;
 
 /// <summary>An act that enters what happened, with its papers, into a claim.</summary>
-internal abstract class ActOnDamage<TAsk>(CaseOffice office, FileStore files, DamageStep step) : ByHandler<DamageClaim, TAsk>(office)
-    where TAsk : IDamageNote
+internal abstract class ActOnDamage<TRequest>(CaseOffice office, FileStore files, DamageStep step) : ByHandler<DamageClaim, TRequest>(office)
+    where TRequest : IDamageNote
 {
     /// <summary>The paper without which it is not entered; null where none is needed.</summary>
     protected virtual string? Proof(DamageClaim claim) => null;
 
     /// <summary>What follows from it.</summary>
-    protected virtual Task<Refusal?> Follow(DamageClaim claim, TAsk request, CaseWork work) => TransferGuards.Done;
+    protected virtual Task<Refusal?> Follow(DamageClaim claim, TRequest request, CaseWork work) => TransferGuards.Done;
 
-    protected sealed override async Task<Refusal?> Do(DamageClaim track, TAsk request, CaseWork work)
+    protected sealed override async Task<Refusal?> Do(DamageClaim track, TRequest request, CaseWork work)
     {
         if (request.On > work.Today || request.On < work.Case.FoundOn)
             return Refusal.OfField("damage-day", "on", "日期应在发现线索之后、今天之前。");

@@ -6,13 +6,13 @@ namespace Qingjian.Cases.Transfers.Damage;
 
 /// <summary>The head decides whether to claim (DOC47).</summary>
 [Issues("DOC47")]
-internal abstract class DecideClaim<TAsk>(CaseOffice office) : ByApprover<DamageClaim, TAsk>(office)
-    where TAsk : IReasoned
+internal abstract class DecideClaim<TRequest>(CaseOffice office) : ByApprover<DamageClaim, TRequest>(office)
+    where TRequest : IHasReason
 {
     public override Refusal? Closed(DamageClaim entity) =>
         entity.State == DamageState.Raised ? Refusal.Of("not-screened", $"须先初步核查，再决定是否启动索赔（{DamageLife.Rules}）。") : null;
 
-    protected override async Task<Refusal?> Do(DamageClaim track, TAsk request, CaseWork work)
+    protected override async Task<Refusal?> Do(DamageClaim track, TRequest request, CaseWork work)
     {
         var (file, word, screening) = (work.Case, work.Act.Title, track.Entries.Last(entry => entry.Step == DamageStep.Screening));
         var paper = await work.Issue("DOC47", head =>
@@ -41,7 +41,7 @@ internal sealed class StartClaim(CaseOffice office) : DecideClaim<StartClaim.Req
         [Asks("审批意见", Most = 1000)] string Reason,
         [Asks("磋商部门", Picks = Picker.Unit, Most = 60, Hint = "设区的市级以上人民政府或者其指定的部门、机构")] string Negotiator,
         [Asks(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
-    ) : ITicked, IReasoned;
+    ) : ITicked, IHasReason;
 
     protected override Task<Refusal?> Do(DamageClaim track, Request request, CaseWork work)
     {

@@ -10,7 +10,7 @@ internal sealed class RaiseDamageClue(CaseOffice office) : ActOnCase<RaiseDamage
         long Version,
         [Asks<DamageClaim>(Hint = "受损的水体、土壤、生物等，范围和程度")] string Harm,
         [Asks<DamageClaim>(Optional = true, Hint = "不填为本案当事人")] string? Liable
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler with { OfCaller = true }];
 

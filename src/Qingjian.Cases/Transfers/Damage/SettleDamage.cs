@@ -21,7 +21,7 @@ internal abstract class SettleDamage(CaseOffice office, FileStore files, DamageS
     protected override Task<Refusal?> Follow(DamageClaim claim, DamageTerms request, CaseWork work)
     {
         (claim.Owed, claim.PerformBy) = (request.Amount, request.PerformBy);
-        claim.Repair = Typed.Optional(request.Repair);
+        claim.Repair = UserInput.Optional(request.Repair);
         return Task.FromResult(
             NoAmount(request.Amount)
                 ?? (

@@ -11,7 +11,7 @@ internal sealed class AnswerDemand(CaseOffice office) : ByHandler<TransferDemand
     internal sealed record Request(
         long Version,
         [Asks("其他需要说明的情况", Optional = true, Most = 2000, Hint = "移送的日期、机关和文号会自动写入；逾期移送的写明原因")] string? Remark = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Refusal? Closed(TransferDemand entity) =>
         entity.State == DemandState.Open ? Refusal.Of("not-transferred", $"须先将案件移送公安机关，再将执行情况通知检察院（{TransferDemand.Article}）。") : null;

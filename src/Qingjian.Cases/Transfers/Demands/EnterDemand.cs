@@ -14,7 +14,7 @@ internal sealed class EnterDemand(CaseOffice office) : ActOnCase<EnterDemand.Req
         [Asks("作出日期", Optional = true, Hint = ReplyHints.On)] DateOnly? On = null,
         [Asks("收到日期", Optional = true, Hint = "移送的期限自次日起算；不填为今天")] DateOnly? ToldOn = null,
         [Asks("检察意见书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
     // A penalty in the place of a transfer is found when the file is long closed.
     protected override bool AfterArchive => true;

@@ -27,8 +27,8 @@ internal static class SendDemand
         var file = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => owners.Contains(each.Id), ct);
         if (file is null || CodeText.Normalise(file.Party.Name, out _) != CodeText.Normalise(request.PartyName, out _))
             return Refusal.OfField("case-unknown", "caseNumber", "本辖区没有当事人和文号都相符的案件，请核对，或者向生态环境部门查询。").ToProblem();
-        var ask = new EnterDemand.Request(file.Version, request.Procuratorate, request.Number, request.Text, FileIds: request.FileIds);
-        if (!(await desk.Ask<EnterDemand, EnterDemand.Request>(file.Id, ask, ct)).Try(out var done, out var problem))
+        var input = new EnterDemand.Request(file.Version, request.Procuratorate, request.Number, request.Text, FileIds: request.FileIds);
+        if (!(await desk.Ask<EnterDemand, EnterDemand.Request>(file.Id, input, ct)).Try(out var done, out var problem))
             return problem;
         var id = done.Work.Born.OfType<TransferDemand>().Single().Id;
         return TypedResults.Created($"/api/transfer-demands/{id}", new Sent(id));

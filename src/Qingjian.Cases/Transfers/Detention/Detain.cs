@@ -27,7 +27,7 @@ internal sealed class Detain(CaseOffice office, FileStore files) : ActOnReply<De
     {
         if (reply.Files.Count == 0)
             return Refusal.OfField("reply-paper", "fileIds", $"请上传拘留决定书，抄送移送部门（{TransferLaw.Detention}第十四条）。");
-        var detainees = Typed.Optional(request.Detainees);
+        var detainees = UserInput.Optional(request.Detainees);
         if (detainees is null && (request.Days is not null || reply.Text.Length == 0))
             return Refusal.OfField("required", "detainees", "请填写被拘留人。");
         if (detainees is not null && request.Days is not (>= 1 and <= MostDays))

@@ -15,7 +15,7 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
         [Asks<DetentionTransfer>] string Persons,
         [Asks("经核查尚不构成犯罪", Optional = true)] bool NoCrime,
         [Asks("处罚决定前移送的理由", Optional = true, Most = 500)] string? Early
-    ) : IAsk;
+    ) : IRequest;
 
     /// <param name="Fits">The catalogue puts the cause of the case under it.</param>
     internal sealed record Choice(string Code, string Name, string Basis, string? Term, bool Fits);
@@ -49,20 +49,20 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
             },
         ];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "no-ground",
                 "按行为发生时的法律应当拘留",
                 $"{TransferLaw.Penalties}第十七条",
-                it => Ground(it.Case, it.Ask) is null,
+                it => Ground(it.Case, it.Request) is null,
                 "本案的案由在行为发生时不属于这一情形；依法应当拘留的才移送。"
             )
             {
                 Field = "ground",
             },
             new("no-order-refused", "以拒不执行为条件的，已经责令并经复查", "", it =>
-                Ground(it.Case, it.Ask) is { AfterOrder: true } ground && !it.Case.Defied()
+                Ground(it.Case, it.Request) is { AfterOrder: true } ground && !it.Case.Defied()
                     ? $"须先送达责令文书，并经复查发现拒不执行（{CaseText.Article(ground.Source)}）。"
                     : null
             )
@@ -73,7 +73,7 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
                 "is-crime",
                 "经核查尚不构成犯罪",
                 $"{TransferLaw.Detention}第二条",
-                it => !it.Ask.NoCrime,
+                it => !it.Request.NoCrime,
                 "尚不构成犯罪的才移送行政拘留。涉嫌犯罪的，请移送涉嫌犯罪。"
             )
             {
@@ -83,7 +83,7 @@ internal sealed class ProposeDetention(CaseOffice office, TransferLaw law, CaseL
                 "before-decision",
                 "在处罚决定以前移送的，写明理由",
                 $"{TransferLaw.Detention}第二条",
-                it => it.Case.Decision is not { NoPenalty: false } && string.IsNullOrWhiteSpace(it.Ask.Early),
+                it => it.Case.Decision is not { NoPenalty: false } && string.IsNullOrWhiteSpace(it.Request.Early),
                 "通常应在作出处罚决定后移送。确需先行移送的，请写明理由。"
             )
             {

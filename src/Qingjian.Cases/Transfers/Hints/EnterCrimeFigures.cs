@@ -24,17 +24,17 @@ internal sealed class EnterCrimeFigures(CaseOffice office, HintsOfCase hints) : 
         [Asks("重污染天气预警期间超标排放", Optional = true)] bool InAlert = false,
         [Asks("一年内提供虚假证明文件数量较大", Optional = true)] bool ManyCertificates = false,
         [Asks("提供专门用于机动车排放检验作弊的程序、工具", Optional = true)] bool CheatingTools = false
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [CaseRules.Handler with { OfCaller = true }];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new(
                 "metal-figures",
                 "重金属的种类、浓度和排放限值一并填写",
                 "",
-                it => it.Ask is not ({ Metal: null, Value: null, Limit: null } or { Metal: not null, Value: not null, Limit: >= Least }),
+                it => it.Request is not ({ Metal: null, Value: null, Limit: null } or { Metal: not null, Value: not null, Limit: >= Least }),
                 "重金属的种类、浓度和排放限值须一并填写，限值须大于零。"
             )
             {

@@ -137,7 +137,7 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
         {
             PermitClass =
                 asked && file.EnterpriseId is { } id && await entries.Of("permit", null, id, file.ActTo, ct) is [var permit, ..]
-                    ? Typed.Optional(permit.Answers.GetValueOrDefault("level"))
+                    ? UserInput.Optional(permit.Answers.GetValueOrDefault("level"))
                     : null,
         };
     }

@@ -12,14 +12,14 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
         [Asks<Referral>] string Why,
         [Asks<Referral>(Optional = true, Hint = "本案是其他机关移送来的才须填写")] string? Designation,
         [Asks("报送事由", Optional = true, Hint = "条文规定的处罚须由政府批准或者其他机关决定的才选；整案移送的不选")] ImposedBy? Decides = null
-    ) : IAsk;
+    ) : IRequest;
 
     protected override Rule<CaseWork>[] Rules => [.. CaseRules.Officers];
 
-    protected override Rule<Sent<Request>>[] RequestRules =>
+    protected override Rule<CaseRequest<Request>>[] RequestRules =>
         [
             new("not-ordered", "报送事由是本案应当报送而尚未报送的处罚", "", async it =>
-                it.Ask.Decides is { } by && !(await Owed(it.Work)).Exists(each => each.By == by)
+                it.Request.Decides is { } by && !(await Owed(it.Work)).Exists(each => each.By == by)
                     ? $"本案没有须“{by.InChinese()}”而尚未报送的处罚，请改选；整案移送的不选这一项。"
                     : null
             )
@@ -27,8 +27,8 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
                 Field = "decides",
             },
             new("wrong-recipient", "须报政府批准的，受移送机关是人民政府", "", async it =>
-                it.Ask.Decides == ImposedBy.Government && !Referral.IsGovernment(it.Ask.Recipient.Trim())
-                    ? $"本案须{await StepOf(it.Work, it.Ask)}，受移送机关应当是有批准权的人民政府，请核对。"
+                it.Request.Decides == ImposedBy.Government && !Referral.IsGovernment(it.Request.Recipient.Trim())
+                    ? $"本案须{await StepOf(it.Work, it.Request)}，受移送机关应当是有批准权的人民政府，请核对。"
                     : null
             )
             {
@@ -39,8 +39,8 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
                 "其他机关移送来的案件，有上级指定管辖才再移送",
                 $"{TransferLaw.Penalties}第十六条",
                 async it =>
-                    Typed.Optional(it.Ask.Designation) is null
-                    && await StepOf(it.Work, it.Ask) is ""
+                    UserInput.Optional(it.Request.Designation) is null
+                    && await StepOf(it.Work, it.Request) is ""
                     && await it.Work.Db.Clues.AnyAsync(
                         clue => clue.Id == it.Case.ClueId && clue.SourceCode == "dept_transfer" && clue.SourceSubcode != "third_party",
                         it.Work.Cancellation
@@ -55,7 +55,7 @@ internal sealed class ProposeReferral(CaseOffice office, CaseLaw law) : ActOnCas
     protected override async Task<Refusal?> Do(CaseWork work, Request request)
     {
         var file = work.Case;
-        var designation = Typed.Optional(request.Designation);
+        var designation = UserInput.Optional(request.Designation);
         var step = await StepOf(work, request);
         var track = new Referral
         {

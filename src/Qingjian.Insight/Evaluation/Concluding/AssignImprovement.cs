@@ -14,22 +14,22 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
         [Asks("责任人")] string OwnerId,
         [Asks("完成期限")] DateOnly DueOn,
         [Asks("目标值", Optional = true)] decimal? Target = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(ConcludedEvaluation entity, Work work) => Task.FromResult(entity.FromAbove(work.Caller));
 
-    public override async Task<Refusal?> Do(ConcludedEvaluation entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(ConcludedEvaluation entity, Request request, Work work)
     {
         var sheet = (await db.Set<KeptSheet>().AsNoTracking().SingleAsync(kept => kept.Id == entity.Id, work.Cancellation)).Sheet;
-        if (sheet.Gauges.FirstOrDefault(each => each.Head.Key == ask.Gauge) is not { } gauge)
+        if (sheet.Gauges.FirstOrDefault(each => each.Head.Key == request.Gauge) is not { } gauge)
             return Refusal.OfField("improvement-gauge", "gauge", "请从这次评估的指标中选择一项。");
-        var owner = await personnel.Find(ask.OwnerId, work.Cancellation);
+        var owner = await personnel.Find(request.OwnerId, work.Cancellation);
         var division = owner?.Division.StartsWith(DivisionScope.Prefix(entity.Division), StringComparison.Ordinal) == true ? owner.Division : entity.Division;
-        if (await Improvement.Unfit(owner, division, ask.DueOn, holders, work) is { } unfit)
+        if (await Improvement.Unfit(owner, division, request.DueOn, holders, work) is { } unfit)
             return unfit;
         var extent = sheet.Extent with { Division = division };
         var evaluated = new TakenFigure(extent, gauge.Now);
-        if (division != entity.Division && !(await figures.Take(ask.Gauge, extent, work.Cancellation)).Try(out evaluated, out var why))
+        if (division != entity.Division && !(await figures.Take(request.Gauge, extent, work.Cancellation)).Try(out evaluated, out var why))
             return why;
         var item = new Improvement
         {
@@ -38,23 +38,23 @@ internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPos
             Area = extent.AreaName(divisions),
             EvaluationId = entity.Id,
             EvaluationTitle = entity.Title,
-            Title = Typed.Line(ask.Title),
-            Demand = Typed.Text(ask.Demand),
-            Gauge = ask.Gauge,
+            Title = UserInput.Line(request.Title),
+            Demand = UserInput.Text(request.Demand),
+            Gauge = request.Gauge,
             GaugeTitle = gauge.Head.Title,
             Unit = gauge.Head.Unit,
-            Target = ask.Target,
+            Target = request.Target,
             Evaluated = evaluated,
             OwnerId = owner!.Id,
             OwnerName = owner.Name,
             AssignedBy = work.Caller.PersonId,
             ByDivision = work.Caller.DivisionCode,
             AssignedAt = work.Now,
-            DueAt = BeijingTime.EndOf(ask.DueOn),
+            DueAt = BeijingTime.EndOf(request.DueOn),
         };
         work.Say($"交办改进事项：{item.Title}")
             .At($"/improvements/{item.Id}")
-            .Begins(item, "assign", $"交给{owner.Name}，{BeijingTime.InChinese(ask.DueOn)}前完成");
+            .Begins(item, "assign", $"交给{owner.Name}，{BeijingTime.InChinese(request.DueOn)}前完成");
         return null;
     }
 }

@@ -3,18 +3,18 @@ namespace Qingjian.Insight.Evaluation.Improving;
 internal sealed class ReassignImprovement(IPersonnel personnel, IPostHolders holders) : ActOn<Improvement, ReassignImprovement.Request>
 {
     internal sealed record Request(long Version, [Asks("责任人")] string OwnerId, [Asks("完成期限")] DateOnly DueOn, [Asks("理由", Most = 500)] string Reason)
-        : IAsk,
-            IReasoned;
+        : IRequest,
+            IHasReason;
 
     public override Task<Refusal?> Not(Improvement entity, Work work) => Task.FromResult(entity.OwnWork(work.Caller));
 
-    public override async Task<Refusal?> Do(Improvement entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Improvement entity, Request request, Work work)
     {
-        var owner = await personnel.Find(ask.OwnerId, work.Cancellation);
-        if (await Improvement.Unfit(owner, entity.Division, ask.DueOn, holders, work) is { } unfit)
+        var owner = await personnel.Find(request.OwnerId, work.Cancellation);
+        if (await Improvement.Unfit(owner, entity.Division, request.DueOn, holders, work) is { } unfit)
             return unfit;
-        (entity.OwnerId, entity.OwnerName, entity.DueAt) = (owner!.Id, owner.Name, BeijingTime.EndOf(ask.DueOn));
-        work.Say($"改为由{owner.Name}于{BeijingTime.InChinese(ask.DueOn)}前完成");
+        (entity.OwnerId, entity.OwnerName, entity.DueAt) = (owner!.Id, owner.Name, BeijingTime.EndOf(request.DueOn));
+        work.Say($"改为由{owner.Name}于{BeijingTime.InChinese(request.DueOn)}前完成");
         return null;
     }
 }

@@ -104,7 +104,7 @@ internal static partial class RemedyCheck
         var (rule, reading) = (proof.Limits["late_fee"], proof.Reading);
         if (reading.LatePercent is { } percent && percent != rule.Limit)
             proof.Add(
-                new("late-fee-rate", FindingGrade.Defect, "加处罚款的比例写错", $"文中是每日{Typed.Trimmed(percent)}%，法定是{rule.LimitInChinese}。")
+                new("late-fee-rate", FindingGrade.Defect, "加处罚款的比例写错", $"文中是每日{UserInput.Trimmed(percent)}%，法定是{rule.LimitInChinese}。")
                 {
                     Marks = proof.Marks(nameof(PaperReading.LatePercent)),
                     Quotes = [proof.Quote(rule)],

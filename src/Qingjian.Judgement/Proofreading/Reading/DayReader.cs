@@ -20,7 +20,7 @@ internal sealed partial class DayReader
             var (month, day, end) = (match.Groups["month"].Value, match.Groups["day"], match.Index + match.Length);
             if (year.Length == 0 || !(day.Success || match.Groups["year"].Success))
                 continue;
-            if (!Typed.Day($"{year}年{month}月{(day.Success ? day.Value : "1")}日").Try(out var read, out _))
+            if (!UserInput.Day($"{year}年{month}月{(day.Success ? day.Value : "1")}日").Try(out var read, out _))
                 Impossible.Add(new(match.Value, match.Index, end));
             else if (day.Success)
                 All.Add(new(read, match.Index, end));

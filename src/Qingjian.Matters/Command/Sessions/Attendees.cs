@@ -22,7 +22,7 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
         var found = (await All(ct)).FindAll(each => wanted.Contains(each.PersonId));
         if (found.Count < wanted.Count || found.Count > Most)
             return Refusal.OfField("session-people", "people", $"请从名单里选择参加人员，最多{Most}人。");
-        session.Others = Typed.Text(others) is { Length: > 0 } typed ? typed : null;
+        session.Others = UserInput.Text(others) is { Length: > 0 } typed ? typed : null;
         if (found.Count == 0 && session.Others is null)
             return Refusal.OfField("session-people", "people", "会商至少有两方，请选择参加人员，或者填写其他单位的人员。");
         session.Attendees = found.ConvertAll(each => new Attendee(each.PersonId, each.Name, each.Unit));

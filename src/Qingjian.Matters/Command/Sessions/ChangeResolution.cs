@@ -3,15 +3,15 @@ namespace Qingjian.Matters.Command.Sessions;
 internal sealed class ChangeResolution(Attendees attendees) : ActOn<Resolution, ChangeResolution.Request>
 {
     internal sealed record Request(long Version, [Asks("负责人")] string OwnerId, [Asks("完成期限")] DateOnly DueOn, [Asks("理由", Most = 500)] string Reason)
-        : IAsk,
-            IReasoned;
+        : IRequest,
+            IHasReason;
 
-    public override async Task<Refusal?> Do(Resolution entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Resolution entity, Request request, Work work)
     {
-        if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Cancellation)).Try(out var owner, out var why))
+        if (!(await attendees.Owner(request.OwnerId, request.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;
-        work.Say($"改由{owner.Name}在{BeijingTime.InChinese(ask.DueOn)}前完成（原为{entity.Owner}，{BeijingTime.InChinese(entity.DueOn)}）");
-        (entity.OwnerId, entity.Owner, entity.OwnerPost, entity.DueOn) = (owner.PersonId, $"{owner.Name}（{owner.Unit}）", owner.Post!, ask.DueOn);
+        work.Say($"改由{owner.Name}在{BeijingTime.InChinese(request.DueOn)}前完成（原为{entity.Owner}，{BeijingTime.InChinese(entity.DueOn)}）");
+        (entity.OwnerId, entity.Owner, entity.OwnerPost, entity.DueOn) = (owner.PersonId, $"{owner.Name}（{owner.Unit}）", owner.Post!, request.DueOn);
         entity.Guests = NameList.Of([.. NameList.In(entity.Guests), owner.PersonId]);
         return null;
     }

@@ -50,9 +50,9 @@ internal static class ConveneSession
         {
             Id = id,
             Division = db.Caller.DivisionCode,
-            Topic = Typed.Text(request.Topic),
+            Topic = UserInput.Text(request.Topic),
             HeldAt = request.HeldAt,
-            Place = Typed.Text(request.Place),
+            Place = UserInput.Text(request.Place),
             AboutId = about?.Id ?? id,
             About = about?.Words,
             AboutPath = about?.Path,

@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Command.Sessions;
 
 internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishResolution.Request>
 {
-    internal sealed record Request(long Version, [Asks<Resolution>] string Result) : IAsk;
+    internal sealed record Request(long Version, [Asks<Resolution>] string Result) : IRequest;
 
     public override async Task<Refusal?> Not(Resolution entity, Work work)
     {
@@ -16,9 +16,9 @@ internal sealed class FinishResolution(MattersDb db) : ActOn<Resolution, FinishR
             : null;
     }
 
-    public override Task<Refusal?> Do(Resolution entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Resolution entity, Request request, Work work)
     {
-        (entity.Result, entity.EndedAt) = (ask.Result.Trim(), work.Now);
+        (entity.Result, entity.EndedAt) = (request.Result.Trim(), work.Now);
         work.Because(entity.Result);
         return Task.FromResult<Refusal?>(null);
     }

@@ -9,15 +9,15 @@ internal sealed class NoteMotion(Attendees attendees, ISources sources, IListing
         [Asks("负责人")] string OwnerId,
         [Asks("完成期限")] DateOnly DueOn,
         [Asks("需要现场检查", Optional = true, Hint = "同时发起对涉及企业的检查任务，计入它的年度检查频次")] bool Visit = false
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(JointSession entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(JointSession entity, Request request, Work work)
     {
-        if (!(await attendees.Owner(ask.OwnerId, ask.DueOn, work.Cancellation)).Try(out var owner, out var why))
+        if (!(await attendees.Owner(request.OwnerId, request.DueOn, work.Cancellation)).Try(out var owner, out var why))
             return why;
-        if (ask.Visit && await NoVisit(entity, work.Cancellation) is { } none)
+        if (request.Visit && await NoVisit(entity, work.Cancellation) is { } none)
             return Refusal.OfField("resolution-visit", "visit", none);
-        entity.Motions = [.. entity.Motions, new(NewId.Make(), ask.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", ask.DueOn, ask.Visit)];
+        entity.Motions = [.. entity.Motions, new(NewId.Make(), request.Text.Trim(), owner.PersonId, $"{owner.Name}（{owner.Unit}）", request.DueOn, request.Visit)];
         entity.Share();
         work.Say($"记录议定事项，由{owner.Name}负责");
         return null;

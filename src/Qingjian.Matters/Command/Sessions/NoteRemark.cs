@@ -3,11 +3,11 @@ namespace Qingjian.Matters.Command.Sessions;
 internal sealed class NoteRemark : ActOn<JointSession, NoteRemark.Request>
 {
     internal sealed record Request(long Version, [Asks("发言人", Picks = Picker.Person, Most = 60)] string Speaker, [Asks("发言要点", Most = 2000)] string Text)
-        : IAsk;
+        : IRequest;
 
-    public override Task<Refusal?> Do(JointSession entity, Request ask, Work work)
+    public override Task<Refusal?> Do(JointSession entity, Request request, Work work)
     {
-        var remark = new SessionRemark(NewId.Make(), Typed.Text(ask.Speaker), ask.Text.Trim());
+        var remark = new SessionRemark(NewId.Make(), UserInput.Text(request.Speaker), request.Text.Trim());
         entity.Remarks = [.. entity.Remarks, remark];
         work.Say($"记录{remark.Speaker}的发言");
         return Task.FromResult<Refusal?>(null);

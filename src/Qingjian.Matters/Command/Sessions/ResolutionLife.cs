@@ -12,5 +12,5 @@ internal static class ResolutionLife
         .Act<FinishResolution, FinishResolution.Request>("finish", "报告完成", Owns, From(Open).To(Done))
         .ForGuests()
         .Act<ChangeResolution, ChangeResolution.Request>("change", "调整负责人或期限", Permission.TriageClues, From(Open))
-        .Act<DropResolution, Reasoned>("drop", "不再办理", Permission.TriageClues, From(Open).To(Dropped));
+        .Act<DropResolution, ReasonRequest>("drop", "不再办理", Permission.TriageClues, From(Open).To(Dropped));
 }

@@ -3,15 +3,15 @@ namespace Qingjian.Matters.Command.Sessions;
 /// <summary>A remark or a decision that was written wrongly leaves the draft; the time line keeps its words.</summary>
 internal sealed class StrikeLine : ActOn<JointSession, StrikeLine.Request>
 {
-    internal sealed record Request(long Version, string LineId) : IAsk;
+    internal sealed record Request(long Version, string LineId) : IRequest;
 
-    public override Task<Refusal?> Do(JointSession entity, Request ask, Work work)
+    public override Task<Refusal?> Do(JointSession entity, Request request, Work work)
     {
-        var text = entity.Remarks.FirstOrDefault(each => each.Id == ask.LineId)?.Text ?? entity.Motions.FirstOrDefault(each => each.Id == ask.LineId)?.Text;
+        var text = entity.Remarks.FirstOrDefault(each => each.Id == request.LineId)?.Text ?? entity.Motions.FirstOrDefault(each => each.Id == request.LineId)?.Text;
         if (text is null)
             return Task.FromResult<Refusal?>(Refusal.Of("session-line", "记录里没有这一条，请刷新后再看。"));
-        entity.Remarks = [.. entity.Remarks.Where(each => each.Id != ask.LineId)];
-        entity.Motions = [.. entity.Motions.Where(each => each.Id != ask.LineId)];
+        entity.Remarks = [.. entity.Remarks.Where(each => each.Id != request.LineId)];
+        entity.Motions = [.. entity.Motions.Where(each => each.Id != request.LineId)];
         entity.Share();
         work.Say("删去一条").Because(text);
         return Task.FromResult<Refusal?>(null);

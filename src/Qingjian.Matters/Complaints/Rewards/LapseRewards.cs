@@ -8,6 +8,6 @@ internal sealed class LapseRewards(MattersDb db, Desk<Reward> desk) : IRecurring
     {
         var today = db.Today;
         var late = await db.Set<Reward>().Where(each => each.State == RewardState.Approved && each.ClaimBy < today).Select(each => each.Id).ToListAsync(ct);
-        await desk.Each<Moves<Reward, Plain>, Plain>(late, each => new Plain(each.Version), ct);
+        await desk.Each<Moves<Reward, EmptyRequest>, EmptyRequest>(late, each => new EmptyRequest(each.Version), ct);
     }
 }

@@ -37,7 +37,7 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
             var found = (code.Length > 0 && owners.Named(code) is [_, ..] plants ? plants : owners.Named(name.Name))
                 .Where(each => name.Account.Length == 0)
                 .ToList();
-            var exact = found.Find(each => Typed.NameKey(each.Name) == Typed.NameKey(name.Name)) ?? found.FirstOrDefault();
+            var exact = found.Find(each => UserInput.NameKey(each.Name) == UserInput.NameKey(name.Name)) ?? found.FirstOrDefault();
             var meant = exact is null ? said.GetValueOrDefault(name.Id) ?? same.Select(each => each.SourceId).FirstOrDefault(id => id is not null) : null;
             var source = exact ?? (meant is null ? null : byId.GetValueOrDefault(meant) ?? await sources.Enterprise(meant, ct));
             var key = CrossRow.Digest(code.Length > 0 ? code : $"{Owners.Stem(name.Name)} {name.Account}");

@@ -55,7 +55,7 @@ internal sealed partial class HitWords(CrossCheck check, CrossFinding finding, L
         ];
 
     private static string? Tolerance(CrossCheck check, string name) =>
-        check.Tolerances.FirstOrDefault(each => each.Name == name) is { } one ? $"{Typed.Trimmed(one.Value)}{one.Unit}" : null;
+        check.Tolerances.FirstOrDefault(each => each.Name == name) is { } one ? $"{UserInput.Trimmed(one.Value)}{one.Unit}" : null;
 
     private static string Words(object? value, CrossKind kind) =>
         CrossField.Words(kind == CrossKind.Number && value is double number ? number.RoundTo(2) : value, kind);

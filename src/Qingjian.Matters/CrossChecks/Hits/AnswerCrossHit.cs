@@ -11,9 +11,9 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
 {
     private const int LongestAddress = 60;
 
-    internal sealed record Request(long Version, [Asks("补充情况", Optional = true, Most = 500)] string? Remark = null) : IAsk;
+    internal sealed record Request(long Version, [Asks("补充情况", Optional = true, Most = 500)] string? Remark = null) : IRequest;
 
-    public override async Task<Refusal?> Do(CrossHit entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(CrossHit entity, Request request, Work work)
     {
         var (check, proof) = (
             (await law.InForce(db, work.Cancellation)).Find(each => each.Check.Id == entity.CheckCode)?.Check,
@@ -53,7 +53,7 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
                 Longitude = proof.Place?.Longitude,
                 Latitude = proof.Place?.Latitude,
                 Element = check?.Element ?? "other",
-                Content = $"{entity.Title}：{entity.Sentence}。{check?.NextStep}{Typed.Text(ask.Remark)}",
+                Content = $"{entity.Title}：{entity.Sentence}。{check?.NextStep}{UserInput.Text(request.Remark)}",
                 FileIds = [sheet.Id],
             },
             work.Cancellation
@@ -66,17 +66,17 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
 }
 
 /// <summary>属正常. A later export does not list it again, unless each row is a breach by itself and a later one has come.</summary>
-internal sealed class SettleCrossHit : ActOn<CrossHit, Reasoned>
+internal sealed class SettleCrossHit : ActOn<CrossHit, ReasonRequest>
 {
-    public override Task<Refusal?> Do(CrossHit entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CrossHit entity, ReasonRequest request, Work work)
     {
-        (entity.Remark, entity.DecidedAt) = (Typed.Text(ask.Reason), work.Now);
+        (entity.Remark, entity.DecidedAt) = (UserInput.Text(request.Reason), work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>重新核实: it was settled by mistake, or its clue was withdrawn.</summary>
-internal sealed class ReopenCrossHit(MattersDb db) : ActOn<CrossHit, Reasoned>
+internal sealed class ReopenCrossHit(MattersDb db) : ActOn<CrossHit, ReasonRequest>
 {
     public override async Task<bool> Useful(CrossHit entity, Work work) => await Not(entity, work) is null;
 
@@ -86,7 +86,7 @@ internal sealed class ReopenCrossHit(MattersDb db) : ActOn<CrossHit, Reasoned>
             ? Refusal.Of("cross-clue", "已经转为线索。转错了的，请先在线索上撤回。")
             : null;
 
-    public override Task<Refusal?> Do(CrossHit entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(CrossHit entity, ReasonRequest request, Work work)
     {
         (entity.Remark, entity.DecidedAt, entity.ClueId) = (null, null, null);
         return Task.FromResult<Refusal?>(null);
@@ -99,13 +99,13 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : ActOn
     internal sealed record Request(
         long Version,
         [Asks("企业", Optional = true, Hint = "以后导入的表也照此对应。先前对应错了的，留空即取消")] string? EnterpriseId = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(CrossHit entity, Work work) => Task.FromResult(entity.Proof.Names.Count > 0);
 
-    public override async Task<Refusal?> Do(CrossHit entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(CrossHit entity, Request request, Work work)
     {
-        var (names, id) = (entity.Proof.Names, Typed.Optional(ask.EnterpriseId));
+        var (names, id) = (entity.Proof.Names, UserInput.Optional(request.EnterpriseId));
         var (firm, said) = (
             id is null ? null : await sources.Enterprise(id, work.Cancellation),
             await db.Set<CrossAlias>().Where(each => names.Contains(each.Id)).ToListAsync(work.Cancellation)
@@ -130,18 +130,18 @@ internal sealed class RenewCrossHit : ActOn<CrossHit, RenewCrossHit.As>
 {
     internal sealed record As(FoundHit Found, CrossCheck Check);
 
-    public override Task<Refusal?> Do(CrossHit entity, As ask, Work work)
+    public override Task<Refusal?> Do(CrossHit entity, As request, Work work)
     {
         if (entity.DecidedAt is not null)
             (entity.FoundAt, entity.DecidedAt, entity.ClueId) = (work.Now, null, null);
-        work.Say($"重新比对：{entity.As(ask.Found, ask.Check).Figure}");
+        work.Say($"重新比对：{entity.As(request.Found, request.Check).Figure}");
         return Task.FromResult<Refusal?>(null);
     }
 }
 
-internal sealed class LapseCrossHit : ActOn<CrossHit, Plain>
+internal sealed class LapseCrossHit : ActOn<CrossHit, EmptyRequest>
 {
-    public override Task<Refusal?> Do(CrossHit entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(CrossHit entity, EmptyRequest request, Work work)
     {
         work.Say("按现在的表格和规则不再成立，自动撤回");
         return Task.FromResult<Refusal?>(null);

@@ -76,7 +76,7 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Desk<CrossHit> 
         var known = await db.Set<CrossHit>().AsNoTracking().Where(hit => hit.CheckCode == check.Id).ToDictionaryAsync(hit => hit.Id, ct);
         var byId = found.ToDictionary(hit => hit.Id);
         var gone = known.Values.Where(hit => !byId.ContainsKey(hit.Id)).ToList();
-        await desk.Each<LapseCrossHit, Plain>(gone.Where(hit => hit.State == CrossHitState.Open).Select(hit => hit.Id), hit => new(hit.Version), ct);
+        await desk.Each<LapseCrossHit, EmptyRequest>(gone.Where(hit => hit.State == CrossHitState.Open).Select(hit => hit.Id), hit => new(hit.Version), ct);
         if (!fresh)
             return;
         var clueIds = known.Values.Select(hit => hit.ClueId).OfType<string>().ToList();

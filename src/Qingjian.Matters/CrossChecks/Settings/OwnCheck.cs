@@ -56,7 +56,7 @@ internal sealed record OwnCheck(
     private const int MostConditions = 10;
 
     private bool Groups => Shape is CrossShape.Sums or CrossShape.Repeats or CrossShape.Peers;
-    private string? Second => Shape is CrossShape.Missing or CrossShape.Near or CrossShape.Period ? Typed.Optional(With) : null;
+    private string? Second => Shape is CrossShape.Missing or CrossShape.Near or CrossShape.Period ? UserInput.Optional(With) : null;
 
     /// <summary>The fields of a table that the page offers.</summary>
     public static Dictionary<string, CrossKind> FieldsOf(CrossTable table) =>
@@ -104,7 +104,7 @@ internal sealed record OwnCheck(
             Order = Shape == CrossShape.Places ? Counted : null,
             Within = Shape == CrossShape.Near ? $"{Math.Clamp(Metres, 1, 50_000)}" : null,
         };
-        var title = Typed.Line(Title).Replace('{', '（').Replace('}', '）');
+        var title = UserInput.Line(Title).Replace('{', '（').Replace('}', '）');
         return new(
             id,
             title,
@@ -115,7 +115,7 @@ internal sealed record OwnCheck(
         )
         {
             Rule = $"本局自建：{Table}{(Second is null ? "" : $"对照{Second}")}，{Shape.InChinese()}。{string.Join('，', Where.Concat(Keep).Select(Words))}",
-            NextStep = Typed.Text(NextStep),
+            NextStep = UserInput.Text(NextStep),
             Reopens = true,
         };
 
@@ -156,19 +156,19 @@ internal sealed record OwnCheck(
 
         string Value()
         {
-            var typed = Typed.Line(one.Value);
+            var typed = UserInput.Line(one.Value);
             if (one.Other is not null)
                 return typed.Length == 0 ? one.Other : $"{one.Other} * {Number()}";
             return kind switch
             {
                 CrossKind.Text when typed.Length is > 0 and <= 40 && !typed.Any(sign => sign is '\'' or '\\') => $"'{typed}'",
-                CrossKind.Day when Typed.Day(typed).Try(out var day, out _) => $"{day.DayNumber}",
+                CrossKind.Day when UserInput.Day(typed).Try(out var day, out _) => $"{day.DayNumber}",
                 CrossKind.Number => Number(),
                 _ => throw new FormatException($"“{one.Field}”的条件没有填对：日期写成2026-01-31，文字不超过40个字，不带引号。"),
             };
 
             string Number() =>
-                Typed.Number(typed).Try(out var number, out _) && Math.Abs(number) < 1e11m
+                UserInput.Number(typed).Try(out var number, out _) && Math.Abs(number) < 1e11m
                     ? number.ToString("0.######", CultureInfo.InvariantCulture)
                     : throw new FormatException($"“{one.Field}”的条件请填写数字。");
         }

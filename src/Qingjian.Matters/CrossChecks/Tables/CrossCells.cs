@@ -18,15 +18,15 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
 
     public static bool IsMasked(string name) => name.EndsWith("**", StringComparison.Ordinal);
 
-    public string Typed(string title) => Vocabulary.Typed.Narrow(cells.Text(title));
+    public string Typed(string title) => Vocabulary.UserInput.Narrow(cells.Text(title));
 
     public string? Text(string title) =>
-        Vocabulary.Typed.Line(cells.Text(title)) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(Longest)) : null;
+        Vocabulary.UserInput.Line(cells.Text(title)) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(Longest)) : null;
 
     /// <summary>A number or mark in one spelling: no blanks, capitals, and one kind of bracket.</summary>
     public string? Code(string title) => Text(title) is { } text ? CodeOf(text) : null;
 
-    public static string CodeOf(string text) => Closing().Replace(Opening().Replace(Vocabulary.Typed.NameKey(text), "〔"), "〕");
+    public static string CodeOf(string text) => Closing().Replace(Opening().Replace(Vocabulary.UserInput.NameKey(text), "〔"), "〕");
 
     /// <summary>The same where blanks, zeros and words stand for a value that could not be read.</summary>
     public string? Identifier(string title) => Code(title) is { } code && !NoIdentifier().IsMatch(code) ? code : null;
@@ -41,13 +41,13 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
     {
         if (Typed(title) is not { Length: > 0 } text)
             return null;
-        var bare = Vocabulary.Typed.Number(text).Try(out _, out _);
+        var bare = Vocabulary.UserInput.Number(text).Try(out _, out _);
         if (bare && Typed(Unit).Length == 0)
             return others ? null : Number(title);
         var whole = bare ? $"{text} {Typed(Unit)}" : text;
         if (Amounts.Read(whole, unit).Try(out var amount, out var why))
         {
-            cells.Shows(title, Vocabulary.Typed.Trimmed(amount).ToString(CultureInfo.InvariantCulture), unit);
+            cells.Shows(title, Vocabulary.UserInput.Trimmed(amount).ToString(CultureInfo.InvariantCulture), unit);
             return (double)amount;
         }
         if (!Counted().IsMatch(whole))
@@ -70,7 +70,7 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
         var text = Typed(title);
         if (text.Length == 0)
             return null;
-        var whole = Vocabulary.Typed.Moment(text).Try(out _, out _) || Typed(dayTitle).Length == 0;
+        var whole = Vocabulary.UserInput.Moment(text).Try(out _, out _) || Typed(dayTitle).Length == 0;
         var at = whole ? cells.Moment(title) : cells.MomentOn(title, Typed(dayTitle), title);
         return at is { TimeOfDay.Ticks: > 0 } moment ? moment.Ticks / (double)TimeSpan.TicksPerDay : null;
     }
@@ -87,7 +87,7 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
     public double? Bound(string title, bool begins) =>
         cells.Moment(title) is not { } at
             ? null
-            : (at.Ticks / (double)TimeSpan.TicksPerDay) + (begins && !Vocabulary.Typed.HasClock(Typed(title)) ? 86_399 / 86_400d : 0);
+            : (at.Ticks / (double)TimeSpan.TicksPerDay) + (begins && !Vocabulary.UserInput.HasClock(Typed(title)) ? 86_399 / 86_400d : 0);
 
     /// <summary>A day, month, quarter or year; a month may stand in a column beside its year.</summary>
     public (double First, double Last)? Period(string title, string? monthTitle = null)

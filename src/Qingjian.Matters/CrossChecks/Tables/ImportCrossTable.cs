@@ -261,14 +261,14 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
 
     private CrossName NameOf(Cells cells, string title, string code, string account, string area, Owners? owners, string? industry = null)
     {
-        var name = string.Concat(Typed.Line(cells.Text(title)).EnumerateRunes().Take(100));
+        var name = string.Concat(UserInput.Line(cells.Text(title)).EnumerateRunes().Take(100));
         var household = owners is not null && account.Length > 0 && IsPerson(name, cells.Text("用电类别")) && owners.Named(name).Count == 0;
         if (household)
             cells.Stores(title, name = CrossCells.Masked(name), "个人的姓名不保存。");
         return new()
         {
             ImportId = ImportId,
-            Id = CrossRow.Digest(Typed.NameKey(name), code, account),
+            Id = CrossRow.Digest(UserInput.NameKey(name), code, account),
             Name = table.OfPlaces ? $"图斑{name}" : name,
             Code = code,
             Account = household || table.OfPlaces ? account : "",
@@ -280,7 +280,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
 
     // A remark or a second name may follow. Four characters are more often a shop than a person, unless the tariff is that of a household.
     private static bool IsPerson(string name, string tariff) =>
-        Person().Match(Typed.Narrow(name)).Groups["name"].Value is { Length: > 0 } first
+        Person().Match(UserInput.Narrow(name)).Groups["name"].Value is { Length: > 0 } first
         && (first.Length < 4 || LongName().IsMatch(first) || tariff.Contains("居民", StringComparison.Ordinal));
 
     [GeneratedRegex("^(欧阳|司马|诸葛|上官|司徒|皇甫|令狐|慕容|公孙|夏侯|尉迟|长孙|宇文|端木|南宫|申屠|闻人)|·")]

@@ -96,9 +96,9 @@ internal static class CalendarTable
         var (days, faults) = (new Dictionary<DateOnly, NamedDay>(), new List<string>());
         foreach (var (at, date, kind, isOff, name) in rows)
         {
-            if (!Typed.Day(date).Try(out var day, out var why))
+            if (!UserInput.Day(date).Try(out var day, out var why))
                 faults.Add($"{at}：{why.Message.TrimEnd('。')}");
-            else if ((isOff ? !Typed.Flag(kind) ?? Workday(kind) : Workday(kind)) is not { } workday || kind.Length == 0)
+            else if ((isOff ? !UserInput.Flag(kind) ?? Workday(kind) : Workday(kind)) is not { } workday || kind.Length == 0)
                 faults.Add(kind.Length == 0 ? $"{at}：没有写明是不是工作日" : $"{at}：“{kind}”看不出是不是工作日，请写 1 或 0、工作日或休息日");
             else if (!days.TryAdd(day, new(day, workday, name)))
                 faults.Add($"{at}：{date} 重复");
@@ -114,7 +114,7 @@ internal static class CalendarTable
 
     // 调休 alone is said of the day off and of the day that makes up for it.
     private static bool? Workday(string kind) =>
-        Typed.Narrow(kind).ToLowerInvariant() switch
+        UserInput.Narrow(kind).ToLowerInvariant() switch
         {
             "1" or "true" or "是" or "y" or "workday" or "makeup" or "工作日" or "法定工作日" or "上班" or "班" or "补班" or "调休上班" or "正常上班" => true,
             "0" or "false" or "否" or "n" or "holiday" or "weekend" or "restday" or "非工作日" or "不上班" or "放假调休" or "调休放假" => false,

@@ -12,7 +12,7 @@ internal sealed record XlsChoices(IReadOnlyList<(string Name, string Answer)> Op
     /// <summary>All lists of a sheet by name.</summary>
     public static Dictionary<string, XlsChoices> Read(IEnumerable<XlsRow> rows)
     {
-        var lists = rows.ToLookup(row => Typed.Narrow(row.Text("list_name")));
+        var lists = rows.ToLookup(row => UserInput.Narrow(row.Text("list_name")));
         foreach (var row in lists[""].Where(row => (row.TextOr("name") ?? row.TextOr("label")) is not null))
             row.Remark("list_name", "没有写属于哪个列表，这个选项没有导入。");
         return lists.Where(list => list.Key.Length > 0).ToDictionary(list => list.Key, Of);
@@ -30,14 +30,14 @@ internal sealed record XlsChoices(IReadOnlyList<(string Name, string Answer)> Op
             : new([.. Options.Select((option, at) => (option.Name, meant[at]!))]);
     }
 
-    public string? AnswerOf(string name) => Options.Where(option => option.Name == Typed.Narrow(name)).Select(option => option.Answer).FirstOrDefault();
+    public string? AnswerOf(string name) => Options.Where(option => option.Name == UserInput.Narrow(name)).Select(option => option.Answer).FirstOrDefault();
 
     private static XlsChoices Of(IEnumerable<XlsRow> rows)
     {
         var (options, labels) = (new List<(string Name, string Answer)>(), new HashSet<string>());
         foreach (var row in rows)
         {
-            var (name, label) = (Typed.Narrow(row.TextOr("name") ?? row.Text("label")), Typed.Line(row.TextOr("label") ?? row.Text("name")));
+            var (name, label) = (UserInput.Narrow(row.TextOr("name") ?? row.Text("label")), UserInput.Line(row.TextOr("label") ?? row.Text("name")));
             if (label.Length == 0 || options.Contains((name, label)))
                 continue;
             if (!labels.Add(label))

@@ -21,7 +21,7 @@ internal sealed partial class XlsCondition
     {
         // Signs are read in half width, and quoted text as it stands, behind one straight quote.
         words = new(
-            Quoted().Split(text).SelectMany((part, at) => at % 2 == 1 ? ["'" + part[1..^1]] : Word().Matches(Typed.Narrow(part)).Select(word => word.Value))
+            Quoted().Split(text).SelectMany((part, at) => at % 2 == 1 ? ["'" + part[1..^1]] : Word().Matches(UserInput.Narrow(part)).Select(word => word.Value))
         );
         this.find = find;
     }

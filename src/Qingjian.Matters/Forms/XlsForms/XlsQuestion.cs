@@ -58,7 +58,7 @@ internal static partial class XlsQuestion
     {
         if (row.TextOr("default") is not { } typed)
             return null;
-        var narrow = Typed.Narrow(typed);
+        var narrow = UserInput.Narrow(typed);
         var answer = question.AnswerType switch
         {
             _ when Formula().IsMatch(narrow) => null,

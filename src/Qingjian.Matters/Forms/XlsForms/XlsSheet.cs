@@ -86,7 +86,7 @@ internal sealed partial class XlsSheet
     }
 
     /// <summary>A word of the standard, however it was typed.</summary>
-    public static string Lower(string typed) => string.Concat(Typed.Narrow(typed).Select(char.ToLowerInvariant));
+    public static string Lower(string typed) => string.Concat(UserInput.Narrow(typed).Select(char.ToLowerInvariant));
 
     /// <summary>One row below the headings.</summary>
     internal sealed class XlsRow(XlsSheet sheet, SheetRow row)
@@ -107,14 +107,14 @@ internal sealed partial class XlsSheet
         public string? TextOr(string column) => Text(column) is { Length: > 0 } text ? text : null;
 
         /// <summary>Several codes in one cell, in half width.</summary>
-        public IReadOnlyList<string> List(string column) => [.. Between().Split(Typed.Narrow(Text(column))).Where(each => each.Length > 0).Distinct()];
+        public IReadOnlyList<string> List(string column) => [.. Between().Split(UserInput.Narrow(Text(column))).Where(each => each.Length > 0).Distinct()];
 
         /// <summary>Yes or no; empty is no.</summary>
         public bool Flag(string column)
         {
             if (TextOr(column) is not { } text)
                 return false;
-            var flag = Typed.Flag(Typed.Narrow(text).Replace("()", "", StringComparison.Ordinal));
+            var flag = UserInput.Flag(UserInput.Narrow(text).Replace("()", "", StringComparison.Ordinal));
             if (flag is null)
                 Remark(column, $"“{text}”不是“是”或“否”，按“否”导入。");
             return flag == true;
@@ -123,7 +123,7 @@ internal sealed partial class XlsSheet
         /// <summary>The text made fit to be the name of a question or a form.</summary>
         public string Name(string column)
         {
-            var typed = Typed.Narrow(Text(column));
+            var typed = UserInput.Narrow(Text(column));
             var name = string.Concat(typed.Take(ChecklistFlaws.LongestName - 10).Select(sign => ChecklistFlaws.IsOfName(sign) ? sign : '_'));
             return ChecklistFlaws.IsName(typed) ? typed : name.Trim('.');
         }

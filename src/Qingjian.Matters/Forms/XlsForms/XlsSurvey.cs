@@ -25,7 +25,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
 
     private void Take(XlsRow row)
     {
-        var typed = Blanks().Replace(Typed.Narrow(row.Text("type")), " ");
+        var typed = Blanks().Replace(UserInput.Narrow(row.Text("type")), " ");
         var type = Lower(typed);
         if (type.Length == 0)
         {
@@ -70,7 +70,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         if (repeats || loops)
             row.Remark("type", "这种重复不支持，按普通分组导入，里面的题只问一遍。");
         var (when, sure) = Condition(row);
-        var title = open.Count < DeepestGroup ? Typed.Line(Words(row, "label")) : "";
+        var title = open.Count < DeepestGroup ? UserInput.Line(Words(row, "label")) : "";
         // All questions of a repeat stand under one heading, so a group inside it names itself before each of them.
         open.Push(
             around.Repeat is null
@@ -90,7 +90,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
             row.Remark("type", $"{(list is null ? $"文件里没有名为“{name}”的选项列表" : $"选项超过{ChecklistFlaws.MostChoices}个")}，按文字题导入。");
             // Conditions know its answers by names that nobody will type, so none of them is understood.
             var text = Ask(row, "", AnswerType.Text, null);
-            known[Typed.Narrow(row.Text("name"))] = text with { Choices = new([]) };
+            known[UserInput.Narrow(row.Text("name"))] = text with { Choices = new([]) };
             return;
         }
         if (orOther)
@@ -135,7 +135,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
                 Key = read.Key && sure,
             }
         );
-        var own = known[Typed.Narrow(row.Text("name"))] = new(question, choices);
+        var own = known[UserInput.Narrow(row.Text("name"))] = new(question, choices);
         var constraint = Expression(row, "constraint", name => name == "." ? own : Earlier(name), "不检查这项要求");
         questions[^1] = question with
         {

@@ -82,7 +82,7 @@ internal sealed partial class ArticleSplitter
         var afterBlank = true;
         foreach (var raw in WithInserted(lines))
         {
-            var text = Blanks.Replace(Typed.Text(raw), " ").Trim();
+            var text = Blanks.Replace(UserInput.Text(raw), " ").Trim();
             if (text.Length > 0 && !PageNumber.IsMatch(text))
                 Take(new(text, char.IsWhiteSpace(raw[0]), afterBlank));
             afterBlank = text.Length == 0;

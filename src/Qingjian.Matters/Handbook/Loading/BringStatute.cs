@@ -57,22 +57,22 @@ internal sealed class BringStatute(MattersDb db, Desk<StatuteText> desk, Statute
         return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
     }
 
-    public async Task<Results<Ok<Brought>, ProblemHttpResult>> OfPaste(Pasted ask, CancellationToken ct)
+    public async Task<Results<Ok<Brought>, ProblemHttpResult>> OfPaste(Pasted request, CancellationToken ct)
     {
-        if ((await area.NotForStatutes(ct) ?? AskedFields.Fault(ask, db.Today) ?? DescribeStatute.Unfit(ask.FirstDay, null)) is { } why)
+        if ((await area.NotForStatutes(ct) ?? AskedFields.Fault(request, db.Today) ?? DescribeStatute.Unfit(request.FirstDay, null)) is { } why)
             return why.ToProblem();
-        if (statutes.NameOf(ask.Law) is not { Length: > 0 } name)
+        if (statutes.NameOf(request.Law) is not { Length: > 0 } name)
             return Refusal.OfField("statute-name", "law", "请填写法规名称。").ToProblem();
-        var read = ArticleSplitter.Split(ask.Text.ReplaceLineEndings("\n").Split('\n'));
+        var read = ArticleSplitter.Split(request.Text.ReplaceLineEndings("\n").Split('\n'));
         if (read.Articles.Count == 0)
             return Refusal.OfField("statute-no-articles", "text", NonePasted).ToProblem();
-        if ((ask.FirstDay ?? statutes.Versions(name).LastOrDefault()?.InForceFrom) is not { } day)
+        if ((request.FirstDay ?? statutes.Versions(name).LastOrDefault()?.InForceFrom) is not { } day)
             return Refusal.OfField("statute-days", "firstDay", $"《{name}》还没有任何版本，请填写这些条文的施行日期。").ToProblem();
         var text = new StatuteText
         {
             Id = NewId.Make(),
             Name = name,
-            Title = statutes.TitleOf(ask.Law),
+            Title = statutes.TitleOf(request.Law),
             FirstDay = day,
             LastDay = KnownDays(name).Find(each => each.First == day).Last,
             Remarks = read.Remarks,

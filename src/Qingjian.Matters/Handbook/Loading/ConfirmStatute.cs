@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>启用: a second person has compared it with the original. It takes the place of the text that it corrects, and a whole text also that of
 /// all others of its law and first day.</summary>
-internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : StatuteAct<Plain>(area)
+internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : StatuteAct<EmptyRequest>(area)
 {
     public override async Task<Refusal?> Not(StatuteText entity, Work work)
     {
@@ -17,14 +17,14 @@ internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : Sta
             : null;
     }
 
-    public override async Task<Refusal?> Do(StatuteText entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(StatuteText entity, EmptyRequest request, Work work)
     {
         var (corrects, name, day, whole) = (entity.CorrectsId, entity.Name, entity.FirstDay, entity.Whole);
         var before = await db.Set<StatuteText>()
             .Where(each => each.State == StatuteTextState.InUse && (each.Id == corrects || (whole && each.Name == name && each.FirstDay == day)))
             .ToListAsync(work.Cancellation);
         foreach (var old in before)
-            if (await work.Along<StatuteText, Moves<StatuteText, Plain>, Plain>(old, new(old.Version)) is { } why)
+            if (await work.Along<StatuteText, Moves<StatuteText, EmptyRequest>, EmptyRequest>(old, new(old.Version)) is { } why)
                 return why;
         (entity.ConfirmedByName, entity.ConfirmedAt) = (work.Caller.Name, work.Now);
         var words = JsonSerializer.SerializeToUtf8Bytes(entity.Articles, HouseJson.Options);

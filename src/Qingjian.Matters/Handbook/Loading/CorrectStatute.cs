@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>更正: a copy becomes a draft. The text stays as it is until a second person confirms the copy. So a law gets its last day, too, and a text
 /// that was withdrawn by mistake comes back.</summary>
-internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : StatuteAct<Reasoned>(area)
+internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : StatuteAct<ReasonRequest>(area)
 {
     public override async Task<Refusal?> Not(StatuteText entity, Work work) =>
         await base.Not(entity, work)
@@ -12,7 +12,7 @@ internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : Sta
                 : null
         );
 
-    public override Task<Refusal?> Do(StatuteText entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(StatuteText entity, ReasonRequest request, Work work)
     {
         var copy = new StatuteText
         {

@@ -12,7 +12,7 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
         [Asks("案由库里的简称", Optional = true, Most = 100, Hint = "不填则按全称确定")] string? Name = null,
         [Asks("制定机关", Optional = true, Most = 100)] string? Issuer = null,
         [Asks("题注或者文号", Optional = true, Most = StatuteHead.LongestNote)] string? Document = null
-    ) : IAsk;
+    ) : IRequest;
 
     /// <summary>Why no law can have these days.</summary>
     public static Refusal? Unfit(DateOnly? first, DateOnly? last) =>
@@ -20,20 +20,20 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
         : last < first || last?.Year > 2200 ? Refusal.OfField("statute-days", "lastDay", "最后有效日不能早于施行日期，年份也要正确，请改正。")
         : null;
 
-    public override Task<Refusal?> Do(StatuteText entity, Request ask, Work work)
+    public override Task<Refusal?> Do(StatuteText entity, Request request, Work work)
     {
-        if (Unfit(ask.FirstDay, ask.LastDay) is { } why)
+        if (Unfit(request.FirstDay, request.LastDay) is { } why)
             return Task.FromResult<Refusal?>(why);
-        var title = StatuteNames.Unbracketed(ask.Title);
+        var title = StatuteNames.Unbracketed(request.Title);
         // A name that followed from the old title follows from the new one.
-        var named = Typed.Text(ask.Name) is { Length: > 0 } typed && (typed != entity.Name || typed != statutes.NameOf(entity.Title)) ? typed : title;
+        var named = UserInput.Text(request.Name) is { Length: > 0 } typed && (typed != entity.Name || typed != statutes.NameOf(entity.Title)) ? typed : title;
         if (statutes.NameOf(named) is not { Length: > 0 } name || title.Length == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("statute-name", "title", "请填写法规的全称。"));
-        (entity.Title, entity.Name, entity.FirstDay, entity.LastDay, entity.Whole) = (title, name, ask.FirstDay, ask.LastDay, ask.Whole);
-        (entity.Issuer, entity.Document) = (Typed.Text(ask.Issuer), Typed.Text(ask.Document));
+        (entity.Title, entity.Name, entity.FirstDay, entity.LastDay, entity.Whole) = (title, name, request.FirstDay, request.LastDay, request.Whole);
+        (entity.Issuer, entity.Document) = (UserInput.Text(request.Issuer), UserInput.Text(request.Document));
         entity.Enter(entity.Articles, work.Caller, work.Now);
-        var until = ask.LastDay is { } last ? $"，有效至{BeijingTime.InChinese(last)}" : "";
-        work.Say($"修改登记内容：{name}{(ask.Whole ? "全文" : "节选")}，自{BeijingTime.InChinese(ask.FirstDay)}起施行{until}");
+        var until = request.LastDay is { } last ? $"，有效至{BeijingTime.InChinese(last)}" : "";
+        work.Say($"修改登记内容：{name}{(request.Whole ? "全文" : "节选")}，自{BeijingTime.InChinese(request.FirstDay)}起施行{until}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -8,20 +8,20 @@ internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArti
         [Asks("正确的条文", Optional = true, Most = BringStatute.LongestPaste, Hint = "每条以“第×条”开头，每款、每项各占一行。替换条号相同的条文，没有的补入")]
             string? Text = null,
         [Asks("要删去的条", Optional = true, Example = "例如：第5条、第九条之一")] string? Remove = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(StatuteText entity, Request ask, Work work) => Task.FromResult(Mend(entity, ask, work));
+    public override Task<Refusal?> Do(StatuteText entity, Request request, Work work) => Task.FromResult(Mend(entity, request, work));
 
-    private static Refusal? Mend(StatuteText entity, Request ask, Work work)
+    private static Refusal? Mend(StatuteText entity, Request request, Work work)
     {
-        var read = ArticleSplitter.Split((ask.Text ?? "").ReplaceLineEndings("\n").Split('\n'));
+        var read = ArticleSplitter.Split((request.Text ?? "").ReplaceLineEndings("\n").Split('\n'));
         var removed = new List<string>();
-        foreach (var typed in (ask.Remove ?? "").Split(['、', '，', ',', '；', ';', ' '], StringSplitOptions.RemoveEmptyEntries))
+        foreach (var typed in (request.Remove ?? "").Split(['、', '，', ',', '；', ';', ' '], StringSplitOptions.RemoveEmptyEntries))
             if (ArticleSplitter.LabelOf(typed) is { } label && entity.Articles.Any(each => each.Label == label))
                 removed.Add(label);
             else
                 return Refusal.OfField("statute-article", "remove", $"文本里没有“{typed}”。请写成“第5条”的样子，几条之间用顿号隔开。");
-        if (read.Articles.Count == 0 && (removed.Count == 0 || !string.IsNullOrWhiteSpace(ask.Text)))
+        if (read.Articles.Count == 0 && (removed.Count == 0 || !string.IsNullOrWhiteSpace(request.Text)))
             return Refusal.OfField("statute-no-articles", "text", BringStatute.NonePasted);
         List<string> pasted = [.. read.Articles.Select(each => each.Label)];
         List<StatuteArticle> articles =

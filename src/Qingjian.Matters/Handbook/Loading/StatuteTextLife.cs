@@ -6,12 +6,12 @@ namespace Qingjian.Matters.Handbook.Loading;
 internal static class StatuteTextLife
 {
     public static readonly Life<StatuteText, StatuteTextState> Table = new Life<StatuteText, StatuteTextState>("statute-text", "法规文本")
-        .Act<ConfirmStatute, Plain>("confirm", "核对无误，启用", Permission.ReadDrafts, From(Drafted).To(InUse))
+        .Act<ConfirmStatute, EmptyRequest>("confirm", "核对无误，启用", Permission.ReadDrafts, From(Drafted).To(InUse))
         .Act<DescribeStatute, DescribeStatute.Request>("describe", "修改登记内容", Permission.ConfirmRules, From(Drafted))
         .Act<MendArticles, MendArticles.Request>("mend", "改正条文", Permission.ConfirmRules, From(Drafted))
-        .Act<CorrectStatute, Reasoned>("correct", "更正", Permission.ConfirmRules, From(InUse, Replaced, Withdrawn))
-        .Act<WithdrawStatute, Reasoned>("withdraw", "撤回", Permission.ConfirmRules, From(Drafted, InUse).To(Withdrawn))
-        .House<Moves<StatuteText, Plain>, Plain>("replace", "由新的文本替换", From(InUse).To(Replaced));
+        .Act<CorrectStatute, ReasonRequest>("correct", "更正", Permission.ConfirmRules, From(InUse, Replaced, Withdrawn))
+        .Act<WithdrawStatute, ReasonRequest>("withdraw", "撤回", Permission.ConfirmRules, From(Drafted, InUse).To(Withdrawn))
+        .House<Moves<StatuteText, EmptyRequest>, EmptyRequest>("replace", "由新的文本替换", From(InUse).To(Replaced));
 
     /// <summary>A text holds for the whole installation, so only posts whose jurisdiction covers all of it bring one in or change it.</summary>
     public static async Task<Refusal?> NotForStatutes(this IInstallationArea area, CancellationToken ct) =>
@@ -21,13 +21,13 @@ internal static class StatuteTextLife
 }
 
 /// <summary>An act on a text, by somebody whose jurisdiction is wide enough.</summary>
-internal abstract class StatuteAct<TAsk>(IInstallationArea area) : ActOn<StatuteText, TAsk>
+internal abstract class StatuteAct<TRequest>(IInstallationArea area) : ActOn<StatuteText, TRequest>
 {
     public override Task<Refusal?> Not(StatuteText entity, Work work) => area.NotForStatutes(work.Cancellation);
 }
 
 /// <summary>撤回: from now on nothing is quoted from it. Papers that were issued stay as they are.</summary>
-internal sealed class WithdrawStatute(IInstallationArea area) : StatuteAct<Reasoned>(area)
+internal sealed class WithdrawStatute(IInstallationArea area) : StatuteAct<ReasonRequest>(area)
 {
-    public override Task<Refusal?> Do(StatuteText entity, Reasoned ask, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Do(StatuteText entity, ReasonRequest request, Work work) => Task.FromResult<Refusal?>(null);
 }

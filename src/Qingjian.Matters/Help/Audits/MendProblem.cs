@@ -7,15 +7,15 @@ internal sealed class MendProblem(FileStore files) : ActOn<SelfAudit, MendProble
     /// <param name="ItemId">The question whose answer was no.</param>
     /// <param name="Mended">What was done.</param>
     /// <param name="FileIds">Photos and papers.</param>
-    internal sealed record Request(long Version, string ItemId, [Called("整改情况")] string Mended, [Called("附件")] IReadOnlyList<string> FileIds) : IAsk;
+    internal sealed record Request(long Version, string ItemId, [Called("整改情况")] string Mended, [Called("附件")] IReadOnlyList<string> FileIds) : IRequest;
 
-    public override async Task<Refusal?> Do(SelfAudit entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(SelfAudit entity, Request request, Work work)
     {
-        if (entity.Problems.FirstOrDefault(each => each.ItemId == ask.ItemId && each.Mended is null) is not { } problem)
+        if (entity.Problems.FirstOrDefault(each => each.ItemId == request.ItemId && each.Mended is null) is not { } problem)
             return Refusal.OfField("audit-problem", "itemId", "请选择一个还没有整改的问题。");
-        if (Typed.Text(ask.Mended) is not { Length: > 0 and <= 1000 } said)
+        if (UserInput.Text(request.Mended) is not { Length: > 0 and <= 1000 } said)
             return Refusal.OfField("audit-mended", "mended", "请写明怎样整改的，1000字以内。");
-        var attached = ask.FileIds.Distinct().ToList();
+        var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, work.Cancellation)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
         entity.Problems = [.. entity.Problems.Select(each => each == problem ? each with { Mended = said, MendedAt = work.Now, FileIds = attached } : each)];

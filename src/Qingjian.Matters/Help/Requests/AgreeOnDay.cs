@@ -7,12 +7,12 @@ internal sealed class AgreeOnDay : ActOn<HelpRequest, AgreeOnDay.Request>
         long Version,
         [Asks("日期", DaysAhead = 365, Code = "help-day")] DateOnly Day,
         [Asks<HelpRequest>("前往人员", Hint = "姓名和单位，企业凭此接待")] string Visitors
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(HelpRequest entity, Request ask, Work work)
+    public override Task<Refusal?> Do(HelpRequest entity, Request request, Work work)
     {
-        (entity.Day, entity.Visitors) = (ask.Day, ask.Visitors.Trim());
-        work.Say($"约定{ask.Day:yyyy-MM-dd}上门，{entity.Visitors}");
+        (entity.Day, entity.Visitors) = (request.Day, request.Visitors.Trim());
+        work.Say($"约定{request.Day:yyyy-MM-dd}上门，{entity.Visitors}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,11 +5,11 @@ namespace Qingjian.Matters.Help.Requests;
 /// <summary>答复 in writing.</summary>
 internal sealed class AnswerHelp : ActOn<HelpRequest, AnswerHelp.Request>
 {
-    internal sealed record Request(long Version, [Asks<HelpRequest>("答复", Hint = "企业能看到全文；涉及法规的请写明条款")] string Advice) : IAsk;
+    internal sealed record Request(long Version, [Asks<HelpRequest>("答复", Hint = "企业能看到全文；涉及法规的请写明条款")] string Advice) : IRequest;
 
-    public override Task<Refusal?> Do(HelpRequest entity, Request ask, Work work)
+    public override Task<Refusal?> Do(HelpRequest entity, Request request, Work work)
     {
-        entity.Advice = ask.Advice.Trim();
+        entity.Advice = request.Advice.Trim();
         work.Tell(
             new OutsideNotice("help.answered", "", "", entity.Division, entity.EnterpriseId, ["enterprise"])
             {

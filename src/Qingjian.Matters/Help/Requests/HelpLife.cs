@@ -10,6 +10,6 @@ internal static class HelpLife
         .Act<AnswerHelp, AnswerHelp.Request>("answer", "答复", Permission.CheckOrders, From(Waiting).To(Answered))
         .Act<AgreeOnDay, AgreeOnDay.Request>("agree", "约定日期", Permission.CheckOrders, From(Waiting, Agreed).To(Agreed))
         .Act<HoldHelp, HoldHelp.Request>("hold", "登记帮扶", Permission.CheckOrders, From(Agreed).To(Held))
-        .Act<Reasoned>("decline", "不予受理", Permission.CheckOrders, From(Waiting, Agreed).To(Declined))
-        .Act<Reasoned>("withdraw", "撤回", Permission.AnswerOrders, From(Waiting, Agreed).To(Withdrawn));
+        .Act<ReasonRequest>("decline", "不予受理", Permission.CheckOrders, From(Waiting, Agreed).To(Declined))
+        .Act<ReasonRequest>("withdraw", "撤回", Permission.AnswerOrders, From(Waiting, Agreed).To(Withdrawn));
 }

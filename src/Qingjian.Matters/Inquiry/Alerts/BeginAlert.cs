@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Alerts;
 
 internal static class AlertLife
 {
-    public static readonly Life<AlertMode, AlertState> Table = new Life<AlertMode, AlertState>("alert-mode", "战时").Act<LiftAlert, Reasoned>(
+    public static readonly Life<AlertMode, AlertState> Table = new Life<AlertMode, AlertState>("alert-mode", "战时").Act<LiftAlert, ReasonRequest>(
         "lift",
         "解除",
         Permission.TriageClues,
@@ -31,7 +31,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Desk<AlertM
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        var label = Typed.Text(request.Label) is { Length: > 0 } typed ? typed : null;
+        var label = UserInput.Text(request.Label) is { Length: > 0 } typed ? typed : null;
         if (label is not null && !await db.Segments.AnyAsync(each => each.Name == label, ct))
             return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。").ToProblem();
         var alert = new AlertMode
@@ -100,10 +100,10 @@ internal sealed class HurryTask(AlertClock clock) : ActOn<FieldTask, HurryTask.F
     /// <param name="Alert">The alert.</param>
     internal sealed record For(string Alert);
 
-    public override Task<Refusal?> Do(FieldTask entity, For ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, For request, Work work)
     {
         clock.Turn(entity, alert: true, work.Now);
-        work.Say($"转入战时：{ask.Alert}；优先级为{entity.Priority.Raised(alert: true).InChinese()}，时限缩短");
+        work.Say($"转入战时：{request.Alert}；优先级为{entity.Priority.Raised(alert: true).InChinese()}，时限缩短");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -22,6 +22,6 @@ internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Desk<AlertMo
                 ct
             );
         else if (alert is { State: AlertState.On } && fact.Over)
-            await desk.Take<LiftAlert, Reasoned>(alert, new(alert.Version, fact.Why), ct);
+            await desk.Take<LiftAlert, ReasonRequest>(alert, new(alert.Version, fact.Why), ct);
     }
 }

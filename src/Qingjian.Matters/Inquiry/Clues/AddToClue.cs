@@ -12,15 +12,15 @@ internal sealed class AddToClue(MattersDb db) : ActOn<Clue, AddToClue.Further>
     /// <summary>What the clue said before others' complaints were added to it.</summary>
     public static string Reported(string content) => content.Split(Added)[0];
 
-    public override async Task<Refusal?> Do(Clue entity, Further ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Further request, Work work)
     {
-        work.Because(ask.Matter).Say($"并入群众举报{ask.Number}");
+        work.Because(request.Matter).Say($"并入群众举报{request.Number}");
         if (
             entity.State is not (ClueState.Registered or ClueState.Verified or ClueState.Inspecting)
-            || entity.Content.Contains(ask.Matter, StringComparison.Ordinal)
+            || entity.Content.Contains(request.Matter, StringComparison.Ordinal)
         )
             return null;
-        var line = Added + ask.Matter;
+        var line = Added + request.Matter;
         entity.Content += line;
         if (await db.Tasks.IgnoreQueryFilters().FirstOrDefaultAsync(task => task.Id == entity.TaskId, work.Cancellation) is { } sent)
             sent.Facts += line;

@@ -3,9 +3,9 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>查无: the inspection found no violation.</summary>
 internal sealed class ClearClue : ActOn<Clue, Findings>
 {
-    public override Task<Refusal?> Do(Clue entity, Findings ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Findings request, Work work)
     {
-        ask.Enter(entity, found: false, work);
+        request.Enter(entity, found: false, work);
         work.Say("线索经现场检查未发现违法行为");
         return Task.FromResult<Refusal?>(null);
     }

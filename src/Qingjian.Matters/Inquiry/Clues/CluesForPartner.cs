@@ -46,8 +46,8 @@ internal sealed class CluesForPartner(
     public static string KeyOf(Partner partner, string number) => $"{partner.Area} {number}";
 
     public static bool WentTo(Partner partner, Clue clue, UnitBook book) =>
-        Typed.NameKey(book.Find(clue.TransferredTo, clue.Division)?.Name ?? clue.TransferredTo ?? "")
-        == Typed.NameKey(book.Find(partner.Name, clue.Division)?.Name ?? partner.Name);
+        UserInput.NameKey(book.Find(clue.TransferredTo, clue.Division)?.Name ?? clue.TransferredTo ?? "")
+        == UserInput.NameKey(book.Find(partner.Name, clue.Division)?.Name ?? partner.Name);
 
     public async IAsyncEnumerable<MatterFields> Read(DateOnly? since, IReadOnlyList<string>? only, [EnumeratorCancellation] CancellationToken ct)
     {

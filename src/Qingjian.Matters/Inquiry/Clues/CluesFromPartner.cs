@@ -57,9 +57,9 @@ internal sealed class CluesFromPartner(
     // For this bureau the time to file runs from the day on which it learns of the matter.
     private async Task<Clue> Make(PartnerRow row, CancellationToken ct)
     {
-        var (area, code, name) = (DivisionScope.Prefix(row.Division), Cell(row, Code), Typed.NameKey(Cell(row, Target)));
+        var (area, code, name) = (DivisionScope.Prefix(row.Division), Cell(row, Code), UserInput.NameKey(Cell(row, Target)));
         var named = (await sources.AllEnterprises(ct))
-            .Where(each => each.Division.StartsWith(area, StringComparison.Ordinal) && Typed.NameKey(each.Name) == name)
+            .Where(each => each.Division.StartsWith(area, StringComparison.Ordinal) && UserInput.NameKey(each.Name) == name)
             .Where(each => code.Length == 0 || each.CreditCode is null || each.CreditCode == code)
             .ToList();
         var firm = named is [var only] ? only : null;
@@ -80,7 +80,7 @@ internal sealed class CluesFromPartner(
             },
             ct
         );
-        (clue.ParcelKey, clue.SentBy, clue.SentNumber) = (KeyOf(row.From, Cell(row, Number)), row.From.Name, Typed.Optional(Cell(row, Letter)));
+        (clue.ParcelKey, clue.SentBy, clue.SentNumber) = (KeyOf(row.From, Cell(row, Number)), row.From.Name, UserInput.Optional(Cell(row, Letter)));
         var usual = law.Steps(db.Today).Body.TransferOutcomeDays is { } days ? db.Today.AddDays(days) : (DateOnly?)null;
         (clue.SentReceivedOn, clue.AnswerBy) = (db.Today, DayOf(row, Due) is { } due && due >= db.Today ? due : usual);
         return clue;
@@ -91,7 +91,7 @@ internal sealed class CluesFromPartner(
     private static DateOnly? DayOf(PartnerRow row, string heading) =>
         DateOnly.TryParseExact(Cell(row, heading), "O", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day) ? day : null;
 
-    private static double? DegreesOf(PartnerRow row, string heading) => Typed.Degrees(Cell(row, heading)).Try(out var degrees, out _) ? degrees : null;
+    private static double? DegreesOf(PartnerRow row, string heading) => UserInput.Degrees(Cell(row, heading)).Try(out var degrees, out _) ? degrees : null;
 }
 
 /// <summary>The partner's parcel says that it has the clue, or what has become of it. A later result takes the place of an earlier one.</summary>
@@ -103,12 +103,12 @@ internal sealed class HearFromPartner : ActOn<Clue, HearFromPartner.Told>
         public bool IsNewTo(Clue clue) => clue.TransferReceivedOn is null || (Outcome.Length > 0 && Outcome != clue.TransferOutcome);
     }
 
-    public override Task<Refusal?> Do(Clue entity, Told ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Told request, Work work)
     {
-        entity.TransferReceivedOn ??= ask.ReceivedOn;
-        if (ask.Outcome.Length > 0)
-            work.Because(entity.TransferOutcome = ask.Outcome);
-        work.Say($"{entity.TransferredTo}用交换包{(ask.Outcome.Length > 0 ? "反馈办理结果" : "签收")}");
+        entity.TransferReceivedOn ??= request.ReceivedOn;
+        if (request.Outcome.Length > 0)
+            work.Because(entity.TransferOutcome = request.Outcome);
+        work.Say($"{entity.TransferredTo}用交换包{(request.Outcome.Length > 0 ? "反馈办理结果" : "签收")}");
         return Task.FromResult<Refusal?>(null);
     }
 }

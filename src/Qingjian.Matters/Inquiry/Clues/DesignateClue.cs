@@ -13,8 +13,8 @@ internal enum Designation
 internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, DesignateClue.Request>
 {
     internal sealed record Request(long Version, [Asks("管辖单位")] Designation To, [Asks("理由或者指定管辖的文号", Most = 2000)] string Reason)
-        : IAsk,
-            IReasoned;
+        : IRequest,
+            IHasReason;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.Dispute is { Outcome: null });
 
@@ -31,16 +31,16 @@ internal sealed class DesignateClue(TransferClue transfer) : ActOn<Clue, Designa
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
         var dispute = entity.Dispute!;
-        entity.Dispute = dispute with { Outcome = ask.To == Designation.Theirs ? dispute.With : "登记线索的单位" };
-        if (ask.To == Designation.Theirs && entity.State != ClueState.Transferred)
+        entity.Dispute = dispute with { Outcome = request.To == Designation.Theirs ? dispute.With : "登记线索的单位" };
+        if (request.To == Designation.Theirs && entity.State != ClueState.Transferred)
         {
-            await transfer.HandOver(entity, dispute.With, ask.Reason, work);
+            await transfer.HandOver(entity, dispute.With, request.Reason, work);
             entity.State = ClueState.Transferred;
         }
-        else if (ask.To == Designation.Ours && entity.State == ClueState.Transferred)
+        else if (request.To == Designation.Ours && entity.State == ClueState.Transferred)
         {
             (entity.TransferredTo, entity.TransferReceiptBy, entity.TransferOutcomeBy, entity.TransferReceivedOn, entity.TransferOutcome) = (
                 null,

@@ -10,14 +10,14 @@ internal sealed class DismissClue(ClueRegister register) : ActOn<Clue, DismissCl
         long Version,
         [Asks<Clue>("理由", In = nameof(Clue.Opinion))] string Reason,
         [Asks<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
-        entity.Review(ask.Reason, work);
-        entity.Tell(ask.Reply, work);
+        entity.Review(request.Reason, work);
+        entity.Tell(request.Reply, work);
         entity.CallOff(work);
         entity.FilingDone = work.Today;
         work.Say("排除线索").Ends(entity, $"经初核排除：{entity.Opinion}");

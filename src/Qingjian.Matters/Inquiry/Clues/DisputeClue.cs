@@ -16,7 +16,7 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
         [Asks("对方单位", Picks = Picker.Unit, Most = 60)] string With,
         [Asks("争议的理由", Most = 2000)] string Reason,
         [Asks("报请的机关", Picks = Picker.Unit, Most = 60, Optional = true, Hint = "不填为本系统中的上一级生态环境局")] string? Arbiter = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity is { Dispute: null, TransferReceivedOn: null });
 
@@ -31,16 +31,16 @@ internal sealed class DisputeClue(IOfficers officers) : ActOn<Clue, DisputeClue.
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
-        var (named, area) = (Typed.Text(ask.Arbiter), work.Caller.Division);
+        var (named, area) = (UserInput.Text(request.Arbiter), work.Caller.Division);
         var above =
             named.Length > 0 || area.Length <= 2
                 ? null
                 : await officers.OrganisationFor(area[..Math.Min(4, area.Length - 2)].PadRight(6, '0'), OrganisationKind.Bureau, work.Cancellation);
         if (above is null && named.Length == 0)
             return Refusal.OfField("dispute-arbiter", "arbiter", "本系统中没有上一级机关，请写明报请哪个机关指定。");
-        entity.Dispute = new(ask.With.Trim(), above?.Name ?? named, above?.Division, work.Now);
+        entity.Dispute = new(request.With.Trim(), above?.Name ?? named, above?.Division, work.Now);
         work.Say($"与{entity.Dispute.With}对管辖有争议，报请{entity.Dispute.Arbiter}指定");
         return null;
     }

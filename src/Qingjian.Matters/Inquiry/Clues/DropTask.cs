@@ -5,13 +5,13 @@ internal sealed class DropTask : ActOn<Clue, DropTask.Dropped>
 {
     /// <param name="Task">Number of the task.</param>
     /// <param name="Reason">Why it was dismissed.</param>
-    internal sealed record Dropped(string Task, string Reason) : IReasoned;
+    internal sealed record Dropped(string Task, string Reason) : IHasReason;
 
-    public override Task<Refusal?> Do(Clue entity, Dropped ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Dropped request, Work work)
     {
         entity.TaskId = null;
         entity.CallOff(work);
-        work.Say($"任务 {ask.Task} 已排除，线索重新初核");
+        work.Say($"任务 {request.Task} 已排除，线索重新初核");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -6,10 +6,10 @@ internal sealed class EndClue : ActOn<Clue, EndClue.Unfounded>
     /// <param name="Task">Number of the task.</param>
     internal sealed record Unfounded(string Task);
 
-    public override Task<Refusal?> Do(Clue entity, Unfounded ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Unfounded request, Work work)
     {
         entity.FilingDone = work.Today;
-        work.Say($"任务 {ask.Task} 办结，线索结束").Ends(entity, $"经现场检查未发现违法行为：{entity.Findings}");
+        work.Say($"任务 {request.Task} 办结，线索结束").Ends(entity, $"经现场检查未发现违法行为：{entity.Findings}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>延长立案期限: once, with the head's approval, before the time is over (办法30 art 18).</summary>
-internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolders holders) : ActOn<Clue, Reasoned>
+internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolders holders) : ActOn<Clue, ReasonRequest>
 {
     private Rule<(Clue Clue, Work Work)>[] Rules =>
         [
@@ -18,11 +18,11 @@ internal sealed class ExtendFiling(FilingClock clock, Clocks clocks, IPostHolder
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Clue entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, ReasonRequest request, Work work)
     {
-        (entity.FilingExtended, entity.FilingExtendedOn, entity.FilingExtensionReason) = (true, work.Today, ask.Reason.Trim());
+        (entity.FilingExtended, entity.FilingExtendedOn, entity.FilingExtensionReason) = (true, work.Today, request.Reason.Trim());
         (entity.FilingWarn, entity.FilingDue) = clock.Extended(entity.FilingFrom, work.Today);
         work.Say($"批准延长立案期限{(entity.IsHandledBy(work.Caller) ? OwnApproval.Noted : "")}");
-        return entity.CaseId is { } file ? await clocks.Extend(file, "case_filing", "机关负责人", ask.Reason.Trim(), work.Today, work.Cancellation) : null;
+        return entity.CaseId is { } file ? await clocks.Extend(file, "case_filing", "机关负责人", request.Reason.Trim(), work.Today, work.Cancellation) : null;
     }
 }

@@ -2,12 +2,12 @@ namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>The head's decision on filing, which ends the clue and stops its clock.</summary>
 /// <param name="Reason">His opinion.</param>
-internal sealed record FilingDecision(string Reason) : IReasoned;
+internal sealed record FilingDecision(string Reason) : IHasReason;
 
 /// <summary>立案: the clue is a case from now on.</summary>
 internal sealed class FileClue : ActOn<Clue, FilingDecision>
 {
-    public override Task<Refusal?> Do(Clue entity, FilingDecision ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, FilingDecision request, Work work)
     {
         entity.FilingDone = work.Today;
         entity.Forestall(found: true, work);

@@ -7,7 +7,7 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
         long Version,
         [Asks("签收日期", Past = true, Code = "transfer-day")] DateOnly On,
         [Asks("签收人或者回执文号", Most = 100)] string By
-    ) : IAsk;
+    ) : IRequest;
 
     private static readonly Rule<Clue>[] Rules =
     [
@@ -23,12 +23,12 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
-        if (work.CheckNow([AfterTransfer], (entity, ask.On)) is { } why)
+        if (work.CheckNow([AfterTransfer], (entity, request.On)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        entity.TransferReceivedOn = ask.On;
-        work.Say($"{entity.TransferredTo}签收：{ask.By.Trim()}");
+        entity.TransferReceivedOn = request.On;
+        work.Say($"{entity.TransferredTo}签收：{request.By.Trim()}");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -36,15 +36,15 @@ internal sealed class ReceiptOfClue : ActOn<Clue, ReceiptOfClue.Request>
 /// <summary>登记对方办理结果.</summary>
 internal sealed class OutcomeOfClue : ActOn<Clue, OutcomeOfClue.Request>
 {
-    internal sealed record Request(long Version, [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome))] string Outcome) : IAsk;
+    internal sealed record Request(long Version, [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome))] string Outcome) : IRequest;
 
     private static readonly Rule<Clue>[] Rules = [new("transfer-ended", "还没有登记办理结果", "", it => it.TransferOutcome is not null, "办理结果已经登记。")];
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
-        entity.TransferOutcome = ask.Outcome.Trim();
+        entity.TransferOutcome = request.Outcome.Trim();
         entity.TransferReceivedOn ??= work.Today;
         work.Because(entity.TransferOutcome).Say($"{entity.TransferredTo}反馈办理结果");
         return Task.FromResult<Refusal?>(null);

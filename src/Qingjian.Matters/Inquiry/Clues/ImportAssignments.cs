@@ -100,7 +100,7 @@ internal sealed partial class ImportAssignments(
                 clue.AnswerBy,
             })
             .ToListAsync(ct);
-        var (known, above) = (stored.ToLookup(clue => Typed.NameKey(clue.SentNumber!)), new Dictionary<(string, string), string>());
+        var (known, above) = (stored.ToLookup(clue => UserInput.NameKey(clue.SentNumber!)), new Dictionary<(string, string), string>());
         return row =>
         {
             var cells = new Cells(columns, row);
@@ -110,8 +110,8 @@ internal sealed partial class ImportAssignments(
             var due = DueOf(cells, received);
             var content = (cells.Optional(Kind), cells.Text(Content)) is ({ } kind, { Length: > 0 } text) ? $"{kind}：{text}" : cells.Text(Content);
             // One order may name several firms. The sender is typed anew for each file, and the firm may have been corrected since.
-            var (same, key) = (known[Typed.NameKey(number)], (Typed.NameKey(number), Typed.NameKey(target)));
-            var twin = same.FirstOrDefault(clue => Typed.NameKey(clue.Target) == key.Item2)
+            var (same, key) = (known[UserInput.NameKey(number)], (UserInput.NameKey(number), UserInput.NameKey(target)));
+            var twin = same.FirstOrDefault(clue => UserInput.NameKey(clue.Target) == key.Item2)
                 ?? (
                     same.ToList() is [var only] && only.SentBy == from && only.Content == content && !above.Keys.Any(each => each.Item1 == key.Item1)
                         ? only
@@ -181,7 +181,7 @@ internal sealed partial class ImportAssignments(
     // A sender also writes 1月20日前, or 5个工作日内.
     private DateOnly? DueOf(Cells cells, DateOnly received)
     {
-        var text = Typed.Narrow(cells.Text(Due));
+        var text = UserInput.Narrow(cells.Text(Due));
         DateOnly? due = Within().Match(text) is { Success: true } term
             ? int.Parse(term.Groups["count"].Value, CultureInfo.InvariantCulture) is var count && term.Groups["working"].Success
                 ? workingDays.After(received, count)
@@ -209,7 +209,7 @@ internal sealed partial class ImportAssignments(
     private static partial Regex Before();
 
     private static DateOnly? DayOf(Cells cells, string title) =>
-        !Typed.HasClock(cells.Text(title)) ? cells.Day(title)
+        !UserInput.HasClock(cells.Text(title)) ? cells.Day(title)
         : cells.Moment(title) is { } clock ? DateOnly.FromDateTime(clock)
         : null;
 }

@@ -7,11 +7,11 @@ internal sealed class InspectedAtOnce(ClueRegister register) : ActOn<Clue, Inspe
 {
     internal sealed record By(FieldTask Task);
 
-    public override async Task<Refusal?> Do(Clue entity, By ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, By request, Work work)
     {
-        entity.TaskId = ask.Task.Id;
+        entity.TaskId = request.Task.Id;
         entity.Review("已当场检查，同意补办审批手续。", work);
-        await register.Make(entity, $"{entity.Opinion}\n任务{ask.Task.Number}。", work);
+        await register.Make(entity, $"{entity.Opinion}\n任务{request.Task.Number}。", work);
         return null;
     }
 }

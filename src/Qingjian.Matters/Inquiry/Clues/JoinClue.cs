@@ -8,16 +8,16 @@ internal sealed class JoinClue(ClueRegister register) : ActOn<Clue, JoinClue.Int
     /// <param name="Task">The task.</param>
     /// <param name="Clue">Number of the clue that was verified.</param>
     /// <param name="Reason">The opinion on both.</param>
-    internal sealed record Into(FieldTask Task, string Clue, string Reason) : IReasoned;
+    internal sealed record Into(FieldTask Task, string Clue, string Reason) : IHasReason;
 
-    public override async Task<Refusal?> Do(Clue entity, Into ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Into request, Work work)
     {
-        (entity.TaskId, entity.ThreadId) = (ask.Task.Id, ask.Task.ThreadId);
-        ask.Task.Heed(entity);
-        entity.Review(ask.Reason, work);
-        ask.Task.Facts += $"\n{entity.Content}";
-        work.Say($"与{ask.Clue}一并核实，并入任务 {ask.Task.Number}");
-        await register.Make(entity, $"{entity.Opinion}\n与{ask.Clue}一并检查（任务{ask.Task.Number}）。", work);
+        (entity.TaskId, entity.ThreadId) = (request.Task.Id, request.Task.ThreadId);
+        request.Task.Heed(entity);
+        entity.Review(request.Reason, work);
+        request.Task.Facts += $"\n{entity.Content}";
+        work.Say($"与{request.Clue}一并核实，并入任务 {request.Task.Number}");
+        await register.Make(entity, $"{entity.Opinion}\n与{request.Clue}一并检查（任务{request.Task.Number}）。", work);
         return null;
     }
 }

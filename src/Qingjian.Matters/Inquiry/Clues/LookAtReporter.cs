@@ -3,7 +3,7 @@ using Qingjian.Platform.Masking;
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>查看举报人 of a clue that was entered with him in its text: for a stated purpose, on the time line for good.</summary>
-internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
+internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, ReasonRequest>
 {
     public static Rule<(string? ClueId, CancellationToken Stop)> NotInvestigator(MattersDb db) =>
         new("informant-investigator", "不由承办该事项的执法人员查看", "生态环境法典第一百四十六条", async it =>
@@ -29,8 +29,8 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
             ? await originals.Answer("clue", id, clue.Number, fileId, ct)
             : Problems.NotFound();
 
-    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, Reasoned request, Desk<Clue> desk, CancellationToken ct) =>
-        (await desk.Ask<LookAtReporter, Reasoned>(id, request, ct)).Try(out var done, out var problem)
+    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Desk<Clue> desk, CancellationToken ct) =>
+        (await desk.Ask<LookAtReporter, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
             ? TypedResults.Ok(done.Work.Born.OfType<Opened>().Single())
             : problem;
 
@@ -44,10 +44,10 @@ internal sealed class LookAtReporter(MattersDb db) : ActOn<Clue, Reasoned>
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity.Id, work.Cancellation));
 
-    public override async Task<Refusal?> Do(Clue entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, ReasonRequest request, Work work)
     {
         var words = await db.Originals(entity.Id, work.Cancellation);
-        work.Because(InformantMask.Of("", "", words.Select(each => each.Text)).Hide(ask.Reason)).Makes(new Opened(words));
+        work.Because(InformantMask.Of("", "", words.Select(each => each.Text)).Hide(request.Reason)).Makes(new Opened(words));
         return null;
     }
 }

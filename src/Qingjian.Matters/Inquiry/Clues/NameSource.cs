@@ -6,5 +6,5 @@ internal sealed class NameSource : ActOn<Clue, NameSource.As>
     /// <param name="Move">Opens or finds the file, and puts the clue and what came of it there; or says why not.</param>
     internal sealed record As(Func<Work, Task<Refusal?>> Move);
 
-    public override Task<Refusal?> Do(Clue entity, As ask, Work work) => ask.Move(work);
+    public override Task<Refusal?> Do(Clue entity, As request, Work work) => request.Move(work);
 }

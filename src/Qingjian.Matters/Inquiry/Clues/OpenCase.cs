@@ -17,9 +17,9 @@ internal sealed class OpenCase : ActOn<Clue, OpenCase.Into>
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Into ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Into request, Work work)
     {
-        if (!(await ask.Begin(entity, work)).Try(out var id, out var why))
+        if (!(await request.Begin(entity, work)).Try(out var id, out var why))
             return why;
         entity.CaseId = id;
         work.Say("转入案件办理").At($"/cases/{id}");

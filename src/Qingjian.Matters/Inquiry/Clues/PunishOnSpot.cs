@@ -10,11 +10,11 @@ internal sealed class PunishOnSpot : ActOn<Clue, PunishOnSpot.Decided>
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override Task<Refusal?> Do(Clue entity, Decided ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Decided request, Work work)
     {
-        (entity.FilingDone, entity.SpotPenaltyId) = (work.Today, ask.Id);
+        (entity.FilingDone, entity.SpotPenaltyId) = (work.Today, request.Id);
         entity.Forestall(found: true, work);
-        work.Say($"当场处罚 {ask.Number}").At(ask.Path).Answers(entity, "已当场处罚");
+        work.Say($"当场处罚 {request.Number}").At(request.Path).Answers(entity, "已当场处罚");
         return Task.FromResult<Refusal?>(null);
     }
 }

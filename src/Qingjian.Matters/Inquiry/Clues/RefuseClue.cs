@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>不予立案.</summary>
 internal sealed class RefuseClue : ActOn<Clue, FilingDecision>
 {
-    public override Task<Refusal?> Do(Clue entity, FilingDecision ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, FilingDecision request, Work work)
     {
         entity.FilingDone = work.Today;
         entity.Forestall(found: false, work);

@@ -5,11 +5,11 @@ internal sealed class ReinspectClue : ActOn<Clue, ReinspectClue.SentBack>
 {
     /// <param name="Task">Number of the task.</param>
     /// <param name="Reason">What was lacking.</param>
-    internal sealed record SentBack(string Task, string Reason) : IReasoned;
+    internal sealed record SentBack(string Task, string Reason) : IHasReason;
 
-    public override Task<Refusal?> Do(Clue entity, SentBack ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, SentBack request, Work work)
     {
-        work.Say($"任务 {ask.Task} 的反馈被退回，线索重新检查");
+        work.Say($"任务 {request.Task} 的反馈被退回，线索重新检查");
         return Task.FromResult<Refusal?>(null);
     }
 }

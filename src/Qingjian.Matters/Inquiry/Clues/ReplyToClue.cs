@@ -5,15 +5,15 @@ internal sealed class ReplyToClue : ActOn<Clue, ReplyToClue.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reply">What he was told.</param>
-    internal sealed record Request(long Version, [Asks<Clue>("答复内容", Code = "reply-missing")] string Reply) : IAsk;
+    internal sealed record Request(long Version, [Asks<Clue>("答复内容", Code = "reply-missing")] string Reply) : IRequest;
 
-    public override Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
-        entity.Tell(ask.Reply, work);
+        entity.Tell(request.Reply, work);
         // What came as a row of a table is answered in one, without a letter.
         if (entity is { SourceCode: Clue.FromAbove, SentBy: not null } or { ParcelKey: not null })
             entity.AnsweredOn ??= work.Today;
-        work.Because(ask.Reply).Say("答复线索的来源方");
+        work.Because(request.Reply).Say("答复线索的来源方");
         return Task.FromResult<Refusal?>(null);
     }
 }

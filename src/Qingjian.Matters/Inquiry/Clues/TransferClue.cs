@@ -13,7 +13,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         [Asks("接收单位", Code = "receiver-missing", Picks = Picker.Unit, Hint = "本局的分局直接收到线索，结果自动反馈")] string To,
         [Asks<Clue>("理由", In = nameof(Clue.Opinion), Example = "例如：不属于生态环境部门职责，违法行为发生地在……")] string Reason,
         [Asks<Clue>(Optional = true, Hint = "可以以后再补。")] string? Reply
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     private static readonly Rule<Clue>[] Rules =
     [
@@ -27,12 +27,12 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
-        if ((await units.Book(work.Cancellation)).Unknown("to", ask.To, entity.Division, work) is { } unknown)
+        if ((await units.Book(work.Cancellation)).Unknown("to", request.To, entity.Division, work) is { } unknown)
             return unknown;
-        entity.Tell(ask.Reply, work);
-        await HandOver(entity, ask.To, ask.Reason, work);
+        entity.Tell(request.Reply, work);
+        await HandOver(entity, request.To, request.Reason, work);
         return null;
     }
 

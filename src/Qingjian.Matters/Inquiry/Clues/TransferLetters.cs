@@ -5,8 +5,8 @@ namespace Qingjian.Matters.Inquiry.Clues;
 internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue transfer) : ActOn<Clue, RedirectClue.Request>
 {
     internal sealed record Request(long Version, [Asks("改送给", Most = 60, Picks = Picker.Unit)] string To, [Asks("更正的理由", Most = 500)] string Reason)
-        : IAsk,
-            IReasoned;
+        : IRequest,
+            IHasReason;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.TransferOutcome is null);
 
@@ -22,15 +22,15 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
-        var (book, to) = (await units.Book(work.Cancellation), Typed.Line(ask.To));
+        var (book, to) = (await units.Book(work.Cancellation), UserInput.Line(request.To));
         if (book.Unknown("to", to, entity.Division, work) is { } unknown)
             return unknown;
         if ((book.Find(to, entity.Division)?.Name ?? to) == (book.Find(entity.TransferredTo, entity.Division)?.Name ?? entity.TransferredTo))
             return Refusal.OfField("transfer-same", "to", "现在就是移送给这个单位的，请选择另一个。");
         foreach (var theirs in await Theirs(entity).Where(each => each.State == ClueState.Registered).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, RecallClue, RecallClue.For>(theirs, new(ask.Reason)) is { } refused)
+            if (await work.Along<Clue, RecallClue, RecallClue.For>(theirs, new(request.Reason)) is { } refused)
                 return refused;
         work.Say($"更正接收单位：由{entity.TransferredTo}改为{to}");
         (entity.TransferredTo, entity.TransferReceivedOn) = (to, null);
@@ -45,11 +45,11 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
 /// <summary>The agency that handed it over has sent it elsewhere, before anybody here looked at it.</summary>
 internal sealed class RecallClue : ActOn<Clue, RecallClue.For>
 {
-    internal sealed record For(string Reason) : IReasoned;
+    internal sealed record For(string Reason) : IHasReason;
 
-    public override Task<Refusal?> Do(Clue entity, For ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, For request, Work work)
     {
-        entity.Review($"移送单位收回：{ask.Reason}", work);
+        entity.Review($"移送单位收回：{request.Reason}", work);
         entity.FilingDone = work.Today;
         return Task.FromResult<Refusal?>(null);
     }
@@ -63,7 +63,7 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
         [Asks("更正的理由", Most = 500)] string Reason,
         [Asks("签收日期", Optional = true, Past = true, Code = "transfer-day", Hint = "对方其实还没有签收的，清空")] DateOnly? ReceivedOn = null,
         [Asks<Clue>("办理结果", In = nameof(Clue.TransferOutcome), Optional = true, Hint = "对方其实还没有反馈的，清空")] string? Outcome = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity.TransferReceivedOn is not null);
 
@@ -76,14 +76,14 @@ internal sealed class AmendTransfer : ActOn<Clue, AmendTransfer.Request>
         new("transfer-day", "有办理结果的有签收日期", "", it => it is (_, null, not null), "有办理结果的必须填写签收日期。") { Field = "receivedOn" },
     ];
 
-    public override Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
-        var outcome = Typed.Text(ask.Outcome) is { Length: > 0 } text ? text : null;
-        if (work.CheckNow(Rules, (entity, ask.ReceivedOn, outcome)) is { } why)
+        var outcome = UserInput.Text(request.Outcome) is { Length: > 0 } text ? text : null;
+        if (work.CheckNow(Rules, (entity, request.ReceivedOn, outcome)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        var changes = LetterChanges.Of(("签收日期", entity.TransferReceivedOn, ask.ReceivedOn), ("办理结果", entity.TransferOutcome, outcome));
-        (entity.TransferReceivedOn, entity.TransferOutcome) = (ask.ReceivedOn, outcome);
-        work.Because($"{changes}。{ask.Reason.Trim()}");
+        var changes = LetterChanges.Of(("签收日期", entity.TransferReceivedOn, request.ReceivedOn), ("办理结果", entity.TransferOutcome, outcome));
+        (entity.TransferReceivedOn, entity.TransferOutcome) = (request.ReceivedOn, outcome);
+        work.Because($"{changes}。{request.Reason.Trim()}");
         return Task.FromResult(changes.Length == 0 ? LetterChanges.None : null);
     }
 }
@@ -98,7 +98,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
         [Asks("来函文号", Most = 60, Optional = true)] string? Number = null,
         [Asks("答复期限", Optional = true, Hint = "来函没有写的不填，按本单位的反馈期限计算")] DateOnly? AnswerBy = null,
         [Asks("更正的理由", Most = 500, Optional = true, Hint = "改动已经登记的来函时填写")] string? Reason = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(IsFromOutside(entity));
 
@@ -114,14 +114,14 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
         var book = await units.Book(work.Cancellation);
-        if ((book.Unknown("from", ask.From, entity.Division, work) ?? work.CheckNow(RequestRules, ask)) is { } why)
+        if ((book.Unknown("from", request.From, entity.Division, work) ?? work.CheckNow(RequestRules, request)) is { } why)
             return why;
-        var from = book.Find(ask.From, entity.Division)?.Name ?? Typed.Line(ask.From);
-        var number = Typed.Line(ask.Number) is { Length: > 0 } text ? text : null;
-        var due = ask.AnswerBy ?? (law.Steps(work.Today).Body.TransferOutcomeDays is { } days ? ask.ReceivedOn.AddDays(days) : null);
+        var from = book.Find(request.From, entity.Division)?.Name ?? UserInput.Line(request.From);
+        var number = UserInput.Line(request.Number) is { Length: > 0 } text ? text : null;
+        var due = request.AnswerBy ?? (law.Steps(work.Today).Body.TransferOutcomeDays is { } days ? request.ReceivedOn.AddDays(days) : null);
         if (entity.SentBy is null)
             work.Say($"签收{from}来函{number}");
         else
@@ -129,16 +129,16 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
             var changes = LetterChanges.Of(
                 ("移送单位", entity.SentBy, from),
                 ("来函文号", entity.SentNumber, number),
-                ("签收日期", entity.SentReceivedOn, ask.ReceivedOn),
+                ("签收日期", entity.SentReceivedOn, request.ReceivedOn),
                 ("答复期限", entity.AnswerBy, due)
             );
             if (changes.Length == 0)
                 return LetterChanges.None;
-            if (Typed.Text(ask.Reason).Length == 0)
+            if (UserInput.Text(request.Reason).Length == 0)
                 return Refusal.OfField("reason-missing", "reason", "请写明更正的理由。");
-            work.Say("更正来函").Because($"{changes}。{Typed.Text(ask.Reason)}");
+            work.Say("更正来函").Because($"{changes}。{UserInput.Text(request.Reason)}");
         }
-        (entity.SentBy, entity.SentNumber, entity.SentReceivedOn, entity.AnswerBy) = (from, number, ask.ReceivedOn, due);
+        (entity.SentBy, entity.SentNumber, entity.SentReceivedOn, entity.AnswerBy) = (from, number, request.ReceivedOn, due);
         return null;
     }
 
@@ -149,7 +149,7 @@ internal sealed class LogLetter(InquiryLaw law, IUnits units) : ActOn<Clue, LogL
 [Issues("CLUEREPLY")]
 internal sealed class AnswerLetter : ActOn<Clue, AnswerLetter.Request>
 {
-    internal sealed record Request(long Version, [Asks("办理情况", Most = 2000)] string Outcome) : IAsk;
+    internal sealed record Request(long Version, [Asks("办理情况", Most = 2000)] string Outcome) : IRequest;
 
     public override Task<bool> Useful(Clue entity, Work work) => Task.FromResult(entity is { SentBy: not null, CameFrom: null });
 
@@ -157,12 +157,12 @@ internal sealed class AnswerLetter : ActOn<Clue, AnswerLetter.Request>
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check(Rules, entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
         entity.AnsweredOn ??= work.Today;
         if (entity is { SourceCode: Clue.FromAbove } or { ParcelKey: not null })
-            entity.Tell(ask.Outcome, work);
-        await work.Say($"函复{entity.SentBy}").Issue("CLUEREPLY", head => ClueLetters.Answer(entity, ask.Outcome, work.Caller.Name, head));
+            entity.Tell(request.Outcome, work);
+        await work.Say($"函复{entity.SentBy}").Issue("CLUEREPLY", head => ClueLetters.Answer(entity, request.Outcome, work.Caller.Name, head));
         return null;
     }
 }

@@ -9,7 +9,7 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
     /// <param name="Opinion">处理意见.</param>
     /// <param name="JoinTaskId">Open task of the same thread, or of a double, to join; null makes a new one.</param>
     /// <param name="Along">Ids of doubles that nobody has verified yet; they go into the same task.</param>
-    internal sealed record Request(long Version, string Opinion, string? JoinTaskId, IReadOnlyList<string>? Along = null) : IAsk;
+    internal sealed record Request(long Version, string Opinion, string? JoinTaskId, IReadOnlyList<string>? Along = null) : IRequest;
 
     internal sealed record Answer(string TaskId, string TaskNumber);
 
@@ -25,13 +25,13 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
 
     public override Task<Refusal?> Not(Clue entity, Work work) => work.Check([ClueRules.NotInCase], entity);
 
-    public override async Task<Refusal?> Do(Clue entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Clue entity, Request request, Work work)
     {
-        if (string.IsNullOrWhiteSpace(ask.Opinion))
+        if (string.IsNullOrWhiteSpace(request.Opinion))
             return Refusal.OfField("opinion-missing", "opinion", "请写明处理意见，例如：情况具体，建议现场核查。");
-        var joins = !string.IsNullOrEmpty(ask.JoinTaskId);
+        var joins = !string.IsNullOrEmpty(request.JoinTaskId);
         // Whoever verifies need not be a head of the planned visit that he joins the clue to.
-        var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == ask.JoinTaskId, work.Cancellation) : await maker.From(entity, work.Cancellation);
+        var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == request.JoinTaskId, work.Cancellation) : await maker.From(entity, work.Cancellation);
         var doubles = await db.DoublesOf(entity, work.Cancellation);
         if (task is null || (task.ThreadId != entity.ThreadId && !doubles.Exists(other => other.TaskId == task.Id)))
             return Refusal.OfField("other-thread", "joinTaskId", "只能并入同一对象的任务，请刷新后重新选择。");
@@ -41,16 +41,16 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
         else if (await work.Along<FieldTask, JoinTask, JoinTask.Further>(task, new(entity)) is { } why)
             return why;
 
-        foreach (var id in ask.Along?.Distinct() ?? [])
+        foreach (var id in request.Along?.Distinct() ?? [])
         {
             if (doubles.Find(each => each.Id == id) is not { } other)
                 return Refusal.OfField("clue-not-double", "along", "所选的线索已经由别人办理，请刷新后重新选择。");
-            if (await work.Along<Clue, JoinClue, JoinClue.Into>(other, new(task, entity.Number, ask.Opinion)) is { } apart)
+            if (await work.Along<Clue, JoinClue, JoinClue.Into>(other, new(task, entity.Number, request.Opinion)) is { } apart)
                 return apart;
         }
         (entity.TaskId, entity.ThreadId) = (task.Id, task.ThreadId);
-        entity.Review(ask.Opinion, work);
-        work.Because(ask.Opinion).Say($"核实线索，{(joins ? "并入" : "发起")}任务 {task.Number}");
+        entity.Review(request.Opinion, work);
+        work.Because(request.Opinion).Say($"核实线索，{(joins ? "并入" : "发起")}任务 {task.Number}");
         await register.Make(entity, $"{entity.Opinion}\n派出检查（任务{task.Number}）。", work);
         return null;
     }

@@ -6,7 +6,7 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
 {
     /// <param name="Reason">Why.</param>
     /// <param name="Text">Which place of the record, and what it should say.</param>
-    internal sealed record Request(string Reason, string Text) : IReasoned;
+    internal sealed record Request(string Reason, string Text) : IHasReason;
 
     internal sealed record Answer(string Id, int Ordinal, string Sha256);
 
@@ -34,11 +34,11 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : ActOn<Inspe
 
     public override Task<Refusal?> Not(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Do(Inspection entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Inspection entity, Request request, Work work)
     {
-        if (string.IsNullOrWhiteSpace(ask.Text))
+        if (string.IsNullOrWhiteSpace(request.Text))
             return Refusal.OfField("amendment-empty", "text", "请写明补正的内容：原文哪一处，改为什么。");
-        var (reason, said) = (ask.Reason.Trim(), ask.Text.Trim());
+        var (reason, said) = (request.Reason.Trim(), request.Text.Trim());
         var ordinal = await db.Set<InspectionAmendment>().CountAsync(a => a.InspectionId == entity.Id, work.Cancellation) + 1;
         var text = JsonSerializer.Serialize(
             new

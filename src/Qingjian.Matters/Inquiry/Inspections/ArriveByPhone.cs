@@ -38,14 +38,14 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
         return await Unfit(task, arrival, ct);
     }
 
-    public override async Task<Refusal?> Do(FieldTask entity, Arrival ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Arrival request, Work work)
     {
-        if (await Unfit(entity, ask, work.Cancellation) is { } unfit)
+        if (await Unfit(entity, request, work.Cancellation) is { } unfit)
             return unfit;
-        var record = await Begin(entity, ask, work);
-        (entity.Crew, entity.LeadPersonId, entity.SecondPersonId) = ([.. ask.Crew], ask.Crew[0].PersonId, ask.Crew[1].PersonId);
+        var record = await Begin(entity, request, work);
+        (entity.Crew, entity.LeadPersonId, entity.SecondPersonId) = ([.. request.Crew], request.Crew[0].PersonId, request.Crew[1].PersonId);
         (entity.ArrivedAt, entity.InspectionId) = (record.StartedAt, record.Id);
-        work.Say($"到达现场：{string.Join("、", ask.Crew.Select(member => member.Name))}（手机记录于 {BeijingTime.ClockOf(ask.At):MM-dd HH:mm}）");
+        work.Say($"到达现场：{string.Join("、", request.Crew.Select(member => member.Name))}（手机记录于 {BeijingTime.ClockOf(request.At):MM-dd HH:mm}）");
         return null;
     }
 

@@ -17,7 +17,7 @@ internal sealed class BeginInspection(
     /// <param name="Longitude">Where the device says it is, degrees; null when it cannot say.</param>
     /// <param name="Latitude">Degrees.</param>
     /// <param name="Accuracy">Metres.</param>
-    internal sealed record Request(long Version, double? Longitude, double? Latitude, double? Accuracy) : IAsk;
+    internal sealed record Request(long Version, double? Longitude, double? Latitude, double? Accuracy) : IRequest;
 
     internal sealed record Answer(string Id, string Number);
 
@@ -46,14 +46,14 @@ internal sealed class BeginInspection(
         return await OnePlaceAtATime.Unfinished(db, entity.LeadPersonId!, entity.SecondPersonId!, work.Cancellation);
     }
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
         if (!(await Fit(entity, work)).Try(out var crew, out var unfit))
             return unfit;
         var enterprise = entity.EnterpriseId is { } firm ? await sources.Enterprise(firm, work.Cancellation) : null;
         var checklist = await checklists.For(entity, enterprise, work.Today, work.Cancellation);
         var hearsay = await db.Set<Clue>().Where(Clue.IsHearsay).AnyAsync(clue => clue.TaskId == entity.Id, work.Cancellation);
-        var record = await blank.For(entity, crew, checklist, Known(entity, enterprise, ask, hearsay), work);
+        var record = await blank.For(entity, crew, checklist, Known(entity, enterprise, request, hearsay), work);
         (entity.ArrivedAt, entity.InspectionId) = (work.Now, record.Id);
         work.Say($"到达现场：{string.Join("、", crew.Select(member => member.Name))}").Begins(record, "begin", $"开始笔录 {record.Number}");
         return null;

@@ -3,17 +3,17 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Inquiry.Inspections;
 
 /// <summary>作废 an open record that was begun by mistake; it stays readable, and the task waits for the visit again.</summary>
-internal sealed class DiscardInspection(MattersDb db) : ActOn<Inspection, Reasoned>
+internal sealed class DiscardInspection(MattersDb db) : ActOn<Inspection, ReasonRequest>
 {
     public override Refusal? Closed(Inspection entity) => entity.Closed();
 
     public override Task<Refusal?> Not(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Do(Inspection entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(Inspection entity, ReasonRequest request, Work work)
     {
         entity.DiscardReason = work.Act.Reason;
         work.Say("作废笔录");
         var task = await db.Tasks.SingleAsync(task => task.Id == entity.TaskId, work.Cancellation);
-        return await work.Along<FieldTask, LeaveSite, LeaveSite.Discarded>(task, new(entity.Number, ask.Reason));
+        return await work.Along<FieldTask, LeaveSite, LeaveSite.Discarded>(task, new(entity.Number, request.Reason));
     }
 }

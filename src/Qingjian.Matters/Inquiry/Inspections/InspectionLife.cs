@@ -33,7 +33,7 @@ internal static class InspectionLife
             path: "signatures"
         )
         .Act<SealInspection, SealInspection.Request, SealInspection.Answer>("seal", "封存", Permission.Inspect, From(Draft).To(Sealed), SealInspection.Fixed)
-        .Act<DiscardInspection, Reasoned>("discard", "作废", Permission.Inspect, From(Draft).To(Discarded))
+        .Act<DiscardInspection, ReasonRequest>("discard", "作废", Permission.Inspect, From(Draft).To(Discarded))
         .House<SealFromPhone, SealFromPhone.Signed>("seal-signed", "封存", From(Draft).To(Sealed))
         .House<ContinueInOffice, PhoneRecord>("continue", "转到电脑续写", From(Draft))
         .House<AmendInspection, AmendInspection.Request>("amend", "补正", From(Sealed), Permission.Inspect);

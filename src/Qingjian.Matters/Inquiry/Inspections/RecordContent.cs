@@ -96,7 +96,7 @@ internal sealed record RecordContent
     public RecordContent Normalised() =>
         this with
         {
-            PartyIdentity = Typed.Optional(CodeText.Normalise(PartyIdentity, out _)),
+            PartyIdentity = UserInput.Optional(CodeText.Normalise(PartyIdentity, out _)),
             SiteContactIdentity = CodeText.Normalise(SiteContactIdentity, out _),
             SiteContactPhone = CodeText.Normalise(SiteContactPhone, out _, keepHyphens: true),
             Interviews = [.. Interviews.Select(talk => talk with { Identity = CodeText.Normalise(talk.Identity, out _) })],

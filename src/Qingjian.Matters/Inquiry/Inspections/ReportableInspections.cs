@@ -128,7 +128,7 @@ internal sealed class ReportableInspections(MattersDb db, ISources sources) : IR
             var crew = visit.Crew.ConvertAll(member => member.PersonId);
             yield return new(
                 new(visit.Id, visit.Division, visit.Number, $"/inspections/{visit.Id}", Permission.Inspect, crew),
-                Typed.Optional(visit.Content.PartyName) ?? visit.Target,
+                UserInput.Optional(visit.Content.PartyName) ?? visit.Target,
                 name => Table[name](visit)
             );
         }

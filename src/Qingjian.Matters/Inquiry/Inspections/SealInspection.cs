@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<Inspection, SealInspection.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
-    internal sealed record Request(long Version) : IAsk;
+    internal sealed record Request(long Version) : IRequest;
 
     internal sealed record Answer(string Sha256);
 
@@ -39,7 +39,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : ActOn<I
         ?? await Unqualified(entity, work.Cancellation)
         ?? await OnePlaceAtATime.Overlap(db, entity.Id, entity.LeadPersonId, entity.SecondPersonId, entity.StartedAt, entity.EndedAt!.Value, work.Cancellation);
 
-    public override async Task<Refusal?> Do(Inspection entity, Request ask, Work work) => await work.Check([Interviews], entity) ?? await Seal(entity, work);
+    public override async Task<Refusal?> Do(Inspection entity, Request request, Work work) => await work.Check([Interviews], entity) ?? await Seal(entity, work);
 
     /// <summary>Seals a record that lacks nothing.</summary>
     public async Task<Refusal?> Seal(Inspection entity, Work work)

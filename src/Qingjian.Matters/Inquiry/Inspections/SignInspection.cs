@@ -20,7 +20,7 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : ActOn<Insp
         bool Refused,
         string? Reason,
         string? Witness
-    ) : IAsk;
+    ) : IRequest;
 
     internal sealed record Answer(long Version);
 
@@ -28,11 +28,11 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : ActOn<Insp
 
     public override Task<Refusal?> Not(Inspection entity, Work work) => Task.FromResult(entity.NotOfCrew(work.Caller) ?? entity.Closed());
 
-    public override async Task<Refusal?> Do(Inspection entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Inspection entity, Request request, Work work)
     {
-        var file = string.IsNullOrEmpty(ask.FileId) ? null : (await files.Find([ask.FileId], work.Cancellation)).SingleOrDefault();
+        var file = string.IsNullOrEmpty(request.FileId) ? null : (await files.Find([request.FileId], work.Cancellation)).SingleOrDefault();
         var digest = RecordText.ContentDigest(entity, await db.Photos(entity.Id, work.Cancellation));
-        if (!Decide(entity, ask, file, digest, work.Now).Try(out var signature, out var why))
+        if (!Decide(entity, request, file, digest, work.Now).Try(out var signature, out var why))
             return why;
         entity.Signatures =
         [
@@ -86,5 +86,5 @@ internal sealed class SignInspection(MattersDb db, FileStore files) : ActOn<Insp
             : Refusal.OfField("signer-name", "name", "请填写签名人姓名。");
     }
 
-    private static string? Named(Request request) => Typed.Optional(request.Name);
+    private static string? Named(Request request) => UserInput.Optional(request.Name);
 }

@@ -14,9 +14,9 @@ internal sealed record PhoneRecord(DateTimeOffset StartedAt, DateTimeOffset? End
 /// <summary>转到电脑续写: the phone is lost or its record unfit; the two officers go on in the office pages and have it signed there.</summary>
 internal sealed class ContinueInOffice(MattersDb db) : ActOn<Inspection, PhoneRecord>
 {
-    public override Task<Refusal?> Do(Inspection entity, PhoneRecord ask, Work work)
+    public override Task<Refusal?> Do(Inspection entity, PhoneRecord request, Work work)
     {
-        ask.Into(entity, db);
+        request.Into(entity, db);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -28,10 +28,10 @@ internal sealed class SealFromPhone(MattersDb db, SealInspection sealing) : ActO
     /// <param name="Signatures">Each on the digest of that text.</param>
     internal sealed record Signed(PhoneRecord Record, string Sheet, IReadOnlyList<Signature> Signatures);
 
-    public override async Task<Refusal?> Do(Inspection entity, Signed ask, Work work)
+    public override async Task<Refusal?> Do(Inspection entity, Signed request, Work work)
     {
-        ask.Record.Into(entity, db);
-        (entity.Sheet, entity.SheetSha256, entity.Signatures) = (ask.Sheet, RecordText.Digest(ask.Sheet), [.. ask.Signatures]);
+        request.Record.Into(entity, db);
+        (entity.Sheet, entity.SheetSha256, entity.Signatures) = (request.Sheet, RecordText.Digest(request.Sheet), [.. request.Signatures]);
         if (await sealing.Lacks(entity, work) is { } why)
             return why.Fields is null ? why : Refusal.Of(why.Code, string.Concat(why.Fields.Values.SelectMany(each => each)));
         return await sealing.Seal(entity, work);

@@ -47,13 +47,13 @@ internal static class AskForMaterial
 /// <summary>提交材料 by the enterprise.</summary>
 internal sealed class GiveMaterial(FileStore files) : ActOn<MaterialRequest, GiveMaterial.Request>
 {
-    internal sealed record Request(long Version, [Asks("说明", Most = 1000)] string Answer, [Asks("材料")] IReadOnlyList<string> FileIds) : IAsk;
+    internal sealed record Request(long Version, [Asks("说明", Most = 1000)] string Answer, [Asks("材料")] IReadOnlyList<string> FileIds) : IRequest;
 
-    public override async Task<Refusal?> Do(MaterialRequest entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(MaterialRequest entity, Request request, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        (entity.Answer, entity.FileIds, entity.GivenAt) = (ask.Answer.Trim(), ask.FileIds, work.Now);
+        (entity.Answer, entity.FileIds, entity.GivenAt) = (request.Answer.Trim(), request.FileIds, work.Now);
         return null;
     }
 }

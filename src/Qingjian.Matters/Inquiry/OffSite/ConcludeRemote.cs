@@ -11,12 +11,12 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
         long Version,
         [Asks("核查情况", Most = 4000, Hint = "看了哪些数据、视频、用电和材料，怎样判断的")] string Findings,
         [Asks("建议到现场检查", Optional = true)] bool Visit = false
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(RemoteCheck entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(RemoteCheck entity, Request request, Work work)
     {
-        (entity.Seen, entity.Findings, entity.DoneBy, entity.DoneAt) = (await seen.Of(entity, work.Cancellation), ask.Findings.Trim(), work.Caller.Name, work.Now);
-        if (ask.Visit)
+        (entity.Seen, entity.Findings, entity.DoneBy, entity.DoneAt) = (await seen.Of(entity, work.Cancellation), request.Findings.Trim(), work.Caller.Name, work.Now);
+        if (request.Visit)
         {
             entity.State = RemoteState.Suspect;
             var firm = await sources.Enterprise(entity.EnterpriseId, work.Cancellation);
@@ -38,10 +38,10 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
         }
         if (
             await db.Tasks.FirstOrDefaultAsync(each => each.Id == entity.TaskId, work.Cancellation) is { } task
-            && await work.Along<FieldTask, TakeRemote, Visit>(task, new(ask.Visit, entity.Findings, "")) is { } why
+            && await work.Along<FieldTask, TakeRemote, Visit>(task, new(request.Visit, entity.Findings, "")) is { } why
         )
             return why;
-        work.Say(ask.Visit ? "建议现场检查" : "未发现问题");
+        work.Say(request.Visit ? "建议现场检查" : "未发现问题");
         return await work.Issue(
             "REMOTE",
             [
@@ -49,7 +49,7 @@ internal sealed class ConcludeRemote(MattersDb db, WhatCanBeSeen seen, ISources 
                 new("检查事项", entity.Matter),
                 new("调取的内容", string.Join("\n", entity.Seen)),
                 new("核查情况", entity.Findings),
-                new("结论", ask.Visit ? "存在疑点，建议到现场检查。" : "未发现问题，不到现场检查。", $"检查人：{work.Caller.Name}\n{PaperWords.Of(work.Today)}")
+                new("结论", request.Visit ? "存在疑点，建议到现场检查。" : "未发现问题，不到现场检查。", $"检查人：{work.Caller.Name}\n{PaperWords.Of(work.Today)}")
                 {
                     SignerId = Field.Actor,
                 },

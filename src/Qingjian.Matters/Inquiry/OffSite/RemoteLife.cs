@@ -11,5 +11,5 @@ internal static class RemoteLife
 
     public static readonly Life<MaterialRequest, MaterialState> Materials = new Life<MaterialRequest, MaterialState>("material-request", "调取材料")
         .Act<GiveMaterial, GiveMaterial.Request>("give", "提交材料", Permission.AnswerOrders, From(MaterialState.Asked).To(MaterialState.Given))
-        .Act<Reasoned>("withdraw", "撤回", Permission.CheckOrders, From(MaterialState.Asked).To(MaterialState.Withdrawn));
+        .Act<ReasonRequest>("withdraw", "撤回", Permission.CheckOrders, From(MaterialState.Asked).To(MaterialState.Withdrawn));
 }

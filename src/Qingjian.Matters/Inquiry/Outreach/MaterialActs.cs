@@ -33,7 +33,7 @@ internal static class AddMaterial
             Area = area,
             Title = title,
             Kind = request.Kind,
-            Summary = Typed.Text(request.Summary),
+            Summary = UserInput.Text(request.Summary),
             FileIds = request.FileIds ?? [],
             Copies = request.Copies ?? 0,
             MadeBy = db.Caller.Name,
@@ -47,14 +47,14 @@ internal static class AddMaterial
 /// <summary>入库.</summary>
 internal sealed class RestockMaterial : ActOn<OutreachMaterial, RestockMaterial.Request>
 {
-    internal sealed record Request(long Version, [Asks("入库份数", From = 1, To = 1_000_000)] int Copies) : IAsk;
+    internal sealed record Request(long Version, [Asks("入库份数", From = 1, To = 1_000_000)] int Copies) : IRequest;
 
     public override Task<Refusal?> Not(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
 
-    public override Task<Refusal?> Do(OutreachMaterial entity, Request ask, Work work)
+    public override Task<Refusal?> Do(OutreachMaterial entity, Request request, Work work)
     {
-        entity.Copies += ask.Copies;
-        work.Say($"入库{ask.Copies}份，累计{entity.Copies}份");
+        entity.Copies += request.Copies;
+        work.Say($"入库{request.Copies}份，累计{entity.Copies}份");
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -69,19 +69,19 @@ internal sealed class EditMaterial(FileStore files) : ActOn<OutreachMaterial, Ed
         [Asks("累计入库份数", To = 10_000_000)] int Copies,
         [Asks("内容简介", Optional = true, Most = 500)] string? Summary = null,
         [Asks("更换文件", Optional = true, Hint = "不上传就保留原有的")] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(OutreachMaterial entity, Work work) => Task.FromResult(entity.NotKeptBy(work.Caller));
 
-    public override async Task<Refusal?> Do(OutreachMaterial entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(OutreachMaterial entity, Request request, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
         var was = Words(entity);
-        (entity.Title, entity.Kind, entity.Copies, entity.Summary) = (ask.Title.Trim(), ask.Kind, ask.Copies, Typed.Text(ask.Summary));
-        if (ask.FileIds is { Count: > 0 })
-            entity.FileIds = ask.FileIds;
-        work.Say($"修改：{was} → {Words(entity)}{(ask.FileIds is { Count: > 0 } ? "；更换文件" : "")}");
+        (entity.Title, entity.Kind, entity.Copies, entity.Summary) = (request.Title.Trim(), request.Kind, request.Copies, UserInput.Text(request.Summary));
+        if (request.FileIds is { Count: > 0 })
+            entity.FileIds = request.FileIds;
+        work.Say($"修改：{was} → {Words(entity)}{(request.FileIds is { Count: > 0 } ? "；更换文件" : "")}");
         return null;
     }
 

@@ -75,8 +75,8 @@ internal static class OutreachMaterialLife
     )
         .Act<RestockMaterial, RestockMaterial.Request>("restock", "入库", Permission.HandleTasks, InUse)
         .Act<EditMaterial, EditMaterial.Request>("edit", "修改", Permission.HandleTasks, InUse)
-        .Act<Reasoned>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.NotKeptBy(caller))
-        .Act<Reasoned>("restore", "恢复使用", Permission.HandleTasks, Way.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
+        .Act<ReasonRequest>("retire", "停用", Permission.HandleTasks, InUse.To(OutreachMaterialState.Retired), (material, caller) => material.NotKeptBy(caller))
+        .Act<ReasonRequest>("restore", "恢复使用", Permission.HandleTasks, Way.From(OutreachMaterialState.Retired).To(OutreachMaterialState.InUse), (material, caller) =>
             material.NotKeptBy(caller)
         );
 }

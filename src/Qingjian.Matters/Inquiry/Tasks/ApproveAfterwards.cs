@@ -6,5 +6,5 @@ internal sealed class ApproveAfterwards : ActOn<FieldTask, ApproveAfterwards.For
 {
     internal sealed record Form(IReadOnlyList<Field> Facts);
 
-    public override Task<Refusal?> Do(FieldTask entity, Form ask, Work work) => work.Issue("DOC02", ask.Facts);
+    public override Task<Refusal?> Do(FieldTask entity, Form request, Work work) => work.Issue("DOC02", request.Facts);
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>申请超频次检查, with the lawful reason; somebody else approves it.</summary>
-internal sealed class AskExtraVisit(VisitBudget budget) : ActOn<FieldTask, Reasoned>
+internal sealed class AskExtraVisit(VisitBudget budget) : ActOn<FieldTask, ReasonRequest>
 {
     public override async Task<bool> Useful(FieldTask entity, Work work) =>
         entity.ExtraReason is null && await budget.Refuse(entity, work.Today, work.Cancellation) is not null;
@@ -15,9 +15,9 @@ internal sealed class AskExtraVisit(VisitBudget budget) : ActOn<FieldTask, Reaso
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
     {
-        (entity.ExtraReason, entity.ExtraAskedBy) = (ask.Reason.Trim(), work.Caller.PersonId);
+        (entity.ExtraReason, entity.ExtraAskedBy) = (request.Reason.Trim(), work.Caller.PersonId);
         return Task.FromResult<Refusal?>(null);
     }
 }

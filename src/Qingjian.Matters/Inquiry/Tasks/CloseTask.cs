@@ -7,9 +7,9 @@ internal sealed class CloseTask(MattersDb db) : ActOn<FieldTask, Remarked>
 {
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Remarked ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Remarked request, Work work)
     {
-        work.Because(ask.Remark).Say("办结任务");
+        work.Because(request.Remark).Say("办结任务");
         return End(db, entity, work);
     }
 

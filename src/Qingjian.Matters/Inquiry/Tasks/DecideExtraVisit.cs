@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>批准超频次检查: by a second person.</summary>
-internal sealed class ApproveExtraVisit : ActOn<FieldTask, Plain>
+internal sealed class ApproveExtraVisit : ActOn<FieldTask, EmptyRequest>
 {
     public static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
@@ -13,7 +13,7 @@ internal sealed class ApproveExtraVisit : ActOn<FieldTask, Plain>
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Plain ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, EmptyRequest request, Work work)
     {
         entity.ExtraApprovedBy = work.Caller.Name;
         work.Say("批准超频次检查");
@@ -22,13 +22,13 @@ internal sealed class ApproveExtraVisit : ActOn<FieldTask, Plain>
 }
 
 /// <summary>不批准: the visit waits for the next year, or is dismissed.</summary>
-internal sealed class DenyExtraVisit : ActOn<FieldTask, Reasoned>
+internal sealed class DenyExtraVisit : ActOn<FieldTask, ReasonRequest>
 {
     public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.WaitsForExtra);
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(ApproveExtraVisit.Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
     {
         (entity.ExtraReason, entity.ExtraAskedBy) = (null, null);
         return Task.FromResult<Refusal?>(null);

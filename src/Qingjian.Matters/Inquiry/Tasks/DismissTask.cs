@@ -3,9 +3,9 @@ using Qingjian.Matters.Inquiry.Clues;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>撤销: the task ends before anybody went, a notice that was not handed over is void, and its clues are free again.</summary>
-internal sealed class DismissTask(MattersDb db) : ActOn<FieldTask, Reasoned>
+internal sealed class DismissTask(MattersDb db) : ActOn<FieldTask, ReasonRequest>
 {
-    public override async Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
     {
         entity.ClosedAt = work.Now;
         work.Say("撤销任务");
@@ -13,7 +13,7 @@ internal sealed class DismissTask(MattersDb db) : ActOn<FieldTask, Reasoned>
         foreach (var notice in notices.Where(paper => paper is { CancelledReason: null, Service: null }))
             await db.Cancel(notice, "任务已撤销", work.Cancellation);
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == entity.Id && clue.State == ClueState.Inspecting).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, DropTask, DropTask.Dropped>(clue, new(entity.Number, ask.Reason)) is { } why)
+            if (await work.Along<Clue, DropTask, DropTask.Dropped>(clue, new(entity.Number, request.Reason)) is { } why)
                 return why;
         return null;
     }

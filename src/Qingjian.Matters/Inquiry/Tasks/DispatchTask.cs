@@ -33,7 +33,7 @@ internal sealed class DispatchTask(
         string? Partners = null,
         string? Samplers = null,
         IReadOnlyList<string>? Devices = null
-    ) : IAsk;
+    ) : IRequest;
 
     private sealed record Visit(FieldTask Task, DateOnly Day, Outcome<IReadOnlyList<CrewMember>> Crew, CancellationToken Stop);
 
@@ -76,17 +76,17 @@ internal sealed class DispatchTask(
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        if (work.CheckNow(RequestRules, (entity, ask)) is { } why)
+        if (work.CheckNow(RequestRules, (entity, request)) is { } why)
             return why;
-        if (ask.Partners?.Length > 300 || ask.Samplers?.Length > 300)
-            return Refusal.OfField("partners-long", ask.Partners?.Length > 300 ? "partners" : "samplers", "协同人员不超过300个字。");
+        if (request.Partners?.Length > 300 || request.Samplers?.Length > 300)
+            return Refusal.OfField("partners-long", request.Partners?.Length > 300 ? "partners" : "samplers", "协同人员不超过300个字。");
         (entity.Partners, entity.Samplers) = (
-            Typed.Text(ask.Partners) is { Length: > 0 } others ? others : null,
-            Typed.Text(ask.Samplers) is { Length: > 0 } team ? team : null
+            UserInput.Text(request.Partners) is { Length: > 0 } others ? others : null,
+            UserInput.Text(request.Samplers) is { Length: > 0 } team ? team : null
         );
-        return fitness.Need(entity, ask.Devices) ?? await Send(entity, ask.Lead, ask.Second, ask.VisitOn, ask.Instruction, work);
+        return fitness.Need(entity, request.Devices) ?? await Send(entity, request.Lead, request.Second, request.VisitOn, request.Instruction, work);
     }
 
     /// <summary>Names the two officers and approves their visit.</summary>

@@ -1,14 +1,14 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>撤销 of a drawn task before anybody went: its draw is void, or another object was drawn in its place.</summary>
-internal sealed class CallOffDrawnTask(DismissTask dismiss) : ActOn<FieldTask, Reasoned>
+internal sealed class CallOffDrawnTask(DismissTask dismiss) : ActOn<FieldTask, ReasonRequest>
 {
     /// <summary>States in which a visit is still to come.</summary>
     public static readonly TaskState[] Coming = [TaskState.Triaged, TaskState.Returned, TaskState.Dispatched, TaskState.Accepted];
 
-    public override async Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
     {
-        if (await dismiss.Do(entity, ask, work) is { } why)
+        if (await dismiss.Do(entity, request, work) is { } why)
             return why;
         work.Say("撤销任务");
         return null;
@@ -22,17 +22,17 @@ internal sealed class RecallDrawnTask : ActOn<FieldTask, RecallDrawnTask.Request
     /// <param name="Line">For the time line.</param>
     internal sealed record Request(IReadOnlyList<string> Crew, string Line);
 
-    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        entity.DrawnCrew = ask.Crew;
+        entity.DrawnCrew = request.Crew;
         (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([], null, null, null);
-        work.Say(ask.Line);
+        work.Say(request.Line);
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>上门无人: the officers of a drawn task came and met nobody. It counts as no visit, and waits for another day.</summary>
-internal sealed class FindNobodyIn : ActOn<FieldTask, Reasoned>
+internal sealed class FindNobodyIn : ActOn<FieldTask, ReasonRequest>
 {
     public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.DrawId is not null && entity.VisitOn <= work.Today);
 
@@ -44,7 +44,7 @@ internal sealed class FindNobodyIn : ActOn<FieldTask, Reasoned>
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
     {
         entity.NobodyInOn = [.. entity.NobodyInOn, work.Today];
         entity.ReturnReason = $"上门无人：{work.Act.Reason}";

@@ -6,9 +6,9 @@ internal sealed class EndTaskWithCase(MattersDb db) : ActOn<FieldTask, EndTaskWi
     /// <param name="Number">Number of the case.</param>
     internal sealed record CaseClosed(string Number);
 
-    public override Task<Refusal?> Do(FieldTask entity, CaseClosed ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, CaseClosed request, Work work)
     {
-        work.Say($"案件{ask.Number}结案，任务随之办结");
+        work.Say($"案件{request.Number}结案，任务随之办结");
         return CloseTask.End(db, entity, work);
     }
 }

@@ -6,13 +6,13 @@ internal sealed class EscalateTask : ActOn<FieldTask, EscalateTask.Late>
     /// <param name="Percent">Mark reached: 80, 100 or 150 per cent of the time.</param>
     internal sealed record Late(int Percent);
 
-    public override Task<Refusal?> Do(FieldTask entity, Late ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Late request, Work work)
     {
-        entity.Escalated = ask.Percent;
+        entity.Escalated = request.Percent;
         var words =
-            ask.Percent < 100 ? $"已用 {ask.Percent}% 时限，请抓紧"
-            : ask.Percent == 100 ? "已到时限"
-            : $"已超时限至 {ask.Percent}%，报上级督促";
+            request.Percent < 100 ? $"已用 {request.Percent}% 时限，请抓紧"
+            : request.Percent == 100 ? "已到时限"
+            : $"已超时限至 {request.Percent}%，报上级督促";
         work.Say($"“{entity.State.InChinese()}”环节{words}");
         return Task.FromResult<Refusal?>(null);
     }

@@ -6,7 +6,7 @@ internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Until">New end of the present step.</param>
     /// <param name="Reason">Why.</param>
-    internal sealed record Request(long Version, DateTimeOffset Until, string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, DateTimeOffset Until, string Reason) : IRequest, IHasReason;
 
     private static readonly Rule<(FieldTask Task, DateTimeOffset Until, DateTimeOffset Now)>[] Rules =
     [
@@ -32,18 +32,18 @@ internal sealed class ExtendTask : ActOn<FieldTask, ExtendTask.Request>
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn], (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        if (work.CheckNow(Rules, (entity, ask.Until, work.Now)) is { } why)
+        if (work.CheckNow(Rules, (entity, request.Until, work.Now)) is { } why)
             return Task.FromResult<Refusal?>(why);
-        (entity.StepDue, entity.UncappedDue) = (ask.Until, null);
-        if (entity.FeedbackBy < ask.Until)
-            entity.FeedbackBy = ask.Until;
-        if (entity.DueAt < ask.Until)
-            entity.DueAt = ask.Until;
+        (entity.StepDue, entity.UncappedDue) = (request.Until, null);
+        if (entity.FeedbackBy < request.Until)
+            entity.FeedbackBy = request.Until;
+        if (entity.DueAt < request.Until)
+            entity.DueAt = request.Until;
         entity.Extended++;
         entity.Escalated = 0;
-        work.Say($"“{entity.State.InChinese()}”环节延期至{BeijingTime.ClockOf(ask.Until):M月d日HH:mm}");
+        work.Say($"“{entity.State.InChinese()}”环节延期至{BeijingTime.ClockOf(request.Until):M月d日HH:mm}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,7 +7,7 @@ internal sealed record FilledForm(string Title, string By, DateTimeOffset At, IR
 /// <summary>填写环节表单: what a bureau asks of its own before a step is taken (<c>form</c> in <c>law/task-steps</c>).</summary>
 internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
 {
-    internal sealed record Request(long Version, IReadOnlyList<FormAnswer> Answers) : IAsk;
+    internal sealed record Request(long Version, IReadOnlyList<FormAnswer> Answers) : IRequest;
 
     public override Task<bool> Useful(FieldTask entity, Work work) => Task.FromResult(entity.StepForm is not null);
 
@@ -26,9 +26,9 @@ internal sealed class FillStepForm : ActOn<FieldTask, FillStepForm.Request>
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        var (form, answers) = (entity.StepForm!, ask.Answers.DistinctBy(each => each.ItemId).ToList());
+        var (form, answers) = (entity.StepForm!, request.Answers.DistinctBy(each => each.ItemId).ToList());
         if (answers.Exists(each => each.Answer.Length + each.Note.Length > 2000))
             return Task.FromResult<Refusal?>(Refusal.OfField("step-form", "answers", "每题不超过2000个字。"));
         if (form.Faults(answers, new HashSet<string>()).Select(fault => fault.Message).ToList() is [_, ..] faults)

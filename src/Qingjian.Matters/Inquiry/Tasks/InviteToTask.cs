@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>协同或抄送: somebody of any unit of the city comes along, takes samples, or is kept informed.</summary>
 internal sealed class InviteToTask(MattersDb db, IOfficers officers) : ActOn<FieldTask, InviteToTask.Request>
 {
-    internal sealed record Request(long Version, string PersonId, Joining Joining) : IAsk;
+    internal sealed record Request(long Version, string PersonId, Joining Joining) : IRequest;
 
     internal sealed record Colleague(string PersonId, string Name, string Unit, string JobTitle);
 
@@ -17,15 +17,15 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : ActOn<Fie
             )
             : Problems.NotFound();
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        if ((await Free(entity, work.Cancellation)).Find(each => each.PersonId == ask.PersonId) is not { } person)
+        if ((await Free(entity, work.Cancellation)).Find(each => each.PersonId == request.PersonId) is not { } person)
             return Refusal.OfField("companion-unknown", "personId", "请从列表中选择：本市在岗、没有申报回避、还不在这项任务里的人员。");
         if (await db.IsSealedFrom(entity.Id, person.PersonId, work.Cancellation))
             return Refusal.OfField("not-member", "personId", $"这项任务属于保密的专案，请先把{person.Name}加入专案组。");
-        entity.Companions = [.. entity.Companions, new(person.PersonId, person.Name, person.Organisation.ShortName, person.Organisation.Division, ask.Joining)];
+        entity.Companions = [.. entity.Companions, new(person.PersonId, person.Name, person.Organisation.ShortName, person.Organisation.Division, request.Joining)];
         entity.Guests = NameList.Of(entity.Companions.Where(each => !each.FromElsewhere).Select(each => each.PersonId));
-        work.Say($"{ask.Joining.InChinese()}：{person.Organisation.ShortName}{person.Name}");
+        work.Say($"{request.Joining.InChinese()}：{person.Organisation.ShortName}{person.Name}");
         return null;
     }
 

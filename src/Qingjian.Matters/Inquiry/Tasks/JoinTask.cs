@@ -11,11 +11,11 @@ internal sealed class JoinTask : ActOn<FieldTask, JoinTask.Further>
     public override Refusal? Closed(FieldTask entity) =>
         Refusal.Of("task-beyond-joining", $"任务 {entity.Number} 现在是“{entity.State.InChinese()}”，不能再并入，请发起新任务。");
 
-    public override Task<Refusal?> Do(FieldTask entity, Further ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Further request, Work work)
     {
-        if (entity.ThreadId != ask.Clue.ThreadId)
-            entity.Facts += $"\n{ask.Clue.Content}";
-        work.Say($"任务并入线索 {ask.Clue.Number}");
+        if (entity.ThreadId != request.Clue.ThreadId)
+            entity.Facts += $"\n{request.Clue.Content}";
+        work.Say($"任务并入线索 {request.Clue.Number}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,12 +5,12 @@ internal sealed class LeaveSite : ActOn<FieldTask, LeaveSite.Discarded>
 {
     /// <param name="Record">Number of the record.</param>
     /// <param name="Reason">Why it was discarded.</param>
-    internal sealed record Discarded(string Record, string Reason) : IReasoned;
+    internal sealed record Discarded(string Record, string Reason) : IHasReason;
 
-    public override Task<Refusal?> Do(FieldTask entity, Discarded ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Discarded request, Work work)
     {
         (entity.InspectionId, entity.ArrivedAt) = (null, null);
-        work.Say($"笔录 {ask.Record} 作废，任务等待重新到场");
+        work.Say($"笔录 {request.Record} 作废，任务等待重新到场");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -65,7 +65,7 @@ internal sealed class MatterSheet(InquiryLaw law, IDivisions divisions, TimeProv
                 cells.Fault(Percent, "请填写0到100之间的整数。");
             else if (percent > 0 && cells.Text(Kinds).Length == 0)
                 cells.Fault(Kinds, "填写了每年检查比例，请同时填写检查对象。");
-            var codes = Parts(Typed.Narrow(cells.Text(Industries)), '、', ',', ';', ' ', '\n');
+            var codes = Parts(UserInput.Narrow(cells.Text(Industries)), '、', ',', ';', ' ', '\n');
             foreach (var strange in codes.Where(each => !industries.Contains(each)))
                 cells.Fault(Industries, $"没有“{strange}”这个行业代码，请填写两位到四位数字，如26、3011。");
             var questions = Parts(cells.Text(Questions), '；', ';', '\n');

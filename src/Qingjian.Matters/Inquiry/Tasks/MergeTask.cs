@@ -5,13 +5,13 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>综合查一次: another task at the same enterprise is done on the same visit. Its clues, and whoever waits for it, hear what this visit found.</summary>
 internal sealed class MergeTask(MattersDb db) : ActOn<FieldTask, MergeTask.Request>
 {
-    internal sealed record Request(long Version, [Asks("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IAsk;
+    internal sealed record Request(long Version, [Asks("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IRequest;
 
     public override Task<bool> Useful(FieldTask entity, Work work) => Others(entity).AnyAsync(work.Cancellation);
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        var number = DocumentNumber.Read(ask.Number);
+        var number = DocumentNumber.Read(request.Number);
         if (await Others(entity).FirstOrDefaultAsync(each => each.Number == number, work.Cancellation) is not { } other)
             return Refusal.OfField("merge-unknown", "number", "没有这个任务：只能并入同一家企业、还没有派发的任务。");
         if (await work.Along<FieldTask, JoinVisit, JoinVisit.With>(other, new(entity)) is { } why)
@@ -40,10 +40,10 @@ internal sealed class JoinVisit : ActOn<FieldTask, JoinVisit.With>
 {
     internal sealed record With(FieldTask Task);
 
-    public override Task<Refusal?> Do(FieldTask entity, With ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, With request, Work work)
     {
-        (entity.MergedInto, entity.ClosedAt) = (ask.Task.Id, work.Now);
-        work.Say($"并入{ask.Task.Number}，一次检查").At($"/tasks/{ask.Task.Id}");
+        (entity.MergedInto, entity.ClosedAt) = (request.Task.Id, work.Now);
+        work.Say($"并入{request.Task.Number}，一次检查").At($"/tasks/{request.Task.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }

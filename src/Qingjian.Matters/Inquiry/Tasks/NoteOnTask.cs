@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
 {
     internal sealed record Request(long Version, [Asks("情况", Most = 2000, Hint = "协同检查的写查了什么、发现什么；采样的写点位、因子、样品编号")] string Note)
-        : IAsk;
+        : IRequest;
 
     private static readonly Rule<(FieldTask Task, Work Work)>[] Rules =
     [
@@ -18,10 +18,10 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        entity.Companions = [.. entity.Companions.Select(each => work.Caller.Is(each.PersonId) ? each with { Note = ask.Note.Trim() } : each)];
-        work.Because(ask.Note);
+        entity.Companions = [.. entity.Companions.Select(each => work.Caller.Is(each.PersonId) ? each with { Note = request.Note.Trim() } : each)];
+        work.Because(request.Note);
         return Task.FromResult<Refusal?>(null);
     }
 }
@@ -29,10 +29,10 @@ internal sealed class NoteOnTask : ActOn<FieldTask, NoteOnTask.Request>
 /// <summary>The same of an officer of another city, who says it at the point of his campaign.</summary>
 internal sealed class NoteOfGuest : ActOn<FieldTask, Companion>
 {
-    public override Task<Refusal?> Do(FieldTask entity, Companion ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Companion request, Work work)
     {
-        entity.Companions = [.. entity.Companions.Where(each => each.PersonId != ask.PersonId), ask];
-        work.Say($"{ask.Unit}{ask.Name}登记协同情况").Because(ask.Note);
+        entity.Companions = [.. entity.Companions.Where(each => each.PersonId != request.PersonId), request];
+        work.Say($"{request.Unit}{request.Name}登记协同情况").Because(request.Note);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,14 +7,14 @@ internal sealed class NoteVisit(MattersDb db) : ActOn<FieldTask, NoteVisit.Reque
         long Version,
         [Asks("政府平台的检查码", Most = 100, Optional = true, Hint = "在当地政府的行政检查平台上为这次检查领的码")] string? OfficialCode = null,
         [Asks("联合检查的部门", Most = 200, Optional = true, Picks = Picker.Units, Hint = "同一次入企、各查各的事项的其他部门")] string? JointWith = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) =>
         Task.FromResult(work.Caller.May(Permission.DispatchTasks) ? null : entity.NotOfCrew(work.Caller));
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        var (code, joint) = (Typed.Optional(Typed.Narrow(Typed.Filled(ask.OfficialCode))), Typed.Optional(Typed.Line(Typed.Filled(ask.JointWith))));
+        var (code, joint) = (UserInput.Optional(UserInput.Narrow(UserInput.Filled(request.OfficialCode))), UserInput.Optional(UserInput.Line(UserInput.Filled(request.JointWith))));
         if ((code, joint) == (entity.OfficialCode, entity.JointWith))
             return Refusal.Of("visit-same", "没有改动任何一项。");
         if (code is not null)

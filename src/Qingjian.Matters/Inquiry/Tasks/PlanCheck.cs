@@ -52,7 +52,7 @@ internal static class PlanCheck
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } source)
             return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。").ToProblem();
         var chosen = law.Matters(db.Today).Body.Of(request.Matters ?? []).ToList();
-        var matter = Typed.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosen.Select(each => each.Name));
+        var matter = UserInput.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosen.Select(each => each.Name));
         if (await db.Check(Rules(rules, law.Sources(db.Today), ct), new(source, request with { Matter = matter })) is { } why)
             return why.ToProblem();
         var task = await maker.At(source, request.Element, matter, ct);

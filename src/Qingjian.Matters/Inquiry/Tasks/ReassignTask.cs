@@ -12,21 +12,21 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
     /// <param name="Reason">Why.</param>
     /// <param name="Devices">As at dispatch.</param>
     internal sealed record Request(long Version, string Lead, string Second, DateOnly? VisitOn, string Reason, IReadOnlyList<string>? Devices = null)
-        : IAsk,
-            IReasoned;
+        : IRequest,
+            IHasReason;
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        var same = entity.LeadPersonId == ask.Lead && entity.SecondPersonId == ask.Second;
-        if (same && (ask.VisitOn ?? entity.VisitOn) == entity.VisitOn)
+        var same = entity.LeadPersonId == request.Lead && entity.SecondPersonId == request.Second;
+        if (same && (request.VisitOn ?? entity.VisitOn) == entity.VisitOn)
             return Refusal.OfField("same-officers", "second", "承办人和检查日期都没有变化，请选择要换上的人员，或者另选一天。");
         var (before, day) = (string.Join("、", entity.Crew.Select(member => member.Name)), entity.VisitOn);
-        if ((fitness.Need(entity, ask.Devices) ?? await dispatch.Send(entity, ask.Lead, ask.Second, ask.VisitOn, null, work)) is { } why)
+        if ((fitness.Need(entity, request.Devices) ?? await dispatch.Send(entity, request.Lead, request.Second, request.VisitOn, null, work)) is { } why)
             return why;
         // The state stays, so nothing else gives the new crew, or the new day, its own time to accept.
         if (entity.State == TaskState.Dispatched)
             clock.Start(entity, work.Now);
-        work.Because(ask.Reason)
+        work.Because(request.Reason)
             .Say(
                 $"改派任务：{string.Join("、", entity.Crew.Select(member => member.Name))}（原 {before}）{(day == entity.VisitOn ? "" : $"，检查日期由{day:M月d日}改为{entity.VisitOn:M月d日}")}"
             );

@@ -10,16 +10,16 @@ internal sealed class RecordOutreach(MattersDb db) : ActOn<FieldTask, RecordOutr
         [Asks("宣讲内容", Most = 500, Example = "例如：排污许可管理条例中的自行监测要求")] string Matter,
         [Asks("人次", From = 1, To = 10_000, Code = "outreach-people")] int People,
         IReadOnlyList<HandedMaterial>? Materials = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.OfCrew], (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        if (!(await Handouts.Replace(db, entity.Id, ask.Materials ?? [], work.Cancellation)).Try(out var handed, out var why))
+        if (!(await Handouts.Replace(db, entity.Id, request.Materials ?? [], work.Cancellation)).Try(out var handed, out var why))
             return why;
-        (entity.Outreach, entity.OutreachPeople) = (ask.Matter.Trim(), ask.People);
-        work.Say($"普法{ask.People}人次：{entity.Outreach}{(handed.Length > 0 ? $"；材料：{handed}" : "")}");
+        (entity.Outreach, entity.OutreachPeople) = (request.Matter.Trim(), request.People);
+        work.Say($"普法{request.People}人次：{entity.Outreach}{(handed.Length > 0 ? $"；材料：{handed}" : "")}");
         return null;
     }
 }

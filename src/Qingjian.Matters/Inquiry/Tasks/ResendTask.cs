@@ -11,21 +11,21 @@ internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask 
     /// <param name="Day">Beijing day of the visit.</param>
     internal sealed record Visit(string Lead, string Second, DateOnly Day);
 
-    public override async Task<Refusal?> Do(FieldTask entity, Visit ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Visit request, Work work)
     {
         if (work.Caller.HeadsVisits)
         {
-            if (await dispatch.Send(entity, ask.Lead, ask.Second, ask.Day, null, work) is { } refused)
+            if (await dispatch.Send(entity, request.Lead, request.Second, request.Day, null, work) is { } refused)
                 return refused;
             if (entity.State == TaskState.Dispatched)
                 clock.Start(entity, work.Now);
             work.Say($"更正后重新派发：{string.Join("、", entity.Crew.Select(member => member.Name))}");
             return null;
         }
-        var crew = await DispatchTask.Decide(officers, db, entity, ask.Lead, ask.Second, DispatchTask.Instant(ask.Day, work.Now), work.Cancellation);
+        var crew = await DispatchTask.Decide(officers, db, entity, request.Lead, request.Second, DispatchTask.Instant(request.Day, work.Now), work.Cancellation);
         if (!crew.Try(out var members, out var why))
             return why;
-        (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([.. members], ask.Lead, ask.Second, ask.Day);
+        (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([.. members], request.Lead, request.Second, request.Day);
         entity.State = TaskState.Triaged;
         work.Say("更正后等待重新派发");
         return null;

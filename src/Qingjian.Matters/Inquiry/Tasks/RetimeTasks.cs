@@ -10,7 +10,7 @@ internal sealed class RetimeTasks(MattersDb db, TaskClock clock, Desk<FieldTask>
             .Where(task => task.StepDue != null && !TaskLife.Ended.Contains(task.State) && (task.VisitOn != null || task.DrawId != null))
             .ToListAsync(ct);
         var early = copies.Where(IsEarly).ToDictionary(task => task.Id, task => task.Version);
-        return await desk.Each<RetimeTask, Plain>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, ct) == early.Count;
+        return await desk.Each<RetimeTask, EmptyRequest>(early.Keys, task => task.Version == early[task.Id] ? new(task.Version) : null, ct) == early.Count;
     }
 
     private bool IsEarly(FieldTask copy)

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Clues;
 namespace Qingjian.Matters.Inquiry.Tasks;
 
 /// <summary>退回返工: what was found is open again, and the clues wait for the second visit.</summary>
-internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, Reasoned>
+internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, ReasonRequest>
 {
     private static readonly ClueState[] Judged = [ClueState.Confirmed, ClueState.Unfounded];
 
@@ -19,13 +19,13 @@ internal sealed class SendBackTask(MattersDb db) : ActOn<FieldTask, Reasoned>
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask entity, Reasoned ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, ReasonRequest request, Work work)
     {
         entity.Reworks++;
         entity.ReturnReason = work.Act.Reason;
         work.Say("任务退回返工");
         foreach (var clue in await db.Clues.Where(clue => clue.TaskId == entity.Id && Judged.Contains(clue.State)).ToListAsync(work.Cancellation))
-            if (await work.Along<Clue, ReinspectClue, ReinspectClue.SentBack>(clue, new(entity.Number, ask.Reason)) is { } why)
+            if (await work.Along<Clue, ReinspectClue, ReinspectClue.SentBack>(clue, new(entity.Number, request.Reason)) is { } why)
                 return why;
         return null;
     }

@@ -8,7 +8,7 @@ internal sealed class SupplementFeedback(MattersDb db) : ActOn<FieldTask, Supple
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Findings">What is added.</param>
     /// <param name="Measures">Measures; null leaves those of the record.</param>
-    internal sealed record Request(long Version, string Findings, string? Measures) : IAsk;
+    internal sealed record Request(long Version, string Findings, string? Measures) : IRequest;
 
     public override Refusal? Closed(FieldTask entity) =>
         entity.State == TaskState.OnSite ? Refusal.Of("feedback-by-record", "现场检查的反馈随笔录封存一并提交，请先完成并封存笔录。") : null;
@@ -23,14 +23,14 @@ internal sealed class SupplementFeedback(MattersDb db) : ActOn<FieldTask, Supple
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, (entity, work));
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        if (string.IsNullOrWhiteSpace(ask.Findings))
+        if (string.IsNullOrWhiteSpace(request.Findings))
             return Refusal.OfField("findings-missing", "findings", "请写明补充的情况。");
         var found = (await Record(entity, work))!.Content.Found == true;
-        var measures = string.IsNullOrWhiteSpace(ask.Measures) ? entity.Measures ?? "" : ask.Measures.Trim();
-        work.Because(ask.Findings).Say("补充反馈");
-        return await CarryFindings.Back(db, entity, new(found, ask.Findings.Trim(), measures), work);
+        var measures = string.IsNullOrWhiteSpace(request.Measures) ? entity.Measures ?? "" : request.Measures.Trim();
+        work.Because(request.Findings).Say("补充反馈");
+        return await CarryFindings.Back(db, entity, new(found, request.Findings.Trim(), measures), work);
     }
 
     private Task<Inspection?> Record(FieldTask task, Work work) =>

@@ -12,18 +12,18 @@ internal interface IAfterVisit
 /// <summary>反馈: the sealed record brings the findings. What a visit without a clue finds becomes one, so that a case can follow.</summary>
 internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IAfterVisit> after) : ActOn<FieldTask, Visit>
 {
-    public override async Task<Refusal?> Do(FieldTask entity, Visit ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Visit request, Work work)
     {
-        work.Say($"反馈：{(ask.Found ? "查实" : "未发现违法行为")}");
-        if (await CarryFindings.Back(db, entity, ask, work) is { } why)
+        work.Say($"反馈：{(request.Found ? "查实" : "未发现违法行为")}");
+        if (await CarryFindings.Back(db, entity, request, work) is { } why)
             return why;
-        if (ask.Found && entity.ClueId is null && !await db.Clues.AnyAsync(clue => clue.TaskId == entity.Id, work.Cancellation))
-            await Raise(entity, ask, work);
+        if (request.Found && entity.ClueId is null && !await db.Clues.AnyAsync(clue => clue.TaskId == entity.Id, work.Cancellation))
+            await Raise(entity, request, work);
         // What was done on the same visit hears the same.
         var together = await db.Tasks.Where(task => task.MergedInto == entity.Id).ToListAsync(work.Cancellation);
         foreach (var task in together.Prepend(entity))
         foreach (var follower in after)
-            if (await follower.After(task, ask, work) is { } fault)
+            if (await follower.After(task, request, work) is { } fault)
                 return fault;
         return null;
     }

@@ -6,7 +6,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="OrganisationId">The unit that takes over.</param>
     /// <param name="Reason">Why.</param>
-    internal sealed record Request(long Version, string OrganisationId, string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, string OrganisationId, string Reason) : IRequest, IHasReason;
 
     private static readonly Rule<(FieldTask Task, OrganisationCard Unit)>[] Rules =
     [
@@ -24,9 +24,9 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : ActOn<
         },
     ];
 
-    public override async Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        if (await officers.Organisation(ask.OrganisationId, work.Cancellation) is not { } unit)
+        if (await officers.Organisation(request.OrganisationId, work.Cancellation) is not { } unit)
             return Refusal.OfField("unit-unknown", "organisationId", "没有找到这个单位，请重新选择。");
         if (work.CheckNow(Rules, (entity, unit)) is { } why)
             return why;

@@ -8,22 +8,22 @@ internal sealed class TriageTask(TaskRules rules) : ActOn<FieldTask, TriageTask.
     /// <param name="Alert">战时: heavy-pollution alert.</param>
     /// <param name="DueOn">Last Beijing day for the whole task; null for none beside the steps'.</param>
     /// <param name="Instruction">What to look at.</param>
-    internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IAsk;
+    internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IRequest;
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(TaskRules.Step, (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        DateTimeOffset? due = ask.DueOn is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
+        DateTimeOffset? due = request.DueOn is { } last ? BeijingTime.StartOf(last.AddDays(1)) : null;
         if (work.CheckNow([rules.DueAhead("dueOn")], due) is { } why)
             return Task.FromResult<Refusal?>(why);
-        work.Because(ask.Instruction);
+        work.Because(request.Instruction);
         // Triage never takes a task out of an alert.
-        var alert = ask.Alert || entity.Alert;
-        (entity.Priority, entity.Alert, entity.TriagedBy, entity.Instruction) = (ask.Priority, alert, work.Caller.PersonId, work.Act.Reason);
+        var alert = request.Alert || entity.Alert;
+        (entity.Priority, entity.Alert, entity.TriagedBy, entity.Instruction) = (request.Priority, alert, work.Caller.PersonId, work.Act.Reason);
         entity.DueAt = due;
         work.Say(
-            $"研判任务：{entity.Priority.InChinese()}{(entity.Alert ? "，战时" : "")}{(ask.DueOn is { } day ? $"，{BeijingTime.InChinese(day)}前办结" : "")}"
+            $"研判任务：{entity.Priority.InChinese()}{(entity.Alert ? "，战时" : "")}{(request.DueOn is { } day ? $"，{BeijingTime.InChinese(day)}前办结" : "")}"
         );
         return Task.FromResult<Refusal?>(null);
     }

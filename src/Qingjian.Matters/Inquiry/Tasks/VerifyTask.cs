@@ -3,17 +3,17 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>An act with a remark that may be left out.</summary>
 /// <param name="Version">Version the page was shown.</param>
 /// <param name="Remark">Kept on the time line.</param>
-internal sealed record Remarked(long Version, string? Remark) : IAsk;
+internal sealed record Remarked(long Version, string? Remark) : IRequest;
 
 /// <summary>核验通过 by the side that initiated, never by the officers who went.</summary>
 internal sealed class VerifyTask : ActOn<FieldTask, Remarked>
 {
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
 
-    public override Task<Refusal?> Do(FieldTask entity, Remarked ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Remarked request, Work work)
     {
         entity.VerifiedBy = work.Caller.PersonId;
-        work.Because(ask.Remark).Say("任务反馈核验通过");
+        work.Because(request.Remark).Say("任务反馈核验通过");
         return Task.FromResult<Refusal?>(null);
     }
 }

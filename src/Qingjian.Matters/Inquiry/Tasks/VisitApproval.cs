@@ -9,8 +9,8 @@ internal sealed class VisitApproval(MattersDb db, IPostHolders holders, IOfficer
     /// <summary>They look at who has declined, and at who has declined or has to be waited for.</summary>
     public static readonly Rule<(string Declined, string Missing)>[] Rules =
     [
-        new("visit-unapproved", "负责人没有拒绝批准检查", "", it => Typed.Optional(it.Declined)),
-        new("visit-unapproved", "检查审批表已经签名", "", it => Typed.Optional(it.Missing)),
+        new("visit-unapproved", "负责人没有拒绝批准检查", "", it => UserInput.Optional(it.Declined)),
+        new("visit-unapproved", "检查审批表已经签名", "", it => UserInput.Optional(it.Missing)),
     ];
 
     /// <summary>Sentences on the signatures that hold the visit up; empty when none does.</summary>
@@ -26,7 +26,7 @@ internal sealed class VisitApproval(MattersDb db, IPostHolders holders, IOfficer
 
     /// <summary>Who has yet to sign or has declined, as a sentence; null when nobody has.</summary>
     public async Task<string?> Awaited(FieldTask task, CancellationToken ct) =>
-        task.Crew.Count == 0 || task.State == TaskState.Dismissed ? null : Typed.Optional(await Missing(task, await Form(task, ct), ct));
+        task.Crew.Count == 0 || task.State == TaskState.Dismissed ? null : UserInput.Optional(await Missing(task, await Form(task, ct), ct));
 
     private Task<List<Paper>> Form(FieldTask task, CancellationToken ct) =>
         db.Set<Paper>().AsNoTracking().Where(paper => paper.OwnerId == task.Id && paper.Code == "DOC02").NewestFirst().Take(1).ToListAsync(ct);

@@ -101,7 +101,7 @@ internal sealed class ScanVisit : ActOn<FieldTask, ScanVisit.Seen>
 {
     internal sealed record Seen;
 
-    public override Task<Refusal?> Do(FieldTask entity, Seen ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Seen request, Work work)
     {
         entity.ScannedAt = work.Now;
         work.Say("企业扫码核验了检查人员");
@@ -118,10 +118,10 @@ internal sealed class RateVisit : ActOn<FieldTask, RateVisit.Request>
 
     public override Task<Refusal?> Not(FieldTask entity, Work work) => work.Check(Rules, entity);
 
-    public override Task<Refusal?> Do(FieldTask entity, Request ask, Work work)
+    public override Task<Refusal?> Do(FieldTask entity, Request request, Work work)
     {
-        (entity.Rating, entity.RatingRemark) = (ask.Rating, Typed.Text(ask.Remark) is { Length: > 0 } said ? said : null);
-        work.Because(entity.RatingRemark).Say($"企业评价本次检查：{ask.Rating.InChinese()}");
+        (entity.Rating, entity.RatingRemark) = (request.Rating, UserInput.Text(request.Remark) is { Length: > 0 } said ? said : null);
+        work.Because(entity.RatingRemark).Say($"企业评价本次检查：{request.Rating.InChinese()}");
         return Task.FromResult<Refusal?>(null);
     }
 }

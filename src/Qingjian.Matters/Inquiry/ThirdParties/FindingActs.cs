@@ -33,7 +33,7 @@ internal static class ReportThirdPartyFinding
             return Refusal.OfField("finding-division", "division", "请选择服务范围内的区县。").ToProblem();
         if (request.FoundAt > db.Now || request.FoundAt < db.Now.AddYears(-1))
             return Refusal.OfField("finding-time", "foundAt", "发现时间应在一年以内，不能晚于现在。").ToProblem();
-        var (target, content) = (Typed.Line(request.Target), request.Content.Trim());
+        var (target, content) = (UserInput.Line(request.Target), request.Content.Trim());
         var since = request.FoundAt.AddDays(-1);
         await db.ClaimUnique(["third party finding", target, content], ct);
         var standing = db.Set<ThirdPartyFinding>().Where(each => each.State == ThirdPartyFindingState.Reported);
@@ -68,31 +68,31 @@ internal sealed class AmendThirdPartyFinding : ActOn<ThirdPartyFinding, AmendThi
         [Asks("地点", Most = 200)] string Place,
         [Asks("发现的问题", Most = 2000)] string Content,
         [Asks("理由", Most = 500)] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(ThirdPartyFinding entity, Request ask, Work work)
+    public override Task<Refusal?> Do(ThirdPartyFinding entity, Request request, Work work)
     {
         (string Label, string Old, string Now)[] fields =
         [
-            ("单位名称", entity.Target, Typed.Line(ask.Target)),
-            ("地点", entity.Place, ask.Place.Trim()),
-            ("问题", entity.Content, ask.Content.Trim()),
+            ("单位名称", entity.Target, UserInput.Line(request.Target)),
+            ("地点", entity.Place, request.Place.Trim()),
+            ("问题", entity.Content, request.Content.Trim()),
         ];
         var changes = string.Join('；', fields.Where(each => each.Old != each.Now).Select(each => $"{each.Label}“{each.Old}”改为“{each.Now}”"));
         if (changes.Length == 0)
             return Task.FromResult<Refusal?>(Refusal.Of("finding-same", "内容没有改动。"));
         (entity.Target, entity.Place, entity.Content) = (fields[0].Now, fields[1].Now, fields[2].Now);
-        work.Say($"更正：{changes}").Tell(new ThirdPartyReported(entity.Id, $"更正：{changes}", ask.Reason.Trim()));
+        work.Say($"更正：{changes}").Tell(new ThirdPartyReported(entity.Id, $"更正：{changes}", request.Reason.Trim()));
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 /// <summary>撤回 by the third party. It cannot end the clue: the firm that it reported might ask it to.</summary>
-internal sealed class WithdrawThirdPartyFinding : ActOn<ThirdPartyFinding, Reasoned>
+internal sealed class WithdrawThirdPartyFinding : ActOn<ThirdPartyFinding, ReasonRequest>
 {
-    public override Task<Refusal?> Do(ThirdPartyFinding entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(ThirdPartyFinding entity, ReasonRequest request, Work work)
     {
-        work.Tell(new ThirdPartyReported(entity.Id, "撤回了这项上报，是否继续核实由本局决定", ask.Reason.Trim()));
+        work.Tell(new ThirdPartyReported(entity.Id, "撤回了这项上报，是否继续核实由本局决定", request.Reason.Trim()));
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -27,9 +27,9 @@ internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, En
 
     private async Task Raise(ThirdPartyFinding finding, CancellationToken ct)
     {
-        var key = Typed.NameKey(finding.Target);
+        var key = UserInput.NameKey(finding.Target);
         var named = (await sources.AllEnterprises(ct))
-            .Where(each => each.Division.StartsWith(finding.Division, StringComparison.Ordinal) && Typed.NameKey(each.Name) == key)
+            .Where(each => each.Division.StartsWith(finding.Division, StringComparison.Ordinal) && UserInput.NameKey(each.Name) == key)
             .ToList();
         var firm = named is [var only] ? only : null;
         var clue = await entry.Make(

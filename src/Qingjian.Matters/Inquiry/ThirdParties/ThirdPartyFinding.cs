@@ -62,5 +62,5 @@ internal static class ThirdPartyFindingLife
         "第三方上报"
     )
         .Act<AmendThirdPartyFinding, AmendThirdPartyFinding.Request>("amend", "更正", Permission.ReportFindings, Reported)
-        .Act<WithdrawThirdPartyFinding, Reasoned>("withdraw", "撤回", Permission.ReportFindings, Reported.To(ThirdPartyFindingState.Withdrawn));
+        .Act<WithdrawThirdPartyFinding, ReasonRequest>("withdraw", "撤回", Permission.ReportFindings, Reported.To(ThirdPartyFindingState.Withdrawn));
 }

@@ -7,7 +7,7 @@ internal sealed class CloseNotebook(MattersDb db, Intake intake) : ActOn<Noteboo
 {
     internal sealed record Closing;
 
-    public override async Task<Refusal?> Do(Notebook entity, Closing ask, Work work)
+    public override async Task<Refusal?> Do(Notebook entity, Closing request, Work work)
     {
         entity.Closed = true;
         var noted = await Noted.Of(db, entity, work.Cancellation);
@@ -21,6 +21,6 @@ internal sealed class CloseNotebook(MattersDb db, Intake intake) : ActOn<Noteboo
     /// <summary>Discards the record of a visit that was given up, so that its task waits for the visit again.</summary>
     public async Task<Refusal?> Discard(Noted noted, Work work) =>
         await intake.RecordOf(noted.Book, work.Cancellation) is { State: InspectionState.Draft, OnPhone: true } record
-            ? await work.Along<Inspection, DiscardInspection, Reasoned>(record, new(record.Version, noted.Abandoned!))
+            ? await work.Along<Inspection, DiscardInspection, ReasonRequest>(record, new(record.Version, noted.Abandoned!))
             : null;
 }

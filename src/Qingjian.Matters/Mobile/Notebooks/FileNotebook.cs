@@ -10,9 +10,9 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
     /// <param name="Hindrance">Why its record could not be begun.</param>
     internal sealed record Whole(Refusal? Hindrance);
 
-    public override Task<Refusal?> Do(Notebook entity, Whole ask, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, ask, work));
+    public override Task<Refusal?> Do(Notebook entity, Whole request, Work work) => db.DoneBy(entity.Writer(), () => TakeIn(entity, request, work));
 
-    private async Task<Refusal?> TakeIn(Notebook entity, Whole ask, Work work)
+    private async Task<Refusal?> TakeIn(Notebook entity, Whole request, Work work)
     {
         var noted = await Noted.Of(db, entity, work.Cancellation);
         (entity.Closed, entity.CompleteAt) = (true, work.Now);
@@ -33,7 +33,7 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
             };
             return null;
         }
-        if ((ask.Hindrance ?? await intake.Lost(entity, work.Cancellation)) is { } why)
+        if ((request.Hindrance ?? await intake.Lost(entity, work.Cancellation)) is { } why)
             return why;
         if (!entity.Writes)
             return null;

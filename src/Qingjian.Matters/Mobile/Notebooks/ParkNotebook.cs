@@ -3,11 +3,11 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// <summary>未能入卷: the notebook is whole and gets its receipt; a person decides what becomes of it.</summary>
 internal sealed class ParkNotebook(MattersDb db, Intake intake) : ActOn<Notebook, ParkNotebook.Unfit>
 {
-    internal sealed record Unfit(string Reason) : IReasoned;
+    internal sealed record Unfit(string Reason) : IHasReason;
 
-    public override async Task<Refusal?> Do(Notebook entity, Unfit ask, Work work)
+    public override async Task<Refusal?> Do(Notebook entity, Unfit request, Work work)
     {
-        (entity.Closed, entity.CompleteAt, entity.Obstacle) = (true, entity.CompleteAt ?? work.Now, ask.Reason);
+        (entity.Closed, entity.CompleteAt, entity.Obstacle) = (true, entity.CompleteAt ?? work.Now, request.Reason);
         // Without an end the record would keep both officers from beginning another.
         if (await intake.RecordOf(entity, work.Cancellation) is { OnPhone: true, EndedAt: null } record)
             record.EndedAt = (await Noted.Of(db, entity, work.Cancellation)).Notes[^1].At is var last && last > record.StartedAt && last < work.Now ? last : work.Now;

@@ -95,7 +95,7 @@ internal sealed class LookHere(MattersDb db, IPublicFigures figures, IEntries en
         ];
 
         string Named(string code) =>
-            plants.FirstOrDefault(plant => Typed.NameKey(Said(plant, "code")) == Typed.NameKey(code)) is { } known
+            plants.FirstOrDefault(plant => UserInput.NameKey(Said(plant, "code")) == UserInput.NameKey(code)) is { } known
                 ? $"{code} {Said(known, "name")} {Said(known, "process")}".Trim()
                 : code;
 

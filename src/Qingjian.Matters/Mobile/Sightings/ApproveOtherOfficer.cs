@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Mobile.Sightings;
 
 /// <summary>批准更正检查人员: the visit was approved with the wrong second officer, so a second approval names the one who was there.</summary>
 [Issues("DOC02")]
-internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval) : ActOn<Sighting, Plain>
+internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval) : ActOn<Sighting, EmptyRequest>
 {
     public override Task<bool> Useful(Sighting entity, Work work) => Task.FromResult(entity.SecondChanged);
 
@@ -14,7 +14,7 @@ internal sealed class ApproveOtherOfficer(MattersDb db, ApproveSighting approval
             entity.NotToDecide(work.Caller) ?? (entity.SecondChanged ? null : Refusal.Of("nothing-corrected", "检查人员与审批表相同，不需要再批准。"))
         );
 
-    public override async Task<Refusal?> Do(Sighting entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Sighting entity, EmptyRequest request, Work work)
     {
         var taskId = Notebook.TaskIdAfter(entity.NotebookId);
         if (

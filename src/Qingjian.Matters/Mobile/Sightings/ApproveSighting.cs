@@ -9,7 +9,7 @@ namespace Qingjian.Matters.Mobile.Sightings;
 /// back: the paper shows when the officers began, when they reported and when it was approved.
 /// </summary>
 [Issues("DOC02")]
-internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, SightedClue clues, MakeTask maker, Rulebook law) : ActOn<Sighting, Plain>
+internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, SightedClue clues, MakeTask maker, Rulebook law) : ActOn<Sighting, EmptyRequest>
 {
     public override async Task<Refusal?> Not(Sighting entity, Work work)
     {
@@ -22,7 +22,7 @@ internal sealed class ApproveSighting(MattersDb db, TakeSighting sightings, Sigh
             : Refusal.Of(why.Code, $"{string.Concat(why.Fields!.Values.SelectMany(each => each))}这次检查不能批准，可以不予批准后另派人员核查。");
     }
 
-    public override async Task<Refusal?> Do(Sighting entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Sighting entity, EmptyRequest request, Work work)
     {
         if (!(await sightings.Crew(entity, work.Cancellation)).Try(out var crew, out var unfit))
             return unfit;

@@ -8,7 +8,7 @@ namespace Qingjian.Matters.Mobile.Sightings;
 internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue cases) : ActOn<Sighting, LinkSighted.Request>
 {
     internal sealed record Request(long Version, [Asks("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null)
-        : IAsk;
+        : IRequest;
 
     public override async Task<Refusal?> Not(Sighting entity, Work work) =>
         entity.NotToRegister(work.Caller)
@@ -19,10 +19,10 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
                 : null
         );
 
-    public override async Task<Refusal?> Do(Sighting entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Sighting entity, Request request, Work work)
     {
-        var firm = string.IsNullOrEmpty(ask.EnterpriseId) ? null : await sources.Enterprise(ask.EnterpriseId, work.Cancellation);
-        if (firm is null && (entity.EnterpriseId is null || !string.IsNullOrEmpty(ask.EnterpriseId)))
+        var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, work.Cancellation);
+        if (firm is null && (entity.EnterpriseId is null || !string.IsNullOrEmpty(request.EnterpriseId)))
             return Refusal.OfField("source-unknown", "enterpriseId", "请选择您辖区内的一家企业。");
         work.Say(firm is null ? $"取消与{entity.Target}档案的关联" : $"关联{firm.Name}的档案").Tell(new SightingLinked(entity.Id, Registered: false));
         await Move(entity, firm?.Id, firm?.Name ?? (entity.PartyName.Length > 0 ? entity.PartyName : entity.Place), work.Cancellation);

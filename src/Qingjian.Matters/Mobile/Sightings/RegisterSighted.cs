@@ -13,7 +13,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
         [Asks("统一社会信用代码", Most = 30, Optional = true)] string? CreditCode = null,
         [Asks("法定代表人或经营者", Most = 50, Optional = true)] string? Representative = null,
         [Asks("是已登记单位的另一个厂区", Optional = true)] bool AnotherPlant = false
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Sighting entity, Work work) => Task.FromResult(entity.EnterpriseId is null);
 
@@ -23,16 +23,16 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
                 ?? (entity.EnterpriseId is null ? null : Refusal.Of("sighting-registered", "已经有档案了。关联错了的，请用“关联已有档案”改正。"))
         );
 
-    public override async Task<Refusal?> Do(Sighting entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Sighting entity, Request request, Work work)
     {
         string? code = null;
-        if (!string.IsNullOrWhiteSpace(ask.CreditCode))
+        if (!string.IsNullOrWhiteSpace(request.CreditCode))
         {
-            if (!CreditCode.Read(ask.CreditCode).Try(out var read, out var why))
+            if (!CreditCode.Read(request.CreditCode).Try(out var read, out var why))
                 return Refusal.OfField(why.Code, "creditCode", $"{why.Message}。");
             code = read.Code.Value;
         }
-        var (id, name, key) = (NewId.Make(), Typed.Line(ask.Name), Typed.NameKey(ask.Name));
+        var (id, name, key) = (NewId.Make(), UserInput.Line(request.Name), UserInput.NameKey(request.Name));
         // The register hears of a source a moment after its sighting has it.
         var recent = await db.Set<Sighting>()
             .Where(each => each.EnterpriseId != null)
@@ -42,10 +42,10 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
         if (
             names
                 .Values.Concat(recent.Where(each => !names.ContainsKey(each.EnterpriseId!)).Select(each => each.Target))
-                .Any(known => Typed.NameKey(known) == key)
+                .Any(known => UserInput.NameKey(known) == key)
         )
             return Refusal.OfField("source-known", "name", $"“{name}”已经有档案，请用“关联已有档案”；确是另一处的，请在名称里写明位置。");
-        if (code is not null && !ask.AnotherPlant && await sources.AllPlantIds(code, work.Cancellation) is [var sister, ..])
+        if (code is not null && !request.AnotherPlant && await sources.AllPlantIds(code, work.Cancellation) is [var sister, ..])
         {
             var whose = names.TryGetValue(sister, out var other) ? $"已登记为“{other}”。是同一处的请用“关联已有档案”" : "已由其他地区登记";
             return Refusal.OfField("source-known", "creditCode", $"这个信用代码{whose}；是它的另一个厂区的，请在下面注明。");
@@ -57,7 +57,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
                 // The firm's own accounts read the note, and a grid worker is its neighbour.
                 new SourceFound(
                     id,
-                    DiscoverSource.CodeOf(ask.Kind),
+                    DiscoverSource.CodeOf(request.Kind),
                     name,
                     entity.Division,
                     entity.Longitude,
@@ -65,11 +65,11 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
                     entity.ByGridWorker ? "现场发现。" : note
                 )
                 {
-                    Address = Typed.Line(ask.Address),
+                    Address = UserInput.Line(request.Address),
                     CreditCode = code,
-                    CreditCodeUnknown = code is null && ask.Kind == FoundKind.Plant && entity.PartyForm != PartyForm.NaturalPerson,
-                    LegalName = ask.AnotherPlant && entity.PartyName != name ? entity.PartyName : "",
-                    LegalRepresentative = Typed.Line(ask.Representative ?? ""),
+                    CreditCodeUnknown = code is null && request.Kind == FoundKind.Plant && entity.PartyForm != PartyForm.NaturalPerson,
+                    LegalName = request.AnotherPlant && entity.PartyName != name ? entity.PartyName : "",
+                    LegalRepresentative = UserInput.Line(request.Representative ?? ""),
                 }
             );
         work.Tell(new SightingLinked(entity.Id, Registered: true));

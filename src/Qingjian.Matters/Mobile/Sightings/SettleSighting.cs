@@ -21,7 +21,7 @@ internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting s
         var sighting = await sightings.Follow(book, ended: true, ct);
         if (book.State != NotebookState.Unapproved || sighting?.State != SightingState.Approved)
             return;
-        if ((await intake.Lost(book, ct) ?? await desk.Take<AdoptNotebook, Reasoned>(book, new(book.Version, "已补办审批"), ct)) is not { } why)
+        if ((await intake.Lost(book, ct) ?? await desk.Take<AdoptNotebook, ReasonRequest>(book, new(book.Version, "已补办审批"), ct)) is not { } why)
             return;
         // With a record begun, its officers can finish it in the office pages.
         await intake.Arrive(await Read(), ct);

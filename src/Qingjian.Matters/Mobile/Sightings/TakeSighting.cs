@@ -47,7 +47,7 @@ internal sealed class TakeSighting(
         if (sighting.SecondId is not null && noted.Sighted?.SecondId is { } second && Cut(second, 64) != sighting.SecondId)
             await CorrectSecond(sighting, book, second, ct);
         if (sighting.State == SightingState.Unapproved && noted.Abandoned is { } reason)
-            await desk.Take<KeepAsClue, Reasoned>(sighting, new(sighting.Version, Cut(reason, 200, "未写理由")), ct);
+            await desk.Take<KeepAsClue, ReasonRequest>(sighting, new(sighting.Version, Cut(reason, 200, "未写理由")), ct);
         if (sighting.State is SightingState.Reported or SightingState.Refused || noted.Abandoned is not null)
             await clues.Attach(sighting, noted, ct);
         return sighting;
@@ -157,12 +157,12 @@ internal sealed class TakeSighting(
         && picked == sighting.EnterpriseId
         && sighting.PartyName.Length > 0
         && await sources.Enterprise(picked, ct) is { } firm
-        && new[] { firm.Name, firm.PartyName, firm.LegalRepresentative }.All(name => Typed.NameKey(name) != Typed.NameKey(sighting.PartyName));
+        && new[] { firm.Name, firm.PartyName, firm.LegalRepresentative }.All(name => UserInput.NameKey(name) != UserInput.NameKey(sighting.PartyName));
 
     private static int LastOnParty(Noted noted) => noted.Notes.LastOrDefault(note => note.Write is { } fields && PartyFields.Any(fields.ContainsKey))?.N ?? 0;
 
     private static int Most(string property) => AsksAttribute.Of(typeof(Sighting), property).Most;
 
     private static string Cut(string? typed, int most, string absent = "") =>
-        Typed.Text(typed) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(most)) : absent;
+        UserInput.Text(typed) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(most)) : absent;
 }

@@ -70,8 +70,8 @@ internal sealed class ConditionTrials(MonitoringDb db)
                 $"""SELECT ask AS "Value" FROM monitoring_condition_trial WHERE result IS NULL AND fault IS NULL ORDER BY asked_at LIMIT 1"""
             )
             .ToListAsync(ct)
-            is [var ask]
-            ? JsonSerializer.Deserialize<ConditionTrial>(ask, HouseJson.Options)
+            is [var request]
+            ? JsonSerializer.Deserialize<ConditionTrial>(request, HouseJson.Options)
             : null;
 
     /// <summary>Notes how it stands; false when it was given up.</summary>

@@ -75,7 +75,7 @@ internal sealed class LookAcross(GatherSeries gather, ISources sources, IEntries
             let name = entry.Answers["name"]
             orderby entry.Id
             // A firm that took another name is the same firm.
-            group (Name: name, entry.EnterpriseId) by registered.GetValueOrDefault(Typed.NameKey(name)) ?? Typed.NameKey(name) into same
+            group (Name: name, entry.EnterpriseId) by registered.GetValueOrDefault(UserInput.NameKey(name)) ?? UserInput.NameKey(name) into same
             let customers = same.Select(each => each.EnterpriseId).ToHashSet()
             select new Firm(same.Last().Name, customers, [.. customers.SelectMany(id => outlets[id]).OrderBy(each => each.Outlet.Id, StringComparer.Ordinal)]),
         ];

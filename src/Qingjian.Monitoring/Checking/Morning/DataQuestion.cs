@@ -86,7 +86,7 @@ internal static class DataQuestionLife
 {
     public static readonly Life<DataQuestion, DataQuestionState> Table = new Life<DataQuestion, DataQuestionState>("data-question", "数据问询")
         .Act<AnswerQuestion, AnswerQuestion.Request>("answer", "答复", Permission.AnswerOrders, Way.From(DataQuestionState.Asked).To(DataQuestionState.Answered))
-        .Act<Reasoned>("withdraw", "撤回", Permission.ReviewData, Way.From(DataQuestionState.Asked).To(DataQuestionState.Withdrawn));
+        .Act<ReasonRequest>("withdraw", "撤回", Permission.ReviewData, Way.From(DataQuestionState.Asked).To(DataQuestionState.Withdrawn));
 }
 
 internal sealed class AnswerQuestion(FileStore files) : ActOn<DataQuestion, AnswerQuestion.Request>
@@ -96,15 +96,15 @@ internal sealed class AnswerQuestion(FileStore files) : ActOn<DataQuestion, Answ
         [Asks("原因")] StatedCause Cause,
         [Asks("情况说明", Most = 1000)] string Answer,
         [Asks("证明材料", Optional = true)] IReadOnlyList<string>? FileIds
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(DataQuestion entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(DataQuestion entity, Request request, Work work)
     {
-        if (await files.Lacking(ask.FileIds, work.Cancellation) is { } lacking)
+        if (await files.Lacking(request.FileIds, work.Cancellation) is { } lacking)
             return lacking;
-        (entity.Cause, entity.Answer, entity.FileIds) = (ask.Cause, ask.Answer.Trim(), ask.FileIds ?? []);
+        (entity.Cause, entity.Answer, entity.FileIds) = (request.Cause, request.Answer.Trim(), request.FileIds ?? []);
         (entity.AnsweredBy, entity.AnsweredAt) = (work.Caller.Name, work.Now);
-        work.Because(entity.Answer).Say($"答复：{ask.Cause.InChinese()}");
+        work.Because(entity.Answer).Say($"答复：{request.Cause.InChinese()}");
         return null;
     }
 }

@@ -70,14 +70,14 @@ internal static class CheckPublished
         var cells = typed.Split(['\t', ' ', '　', '，', '\r'], StringSplitOptions.RemoveEmptyEntries);
         if (cells.Length < 4)
             return Refusal.Of("published-line", "要有排放口编号、项目、采样日期和数值，例如“DW001 总磷 2026-03-05 0.32”。");
-        if (outlets.FirstOrDefault(each => Typed.NameKey(each.Code) == Typed.NameKey(cells[0]) || each.Name == cells[0]) is not { } outlet)
+        if (outlets.FirstOrDefault(each => UserInput.NameKey(each.Code) == UserInput.NameKey(cells[0]) || each.Name == cells[0]) is not { } outlet)
             return Refusal.Of("published-line", $"这家企业没有排放口“{cells[0]}”，请核对。");
         if (!words.Code(cells[1], outlet.Medium).Try(out var code, out var why))
             return why;
-        if (!Typed.Day(cells[2]).Try(out var day, out _) || day.Year != request.Year || day > request.CheckedOn)
+        if (!UserInput.Day(cells[2]).Try(out var day, out _) || day.Year != request.Year || day > request.CheckedOn)
             return Refusal.Of("published-line", $"采样日期“{cells[2]}”应在{request.Year}年内，并且不晚于核对日期。");
         var value = string.Join(' ', cells[3..]);
-        if (!Typed.Reading(value).Try(out _, out _))
+        if (!UserInput.Reading(value).Try(out _, out _))
             return Refusal.Of("published-line", $"数值“{value}”读不懂，请写成12.5、0.06L或者未检出。");
         return new PublishedValue(outlet.Code, code, cells[1], day, value);
     }

@@ -33,9 +33,9 @@ internal static class ComparePublished
 
     // An enterprise may publish the measured or the converted value.
     private static bool Agrees(ManualResult result, string published) =>
-        Typed.Reading(published).Try(out var read, out _)
+        UserInput.Reading(published).Try(out var read, out _)
         && new[] { result.ValueText, result.ConvertedText }.Any(text =>
-            text.Length > 0 && Typed.Reading(text).Try(out var own, out _) && Agrees(own, result.Unit, read)
+            text.Length > 0 && UserInput.Reading(text).Try(out var own, out _) && Agrees(own, result.Unit, read)
         );
 
     // Rounding to the published places is no difference.

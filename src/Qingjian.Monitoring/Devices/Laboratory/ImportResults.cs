@@ -173,7 +173,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
         }
         // A limit without its own unit stands in that of the result.
         var times = limit is { Unit.Length: > 0 } ? Units.Factor(UnitText.Normalise(limit.Unit), unit) ?? ratio : ratio;
-        decimal? measured = reported.Value is { } number ? Typed.Trimmed(number * ratio) : null;
+        decimal? measured = reported.Value is { } number ? UserInput.Trimmed(number * ratio) : null;
         var (result, shownUnit) = (reported with { Value = measured }, unit.Length > 0 ? UnitText.Shown(unit) : "");
         var held = limit is null ? null : new Bounds(limit.Lower * times, limit.Upper * times, unit);
         var converted = ConvertedOf(cells, typed, unit);
@@ -185,9 +185,9 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
                 : null;
         if (held is null && converted is null)
             conclusion ??= unchanged?.Exceeded;
-        if (held is null && before is { LimitText.Length: > 0 } && Typed.Bounds(before.LimitText).Try(out var earlierLimit, out _))
+        if (held is null && before is { LimitText.Length: > 0 } && UserInput.Bounds(before.LimitText).Try(out var earlierLimit, out _))
             held = earlierLimit;
-        if (converted is null && unchanged is { ConvertedText.Length: > 0 } && Typed.Reading(unchanged.ConvertedText).Try(out var earlierValue, out _))
+        if (converted is null && unchanged is { ConvertedText.Length: > 0 } && UserInput.Reading(unchanged.ConvertedText).Try(out var earlierValue, out _))
             converted = earlierValue;
         var judged = converted ?? result;
         var over = held is null ? null : judged.Exceeds(held.Lower, held.Upper);
@@ -250,7 +250,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             cells.Fault(Converted, "折算浓度应当是不小于0的数，单位与监测结果相同，请核对。");
             return null;
         }
-        var converted = read with { Value = read.Value is { } number ? Typed.Trimmed(number * ratio) : null };
+        var converted = read with { Value = read.Value is { } number ? UserInput.Trimmed(number * ratio) : null };
         cells.Shows(Converted, converted.InChinese(), unit.Length > 0 ? UnitText.Shown(unit) : "");
         return converted;
     }

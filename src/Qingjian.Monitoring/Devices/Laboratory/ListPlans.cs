@@ -100,14 +100,14 @@ internal static class ListPlans
                 .ToListAsync(ct)
         ).ToLookup(result => result.EnterpriseId);
         var spans = new Dictionary<(string, DateOnly?), IReadOnlyList<string>>();
-        var key = Typed.NameKey(query.Text ?? "");
+        var key = UserInput.NameKey(query.Text ?? "");
         List<Row> rows = [];
         foreach (var plan in plans)
         {
             if (firms.GetValueOrDefault(plan.EnterpriseId) is not { } firm)
                 continue;
             var (outlet, factor, frequency) = (Answer("outlet"), Answer("factor"), Answer("frequency"));
-            if (key.Length > 0 && !Typed.NameKey(firm.Name + factor + outlet).Contains(key, StringComparison.Ordinal))
+            if (key.Length > 0 && !UserInput.NameKey(firm.Name + factor + outlet).Contains(key, StringComparison.Ordinal))
                 continue;
             // A plan that began later wants nothing of this year.
             if (plan.From?.Year > year)

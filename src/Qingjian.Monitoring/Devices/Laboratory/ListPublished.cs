@@ -152,6 +152,6 @@ internal static class ListPublished
         static string Written(ManualResult result) =>
             result is { Below: true, Value: 0 }
                 ? "未检出"
-                : (result.Below ? "<" : "") + (result.Above ? ">" : "") + Typed.Trimmed(result.Value).ToString(CultureInfo.InvariantCulture);
+                : (result.Below ? "<" : "") + (result.Above ? ">" : "") + UserInput.Trimmed(result.Value).ToString(CultureInfo.InvariantCulture);
     }
 }

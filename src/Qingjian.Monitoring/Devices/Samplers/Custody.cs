@@ -4,18 +4,18 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 internal sealed class Custody(FileStore files)
 {
     /// <summary>One more line of the chain; refused when a photo is unknown.</summary>
-    public async Task<Refusal?> Pass(Sample sample, SampleLife.Request ask, Work work)
+    public async Task<Refusal?> Pass(Sample sample, SampleLife.Request request, Work work)
     {
-        List<string> photos = [.. (ask.FileIds ?? []).Distinct()];
+        List<string> photos = [.. (request.FileIds ?? []).Distinct()];
         if ((await files.Find(photos, work.Cancellation)).Count != photos.Count)
             return Refusal.OfField("file-unknown", "fileIds", "有附件不存在，请重新上传。");
         var step = new CustodyStep(
             work.Now,
             $"{work.Caller.Name}（{work.Caller.PostTitle}）",
             work.Act.Title,
-            Typed.Optional(ask.To),
-            Typed.Optional(ask.SealNo),
-            Typed.Optional(ask.Note),
+            UserInput.Optional(request.To),
+            UserInput.Optional(request.SealNo),
+            UserInput.Optional(request.Note),
             photos
         );
         sample.Custody = [.. sample.Custody, step];

@@ -3,10 +3,10 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 /// <summary>弃样, with the reason.</summary>
 internal sealed class DiscardSample(Custody custody) : ActOn<Sample, SampleLife.Request>
 {
-    public override async Task<Refusal?> Do(Sample entity, SampleLife.Request ask, Work work)
+    public override async Task<Refusal?> Do(Sample entity, SampleLife.Request request, Work work)
     {
-        if (Typed.Optional(ask.Note) is null)
+        if (UserInput.Optional(request.Note) is null)
             return Refusal.OfField("reason-missing", "note", "请写明弃样的原因。");
-        return await custody.Pass(entity, ask, work);
+        return await custody.Pass(entity, request, work);
     }
 }

@@ -3,10 +3,10 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 /// <summary>交接: somebody else holds it from now on.</summary>
 internal sealed class HandOverSample(Custody custody) : ActOn<Sample, SampleLife.Request>
 {
-    public override async Task<Refusal?> Do(Sample entity, SampleLife.Request ask, Work work)
+    public override async Task<Refusal?> Do(Sample entity, SampleLife.Request request, Work work)
     {
-        if (Typed.Optional(ask.To) is null)
+        if (UserInput.Optional(request.To) is null)
             return Refusal.OfField("to-missing", "to", "请填写接样人的姓名和单位。");
-        return await custody.Pass(entity, ask, work);
+        return await custody.Pass(entity, request, work);
     }
 }

@@ -3,12 +3,12 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 /// <summary>实验室接收. A seal that is not the one put on is not refused but has to be explained: the laboratory saw what it saw.</summary>
 internal sealed class ReceiveSample(Custody custody) : ActOn<Sample, SampleLife.Request>
 {
-    public override async Task<Refusal?> Do(Sample entity, SampleLife.Request ask, Work work)
+    public override async Task<Refusal?> Do(Sample entity, SampleLife.Request request, Work work)
     {
-        if (Typed.Optional(ask.SealNo) is not { } seal)
+        if (UserInput.Optional(request.SealNo) is not { } seal)
             return Refusal.OfField("seal-missing", "sealNo", "请填写接收时看到的封条号。");
-        if (seal != entity.SealNo && Typed.Optional(ask.Note) is null)
+        if (seal != entity.SealNo && UserInput.Optional(request.Note) is null)
             return Refusal.OfField("seal-differs", "note", $"接收时的封条号与取样时的（{entity.SealNo}）不同，请在备注中说明原因。");
-        return await custody.Pass(entity, ask, work);
+        return await custody.Pass(entity, request, work);
     }
 }

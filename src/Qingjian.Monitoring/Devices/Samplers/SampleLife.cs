@@ -53,7 +53,7 @@ internal static class SampleLife
         decimal? ResultValue = null,
         string? ResultUnit = null,
         string? ReportNo = null
-    ) : IAsk;
+    ) : IRequest;
 
     /// <summary>Its acts.</summary>
     public static readonly Life<Sample, SampleState> Table = new Life<Sample, SampleState>("sample", "样品", refusal: "sample-moved", topic: "samplers")

@@ -3,11 +3,11 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 /// <summary>取样封存: taken out of the sampler and sealed.</summary>
 internal sealed class TakeSample(Custody custody) : ActOn<Sample, SampleLife.Request>
 {
-    public override async Task<Refusal?> Do(Sample entity, SampleLife.Request ask, Work work)
+    public override async Task<Refusal?> Do(Sample entity, SampleLife.Request request, Work work)
     {
-        if (Typed.Optional(ask.SealNo) is not { } seal)
+        if (UserInput.Optional(request.SealNo) is not { } seal)
             return Refusal.OfField("seal-missing", "sealNo", "取样时必须加封，请填写封条号。");
         entity.SealNo = seal;
-        return await custody.Pass(entity, ask, work);
+        return await custody.Pass(entity, request, work);
     }
 }

@@ -25,9 +25,9 @@ internal static class AddDeviceFlag
     {
         if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (stations.OfMn(Typed.Text(request.Mn)) is not { } station)
+        if (stations.OfMn(UserInput.Text(request.Mn)) is not { } station)
             return Refusal.OfField("flag-logger", "mn", "本辖区没有这个MN的数采仪，请核对。").ToProblem();
-        var flag = Typed.Text(request.Flag);
+        var flag = UserInput.Text(request.Flag);
         if (flag is [var letter])
             flag = DataFlags.Capital(letter).ToString();
         if (NameIn(FlagTable.Of2017) is { } name && name == NameIn(FlagTable.Of2025))

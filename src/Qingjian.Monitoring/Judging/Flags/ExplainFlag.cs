@@ -9,13 +9,13 @@ internal sealed class ExplainFlag : ActOn<DeviceFlag, ExplainFlag.Request>
         long Version,
         [Asks("含义", Hint = "这台数采仪带此标记的数据，包括已经收到的，都按这个含义重新判定")] StandardFlag? Meaning,
         [Asks("依据", Most = 500, Example = "例如：厂家通讯协议说明书第12页")] string Basis
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(DeviceFlag entity, Request ask, Work work)
+    public override Task<Refusal?> Do(DeviceFlag entity, Request request, Work work)
     {
-        entity.Rejudging |= entity.Meaning != ask.Meaning;
-        (entity.Meaning, entity.Basis) = (ask.Meaning, ask.Basis.Trim());
-        work.Say($"标记“{entity.Flag}”登记为：{ask.Meaning?.InChinese()}")
+        entity.Rejudging |= entity.Meaning != request.Meaning;
+        (entity.Meaning, entity.Basis) = (request.Meaning, request.Basis.Trim());
+        work.Say($"标记“{entity.Flag}”登记为：{request.Meaning?.InChinese()}")
             .Because(entity.Basis)
             .Keep(
                 new

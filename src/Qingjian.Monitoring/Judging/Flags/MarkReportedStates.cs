@@ -75,7 +75,7 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             .Where(mark => mark.Note.Contains(logger) && mark.Note.Contains(flag) && !mark.Note.Contains(word))
             .ToListAsync(ct);
         foreach (var mark in marks)
-            await desk.Take<WithdrawMark, Reasoned>(mark, new(mark.Version, $"设备自定标记“{present.Sent}”的含义已经变更"), ct);
+            await desk.Take<WithdrawMark, ReasonRequest>(mark, new(mark.Version, $"设备自定标记“{present.Sent}”的含义已经变更"), ct);
     }
 
     // The longest event counts for each mark. A state that flickers, or whose hours come out of order, must not get it several times over.

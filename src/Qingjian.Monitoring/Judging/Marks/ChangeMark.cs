@@ -18,13 +18,13 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : ActOn<M
         [Called("说明")] string Reason,
         IReadOnlyList<string>? Factors = null,
         [Called("附件")] IReadOnlyList<string>? FileIds = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Mark entity, Work work) => MarkLife.NotOfOrder(entity);
 
-    public override async Task<Refusal?> Do(Mark entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Mark entity, Request request, Work work)
     {
-        var wish = new MarkWish(ask.Kind, ask.From, ask.To, ask.Factors, ask.Reason, ask.FileIds);
+        var wish = new MarkWish(request.Kind, request.From, request.To, request.Factors, request.Reason, request.FileIds);
         if (await outlets.Find(entity.OutletId, null, DateOnly.FromDateTime(wish.Wanted.From), work.Cancellation) is not { } outlet)
             return Refusal.OfField("outlet-not-marked", "from", "排放口在这一天没有绑定监测设备，不能标记；请核对日期。");
         if (!(await place.Rows(outlet, wish, null, entity, work.Cancellation)).Try(out var rows, out var why))

@@ -6,9 +6,9 @@ internal sealed class GiveWay : ActOn<Mark, GiveWay.To>
     /// <param name="Later">The mark that stands from now on.</param>
     internal sealed record To(Mark Later);
 
-    public override Task<Refusal?> Do(Mark entity, To ask, Work work)
+    public override Task<Refusal?> Do(Mark entity, To request, Work work)
     {
-        work.Say($"由“{ask.Later.Name}” {ask.Later.Span}代替").Because(ask.Later.Note).Keep(entity.Kept()).Ends(entity);
+        work.Say($"由“{request.Later.Name}” {request.Later.Span}代替").Because(request.Later.Note).Keep(entity.Kept()).Ends(entity);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -45,7 +45,7 @@ internal static class MakeMark
         var wish = new MarkWish(request.Kind, request.From, request.To, request.Factors, request.Reason, request.FileIds);
         if (await outlets.Find(request.OutletId, request.Mn, DateOnly.FromDateTime(wish.Wanted.From), ct) is not { } outlet)
             return Problems.NotFound();
-        var key = Typed.Optional(request.Key);
+        var key = UserInput.Optional(request.Key);
         if (key?.Length > 64)
             return Refusal.OfField("mark-key", "key", "key 不超过64个字符。").ToProblem();
         if (key is not null && await Known(key, outlet, db, ct) is { Count: > 0 } known)

@@ -28,6 +28,6 @@ internal static class QualityLife
         topic: "quality",
         trail: "quality"
     )
-        .Act<AcceptCheck, Reasoned>("accept", "采纳", Permission.ReviewData, From(QualityState.Waiting).To(QualityState.Standing))
-        .Act<RefuseCheck, Reasoned>("refuse", "不予采纳", Permission.ReviewData, From(QualityState.Waiting, QualityState.Standing).To(QualityState.Refused));
+        .Act<AcceptCheck, ReasonRequest>("accept", "采纳", Permission.ReviewData, From(QualityState.Waiting).To(QualityState.Standing))
+        .Act<RefuseCheck, ReasonRequest>("refuse", "不予采纳", Permission.ReviewData, From(QualityState.Waiting, QualityState.Standing).To(QualityState.Refused));
 }

@@ -30,7 +30,7 @@ internal sealed class LookForDamage(MonitoringDb db, Desk<DamagedBlock> desk, IR
 
         // Readers do not go back for what they passed over, so no record ends before the administrator has seen it.
         var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State == DamagedBlockState.Acknowledged).ToListAsync(ct);
-        await desk.Each<EndDamage, Plain>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), ct);
+        await desk.Each<EndDamage, EmptyRequest>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), ct);
     }
 
     // Returns where the next run goes on.

@@ -10,7 +10,7 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
         long Version,
         [Asks("MN", Most = 40, Optional = true, Hint = "须是档案里已登记的数采仪。不填就用平台生成的 MN；更换设备时填原来的 MN，数据可以接续。")]
             string? Mn = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(LoggerEnrolment entity, Work work) => Task.FromResult(OfOtherArea(entity, stations, visible));
 
@@ -19,9 +19,9 @@ internal sealed class AssignMn(MonitoringDb db, IStations stations, VisibleStati
             ? Refusal.OfCaller("enrolment-foreign", "这台数采仪已由其他地区受理，请联系该地区的工程师。")
             : null;
 
-    public override async Task<Refusal?> Do(LoggerEnrolment entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(LoggerEnrolment entity, Request request, Work work)
     {
-        var mn = string.IsNullOrWhiteSpace(ask.Mn) ? entity.Mn ?? entity.ProposedMn : ask.Mn.Trim();
+        var mn = string.IsNullOrWhiteSpace(request.Mn) ? entity.Mn ?? entity.ProposedMn : request.Mn.Trim();
         if (visible.OfMn(mn) is not { State: MonitorState.Active } station)
             return Refusal.OfField("enrolment-unregistered", "mn", $"本辖区没有 MN 为 {mn} 的在用数采仪。请先登记或者导入它，再来同意。");
         if (

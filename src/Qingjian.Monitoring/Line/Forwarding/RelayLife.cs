@@ -5,10 +5,10 @@ internal static class RelayLife
     private static readonly Way<RelayState> Kept = Way.From(RelayState.Running, RelayState.Paused);
 
     public static readonly Life<Relay, RelayState> Table = new Life<Relay, RelayState>("relay", "数据转发")
-        .Act<Plain>("resume", "恢复转发", Permission.ManageMonitors, Way.From(RelayState.Paused).To(RelayState.Running))
+        .Act<EmptyRequest>("resume", "恢复转发", Permission.ManageMonitors, Way.From(RelayState.Paused).To(RelayState.Running))
         .Act<ChangeRelay, RelayTerms>("change", "修改", Permission.ManageMonitors, Kept)
         .Act<ResendSpan, ResendSpan.Request>("resend", "补发", Permission.ManageMonitors, Way.From(RelayState.Running))
-        .Act<StopResending, Plain>("stop-resending", "停止补发", Permission.ManageMonitors, Kept)
-        .Act<Reasoned>("pause", "暂停", Permission.ManageMonitors, Way.From(RelayState.Running).To(RelayState.Paused))
-        .Act<Reasoned>("end", "停用", Permission.ManageMonitors, Kept.To(RelayState.Ended));
+        .Act<StopResending, EmptyRequest>("stop-resending", "停止补发", Permission.ManageMonitors, Kept)
+        .Act<ReasonRequest>("pause", "暂停", Permission.ManageMonitors, Way.From(RelayState.Running).To(RelayState.Paused))
+        .Act<ReasonRequest>("end", "停用", Permission.ManageMonitors, Kept.To(RelayState.Ended));
 }

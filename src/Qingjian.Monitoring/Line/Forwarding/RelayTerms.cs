@@ -25,14 +25,14 @@ internal sealed record RelayTerms(
     int AnswerSeconds = 10,
     int Resends = 3,
     long Version = 0
-) : IAsk;
+) : IRequest;
 
 /// <summary>Writes terms into a relay, or says what is wrong with them.</summary>
 internal sealed class CheckTerms(Destinations destinations, VisibleStations stations, IDivisions divisions)
 {
     public Refusal? Apply(RelayTerms terms, Relay relay)
     {
-        var (name, address, area) = (Typed.Line(terms.Name), Typed.Narrow(terms.Address), terms.Area is { Length: > 0 } named ? named : relay.Division);
+        var (name, address, area) = (UserInput.Line(terms.Name), UserInput.Narrow(terms.Address), terms.Area is { Length: > 0 } named ? named : relay.Division);
         var (only, except) = (Mns(terms.Only), Mns(terms.Except));
         if (name.Length is 0 or > 50)
             return Refusal.OfField("relay-terms", "name", "请填写平台名称，不超过50个字。");
@@ -55,7 +55,7 @@ internal sealed class CheckTerms(Destinations destinations, VisibleStations stat
         return null;
     }
 
-    private static List<string> Mns(IReadOnlyList<string>? typed) => [.. (typed ?? []).Select(Typed.NameKey).Where(mn => mn.Length > 0).Distinct()];
+    private static List<string> Mns(IReadOnlyList<string>? typed) => [.. (typed ?? []).Select(UserInput.NameKey).Where(mn => mn.Length > 0).Distinct()];
 
     private Refusal? Unknown(string field, IEnumerable<string> mns, string area) =>
         mns.Where(mn => stations.OfMn(mn)?.Division.StartsWith(DivisionScope.Prefix(area), StringComparison.Ordinal) != true).Take(5).ToList() is [_, ..] some

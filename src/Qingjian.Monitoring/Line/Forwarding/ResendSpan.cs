@@ -12,7 +12,7 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : ActOn<Re
         [Asks("开始", Hint = "按报文的请求编号（QN）所记的时间")] DateTimeOffset From,
         [Asks("结束")] DateTimeOffset Until,
         [Asks("MN", Optional = true, Most = 64, Hint = "不填，则补发这个平台接收的全部监控点")] string? Mn = null
-    ) : IAsk;
+    ) : IRequest;
 
     public static async Task<bool> IsGoingOn(Relay relay, MonitoringDb db, CancellationToken ct) =>
         (await db.Set<RelayProgress>().AsNoTracking().FirstOrDefaultAsync(row => row.RelayId == relay.Id, ct))?.IsOn(relay.Errand) == true;
@@ -20,19 +20,19 @@ internal sealed class ResendSpan(MonitoringDb db, IStations stations) : ActOn<Re
     public override async Task<Refusal?> Not(Relay entity, Work work) =>
         await IsGoingOn(entity, db, work.Cancellation) ? Refusal.Of("relay-resending", "上一次补发还没有全部排入队列。请等它完成，或者先停止补发。") : null;
 
-    public override Task<Refusal?> Do(Relay entity, Request ask, Work work) => Task.FromResult(Order(entity, ask, work));
+    public override Task<Refusal?> Do(Relay entity, Request request, Work work) => Task.FromResult(Order(entity, request, work));
 
-    private Refusal? Order(Relay entity, Request ask, Work work)
+    private Refusal? Order(Relay entity, Request request, Work work)
     {
-        var mn = Typed.NameKey(ask.Mn ?? "") is { Length: > 0 } typed ? typed : null;
-        if (ask.Until <= ask.From || ask.Until - ask.From > TimeSpan.FromDays(MostDays))
+        var mn = UserInput.NameKey(request.Mn ?? "") is { Length: > 0 } typed ? typed : null;
+        if (request.Until <= request.From || request.Until - request.From > TimeSpan.FromDays(MostDays))
             return Refusal.OfField("relay-span", "until", $"结束应晚于开始，一次不超过{MostDays}天。");
-        if (ask.From > work.Now || ask.From < DateTimeOffset.UnixEpoch)
+        if (request.From > work.Now || request.From < DateTimeOffset.UnixEpoch)
             return Refusal.OfField("relay-span", "from", "请选择已经过去的时间。");
         if (mn is not null && !entity.Choice.Monitors()(stations.Find(mn)))
             return Refusal.OfField("relay-mn", "mn", "这个平台不接收这个 MN 的报文，请核对。");
-        entity.Errand = new(NewId.Make(), ask.From, ask.Until, mn);
-        work.Say($"补发 {BeijingTime.ClockOf(ask.From):yyyy-MM-dd HH:mm} 至 {BeijingTime.ClockOf(ask.Until):yyyy-MM-dd HH:mm} 的报文（{mn ?? "全部监控点"}）");
+        entity.Errand = new(NewId.Make(), request.From, request.Until, mn);
+        work.Say($"补发 {BeijingTime.ClockOf(request.From):yyyy-MM-dd HH:mm} 至 {BeijingTime.ClockOf(request.Until):yyyy-MM-dd HH:mm} 的报文（{mn ?? "全部监控点"}）");
         return null;
     }
 }

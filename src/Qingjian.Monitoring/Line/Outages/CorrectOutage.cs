@@ -8,7 +8,7 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
         [Asks("原因和依据", Most = 500, Hint = "企业也能看到", Example = "例如：本局专线被挖断，见运营商故障单")] string Reason,
         [Asks("开始时间")] DateTimeOffset Since,
         [Asks("恢复时间", Optional = true, Hint = "尚未恢复的留空")] DateTimeOffset? EndedAt = null
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Outage entity, Work work) =>
         Task.FromResult(
@@ -16,15 +16,15 @@ internal sealed class CorrectOutage(OutageGuards guards, OutageRecounts recounts
                 ?? (entity is { Cause: not OutageCause.Entered, EndedAt: null } ? Refusal.Of("outage-lasts", "系统测得的中断仍在持续，请在恢复后修改。") : null)
         );
 
-    public override async Task<Refusal?> Do(Outage entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Outage entity, Request request, Work work)
     {
-        if (ask.EndedAt is null && entity.Cause != OutageCause.Entered)
+        if (request.EndedAt is null && entity.Cause != OutageCause.Entered)
             return Refusal.OfField("outage-end", "endedAt", "这次中断已经恢复，请填写恢复时间。");
-        if (await guards.OfTimes(entity.Id, ask.Since, ask.EndedAt, work.Cancellation) is { } unfit)
+        if (await guards.OfTimes(entity.Id, request.Since, request.EndedAt, work.Cancellation) is { } unfit)
             return unfit;
         var before = entity.Times();
         recounts.Ask(entity.Since, entity.EndedAt);
-        (entity.Since, entity.EndedAt, entity.Note, entity.Deducted) = (ask.Since, ask.EndedAt, ask.Reason.Trim(), true);
+        (entity.Since, entity.EndedAt, entity.Note, entity.Deducted) = (request.Since, request.EndedAt, request.Reason.Trim(), true);
         recounts.Ask(entity.Since, entity.EndedAt);
         work.Say($"起止时间由“{before}”改为“{entity.Times()}”");
         return null;

@@ -5,11 +5,11 @@ internal sealed class EndOutage(OutageRecounts recounts) : ActOn<Outage, EndOuta
 {
     internal sealed record Until(DateTimeOffset At);
 
-    public override Task<Refusal?> Do(Outage entity, Until ask, Work work)
+    public override Task<Refusal?> Do(Outage entity, Until request, Work work)
     {
-        recounts.Ask(entity.Since, entity.EndedAt > ask.At ? entity.EndedAt : ask.At);
-        entity.EndedAt = ask.At;
-        work.Say($"恢复，共中断{(ask.At - entity.Since).TotalMinutes:0}分钟");
+        recounts.Ask(entity.Since, entity.EndedAt > request.At ? entity.EndedAt : request.At);
+        entity.EndedAt = request.At;
+        work.Say($"恢复，共中断{(request.At - entity.Since).TotalMinutes:0}分钟");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -38,8 +38,8 @@ internal static class CardLife
     /// <param name="Restrict">Order of correction: production stops or is limited until that day; null when it may go on.</param>
     /// <param name="LimitShare">For a limit: share of the usual electricity, above 0 and below 1.</param>
     internal sealed record Request(long Version, string Reason, DateOnly? Due = null, ControlMeasure? Restrict = null, decimal? LimitShare = null)
-        : IAsk,
-            IReasoned;
+        : IRequest,
+            IHasReason;
 
     /// <summary>Its acts.</summary>
     public static readonly Life<Card, CardState> Table = new Life<Card, CardState>("card", "黄红牌", refusal: "card-moved")

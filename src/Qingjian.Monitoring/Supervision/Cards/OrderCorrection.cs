@@ -6,15 +6,15 @@ namespace Qingjian.Monitoring.Supervision.Cards;
 /// <summary>责令限期整改, where need be with a stop or limit of production until that day.</summary>
 internal sealed class OrderCorrection(Rulebook book) : ActOn<Card, CardLife.Request>
 {
-    public override Task<Refusal?> Do(Card entity, CardLife.Request ask, Work work) => Task.FromResult(Order(entity, ask, work));
+    public override Task<Refusal?> Do(Card entity, CardLife.Request request, Work work) => Task.FromResult(Order(entity, request, work));
 
-    private Refusal? Order(Card card, CardLife.Request ask, Work work)
+    private Refusal? Order(Card card, CardLife.Request request, Work work)
     {
-        if ((ask.Due ?? (book.CardsOn(work.Today) is { } rule ? work.Today.AddDays(rule.CorrectionDays) : null)) is not { } due)
+        if ((request.Due ?? (book.CardsOn(work.Today) is { } rule ? work.Today.AddDays(rule.CorrectionDays) : null)) is not { } due)
             return Refusal.OfField("due-missing", "due", "当日没有施行中的黄红牌规则，请填写整改期限。");
         if (due <= work.Today)
             return Refusal.OfField("due-passed", "due", "整改期限要晚于今天。");
-        if (ask.Restrict is { } measure && Restrict(card, measure, ask.LimitShare, due, work) is { } refused)
+        if (request.Restrict is { } measure && Restrict(card, measure, request.LimitShare, due, work) is { } refused)
             return refused;
         (card.Measure, card.CorrectionDue) = (work.Act.Reason, due);
         work.Keep(
@@ -22,8 +22,8 @@ internal sealed class OrderCorrection(Rulebook book) : ActOn<Card, CardLife.Requ
             {
                 card.Measure,
                 card.CorrectionDue,
-                ask.Restrict,
-                ask.LimitShare,
+                request.Restrict,
+                request.LimitShare,
             }
         );
         return null;

@@ -8,7 +8,7 @@ internal sealed class VerifyCorrection : ActOn<Card, CardLife.Request>
     public override Task<Refusal?> Not(Card entity, Work work) =>
         Task.FromResult(entity.CorrectionDue is null ? Refusal.Of("not-ordered", "还没有责令限期整改，不能核查解除。") : null);
 
-    public override Task<Refusal?> Do(Card entity, CardLife.Request ask, Work work)
+    public override Task<Refusal?> Do(Card entity, CardLife.Request request, Work work)
     {
         entity.CorrectedOn = work.Today;
         work.Tell(new CardLifted(entity.Id, work.Now));

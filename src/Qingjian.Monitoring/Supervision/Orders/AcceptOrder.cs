@@ -7,11 +7,11 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>采纳: the explanation holds and the order is closed. Accepted marks take effect, so that their hours are judged anew.</summary>
 internal sealed class AcceptOrder(MonitoringDb db, Rulebook book) : ActOn<SupervisionOrder, CheckOrder.Request>
 {
-    public override async Task<Refusal?> Do(SupervisionOrder entity, CheckOrder.Request ask, Work work)
+    public override async Task<Refusal?> Do(SupervisionOrder entity, CheckOrder.Request request, Work work)
     {
         var answer = await db.Settle(entity, "accepted", work);
         (entity.ClosedAt, entity.CloseNote) = (work.Now, work.Act.Reason);
-        var marks = ask.AcceptMarks && answer is not null ? answer.Marks : [];
+        var marks = request.AcceptMarks && answer is not null ? answer.Marks : [];
         work.Say("采纳企业说明，办结" + (marks.Count > 0 ? $"；采纳标记{marks.Count}项" : ""));
         var kinds = book.SupervisionOn(work.Today)?.Marks ?? [];
         foreach (var stated in marks)

@@ -18,7 +18,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
         [Called("措施")] string Measures,
         [Called("标记")] IReadOnlyList<MarkRequest> Marks,
         [Called("附件")] IReadOnlyList<string> FileIds
-    ) : IAsk;
+    ) : IRequest;
 
     /// <param name="Kind">Mark kind of the supervision rules.</param>
     /// <param name="From">Beginning.</param>
@@ -40,14 +40,14 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
             : null
         );
 
-    public override async Task<Refusal?> Do(SupervisionOrder entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(SupervisionOrder entity, Request request, Work work)
     {
         var rule = book.SupervisionOn(work.Today)!;
-        if (!Decide(entity, ask, rule, work.Now).Try(out var marks, out var why))
+        if (!Decide(entity, request, rule, work.Now).Try(out var marks, out var why))
             return why;
         foreach (var mark in marks)
             db.NameForSigner(mark.Kind, mark.Name);
-        var attached = ask.FileIds.Distinct().ToList();
+        var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, work.Cancellation)).Count != attached.Count)
             return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
 
@@ -61,10 +61,10 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
             PersonId = work.Caller.PersonId,
             PersonName = work.Caller.Name,
             Post = work.Caller.PostTitle,
-            Cause = ask.Cause,
-            CauseName = rule.Causes.First(cause => cause.Code == ask.Cause).Name,
-            Text = ask.Text.Trim(),
-            Measures = ask.Measures.Trim(),
+            Cause = request.Cause,
+            CauseName = rule.Causes.First(cause => cause.Code == request.Cause).Name,
+            Text = request.Text.Trim(),
+            Measures = request.Measures.Trim(),
             Marks = marks,
             FileIds = attached,
             Late = work.Now > entity.DueAt,

@@ -8,7 +8,7 @@ internal static class CheckOrder
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reason">Opinion of the officer.</param>
     /// <param name="AcceptMarks">Accepting: also accept the marks, so that the hours are judged anew.</param>
-    internal sealed record Request(long Version, string Reason, bool AcceptMarks = false) : IAsk, IReasoned;
+    internal sealed record Request(long Version, string Reason, bool AcceptMarks = false) : IRequest, IHasReason;
 
     /// <summary>Keeps who checked, and with the answer what came of it.</summary>
     /// <returns>The answer that was open; null when there was none.</returns>

@@ -8,11 +8,11 @@ internal sealed class CloseOrder : ActOn<SupervisionOrder, CloseOrder.Result>
     /// <param name="Path">Page that tells more; null for none.</param>
     internal sealed record Result(string Note, string Line, string? Path = null, bool Established = false);
 
-    public override Task<Refusal?> Do(SupervisionOrder entity, Result ask, Work work)
+    public override Task<Refusal?> Do(SupervisionOrder entity, Result request, Work work)
     {
-        (entity.ClosedAt, entity.CloseNote, entity.Established) = (entity.ClosedAt ?? work.Now, ask.Note, ask.Established);
-        work.Say(ask.Line);
-        if (ask.Path is { } path)
+        (entity.ClosedAt, entity.CloseNote, entity.Established) = (entity.ClosedAt ?? work.Now, request.Note, request.Established);
+        work.Say(request.Line);
+        if (request.Path is { } path)
             work.At(path);
         return Task.FromResult<Refusal?>(null);
     }

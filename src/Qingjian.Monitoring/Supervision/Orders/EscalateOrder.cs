@@ -10,21 +10,21 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Act
     /// <param name="Last">There is none above.</param>
     internal sealed record Late(OrderLevel Level, bool Last);
 
-    public override async Task<Refusal?> Do(SupervisionOrder entity, Late ask, Work work)
+    public override async Task<Refusal?> Do(SupervisionOrder entity, Late request, Work work)
     {
         await db.Deliveries.Where(delivery => delivery.OrderId == entity.Id).LoadAsync(work.Cancellation);
-        for (var step = entity.Level + 1; step <= ask.Level.Level; step++)
+        for (var step = entity.Level + 1; step <= request.Level.Level; step++)
             if (WordOf(step) is { } word)
                 await deliver.Climb(entity, word, work.Cancellation);
-        (entity.Level, entity.UnansweredTold) = (ask.Level.Level, ask.Last);
-        var reached = await deliver.Reaches(entity, WordOf(ask.Level.Level), work.Cancellation);
-        work.Say(reached ? $"逾期未反馈，升级至{ask.Level.Name}" : $"逾期未反馈；{ask.Level.Name}没有人使用本系统，需要时请另行报告")
+        (entity.Level, entity.UnansweredTold) = (request.Level.Level, request.Last);
+        var reached = await deliver.Reaches(entity, WordOf(request.Level.Level), work.Cancellation);
+        work.Say(reached ? $"逾期未反馈，升级至{request.Level.Name}" : $"逾期未反馈；{request.Level.Name}没有人使用本系统，需要时请另行报告")
             .Because($"应于{BeijingTime.ClockOf(entity.DueAt):M月d日HH:mm}前反馈")
-            .Inform("order.overdue", entity, "enterprise", WordOf(ask.Level.Level) ?? "county");
+            .Inform("order.overdue", entity, "enterprise", WordOf(request.Level.Level) ?? "county");
         var outcome = await deliver.Reaches(entity, "enterprise", work.Cancellation)
             ? $"应于{BeijingTime.ClockOf(entity.DueAt):yyyy年M月d日HH:mm}前反馈，逐级升级后仍未反馈"
             : "至今没有反馈。该企业没有账号，督办单未能在系统中送达";
-        if (ask.Last && entity.Standing.Count > 0)
+        if (request.Last && entity.Standing.Count > 0)
             work.Tell(
                 new OrderUnanswered(
                     entity.Id,

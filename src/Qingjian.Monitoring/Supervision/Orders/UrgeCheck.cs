@@ -8,15 +8,15 @@ internal sealed class UrgeCheck(MonitoringDb db, DeliverOrder deliver) : ActOn<S
     /// <param name="Level">The level that urges.</param>
     internal sealed record Late(OrderLevel Level);
 
-    public override async Task<Refusal?> Do(SupervisionOrder entity, Late ask, Work work)
+    public override async Task<Refusal?> Do(SupervisionOrder entity, Late request, Work work)
     {
-        entity.Level = ask.Level.Level;
+        entity.Level = request.Level.Level;
         (entity.Urged, entity.UrgedAt) = (entity.Urged + 1, work.Now);
         await db.Deliveries.Where(delivery => delivery.OrderId == entity.Id).LoadAsync(work.Cancellation);
-        var to = ask.Level.Level >= 3 ? "province" : "city";
+        var to = request.Level.Level >= 3 ? "province" : "city";
         await deliver.Climb(entity, to, work.Cancellation);
         var reached = await deliver.Reaches(entity, to, work.Cancellation);
-        work.Say(reached ? $"核查逾期，由{ask.Level.Name}催办" : "核查逾期，系统自动催办")
+        work.Say(reached ? $"核查逾期，由{request.Level.Name}催办" : "核查逾期，系统自动催办")
             .Because($"应于{BeijingTime.ClockOf(entity.CheckDueAt!.Value):M月d日HH:mm}前核查")
             .Inform("order.urged", entity, "county", to);
         return null;

@@ -5,9 +5,9 @@ internal sealed class UrgeOrder : ActOn<SupervisionOrder, UrgeOrder.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reason">What is asked.</param>
-    internal sealed record Request(long Version, string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, string Reason) : IRequest, IHasReason;
 
-    public override Task<Refusal?> Do(SupervisionOrder entity, Request ask, Work work)
+    public override Task<Refusal?> Do(SupervisionOrder entity, Request request, Work work)
     {
         (entity.Urged, entity.UrgedAt) = (entity.Urged + 1, work.Now);
         work.Say($"催办（第{entity.Urged}次）").Inform("order.urged", entity, OrderLife.Waiting.Contains(entity.State) ? "enterprise" : "county");

@@ -55,15 +55,15 @@ internal sealed class AskCorrection(
 
     private sealed record Approval(string? Why, IReadOnlyList<Permission> Duties, IReadOnlyList<string> Names);
 
-    public static Task<Results<Ok<Previewed>, ProblemHttpResult>> Preview(Request request, AskCorrection ask, CancellationToken ct) =>
-        ask.Run<Previewed>(
+    public static Task<Results<Ok<Previewed>, ProblemHttpResult>> Preview(Request request, AskCorrection input, CancellationToken ct) =>
+        input.Run<Previewed>(
             request,
             preview: true,
             (_, tried, approval) => Task.FromResult(new Previewed(tried.Run.Changes, Sorted(tried), tried.Line, approval.Why, approval.Names)),
             ct
         );
 
-    public static Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCorrection ask, CancellationToken ct) => ask.Make(request, ct);
+    public static Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCorrection input, CancellationToken ct) => input.Make(request, ct);
 
     /// <summary>Puts the line of each thing on its time line, as a part of the act that makes the correction.</summary>
     public static void Note(Correction correction, TriedCorrection tried, Work work)
@@ -84,7 +84,7 @@ internal sealed class AskCorrection(
 
     private async Task<Results<Ok<Asked>, ProblemHttpResult>> Make(Request request, CancellationToken ct)
     {
-        if (Typed.Text(request.Reason).Length == 0)
+        if (UserInput.Text(request.Reason).Length == 0)
             return Refusal.OfField("reason-missing", "reason", $"请写明{request.Purpose.InChinese()}的理由，理由会留在办理记录里。").ToProblem();
         if (await files.Lacking(request.FileIds, ct) is { } lacking)
             return lacking.ToProblem();

@@ -82,7 +82,7 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, Ask
     /// <summary>Reads what was sent, and holds it to the rules of the entry form.</summary>
     public Refusal? Read(string sent, IReadOnlyList<CorrectionChoice>? choices, DateOnly today, out object? value)
     {
-        var text = Typed.Text(sent);
+        var text = UserInput.Text(sent);
         value = text.Length == 0 ? null : Parsed(text, choices);
         if (text.Length > 0 && value is null)
             return Fault(choices is null ? $"{Label}的写法无法识别，请改正。" : $"请从列表中选择{Label}。");
@@ -109,7 +109,7 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, Ask
             DateTimeOffset at => at.ToOffset(BeijingTime.Offset).ToString("yyyy-MM-ddTHH:mm:ss.FFFzzz", CultureInfo.InvariantCulture),
             bool flag => flag ? "true" : "false",
             Money money => Written(money.Yuan),
-            decimal number => Typed.Trimmed(number).ToString(CultureInfo.InvariantCulture),
+            decimal number => UserInput.Trimmed(number).ToString(CultureInfo.InvariantCulture),
             _ => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "",
         };
 

@@ -140,7 +140,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<Life<T>> lives, IEnumerable<
         var (standing, division, state, version) = (entity.Standing(), entity.Division, $"{life!.StateOf(entity)}", entity.Version);
         var run = new CorrectionRun(id, services, wish.Declined, ct)
         {
-            Reason = Typed.Text(wish.Reason),
+            Reason = UserInput.Text(wish.Reason),
             Word = life.Word,
             IsPreview = wish.IsPreview,
             IsApproved = approved,

@@ -11,9 +11,9 @@ internal static class CorrectionLife
 {
     public static readonly Life<Correction, CorrectionState> Table = new Life<Correction, CorrectionState>("correction", "更正申请")
         // Its route takes it on the context of the thing.
-        .House<ApproveCorrection, Plain>("approve", "批准", Way.From(Waiting).To(Done), Permission.ReadCases)
-        .Act<RefuseCorrection, Reasoned>("refuse", "不予批准", Permission.ReadCases, Way.From(Waiting).To(Refused))
-        .Act<Plain>("take-back", "取消申请", Permission.SignedIn, Way.From(Waiting).To(TakenBack), (request, caller) =>
+        .House<ApproveCorrection, EmptyRequest>("approve", "批准", Way.From(Waiting).To(Done), Permission.ReadCases)
+        .Act<RefuseCorrection, ReasonRequest>("refuse", "不予批准", Permission.ReadCases, Way.From(Waiting).To(Refused))
+        .Act<EmptyRequest>("take-back", "取消申请", Permission.SignedIn, Way.From(Waiting).To(TakenBack), (request, caller) =>
             request.IsAskedBy(caller) ? null : Refusal.OfCaller("correction-asker", "申请由申请人取消；不同意的请选不予批准。")
         );
 
@@ -22,11 +22,11 @@ internal static class CorrectionLife
 }
 
 /// <summary>不予批准: nothing changes.</summary>
-internal sealed class RefuseCorrection : ActOn<Correction, Reasoned>
+internal sealed class RefuseCorrection : ActOn<Correction, ReasonRequest>
 {
     public override Task<Refusal?> Not(Correction entity, Work work) => Task.FromResult(CorrectionLife.NotBefore(entity, work.Caller));
 
-    public override Task<Refusal?> Do(Correction entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(Correction entity, ReasonRequest request, Work work)
     {
         entity.DecidedAt = work.Now;
         return Task.FromResult<Refusal?>(null);
@@ -34,11 +34,11 @@ internal sealed class RefuseCorrection : ActOn<Correction, Reasoned>
 }
 
 /// <summary>批准: the correction is made anew on things as they stand now, and all of it is committed with the approval.</summary>
-internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider services) : ActOn<Correction, Plain>
+internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider services) : ActOn<Correction, EmptyRequest>
 {
     public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,
-        Plain request,
+        EmptyRequest request,
         PlatformDb db,
         CorrectionKinds kinds,
         HttpContext http,
@@ -47,7 +47,7 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
     {
         if (kinds.Of(await db.Set<Correction>().Where(each => each.Id == id).Select(each => each.ObjectType).FirstOrDefaultAsync(ct)) is not { } kind)
             return Problems.NotFound();
-        var answer = await kind.DeskOf(http.RequestServices).Ask<ApproveCorrection, Plain>(id, request, ct);
+        var answer = await kind.DeskOf(http.RequestServices).Ask<ApproveCorrection, EmptyRequest>(id, request, ct);
         return answer.Try(out _, out var problem) ? TypedResults.NoContent() : problem;
     }
 
@@ -55,7 +55,7 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
         CorrectionLife.NotBefore(entity, work.Caller)
         ?? (kinds.Of(entity.ObjectType) is { } kind && await kind.Stale(services, entity, work.Cancellation) is { } why ? Stale(why) : null);
 
-    public override async Task<Refusal?> Do(Correction entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Correction entity, EmptyRequest request, Work work)
     {
         if (kinds.Of(entity.ObjectType) is not { } kind || kind.DeskOf(services).Db != work.Db)
             return Refusal.Of("correction-singly", "请打开这项申请，看过牵动的事项后逐件批准。");

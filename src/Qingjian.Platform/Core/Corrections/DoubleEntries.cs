@@ -76,7 +76,7 @@ internal static class DoubleEntries
 
     private static HashSet<(char, char)> Pairs(string? text)
     {
-        var letters = Typed.NameKey(text is { Length: > Longest } ? text[..Longest] : text ?? "").Where(char.IsLetterOrDigit).ToList();
+        var letters = UserInput.NameKey(text is { Length: > Longest } ? text[..Longest] : text ?? "").Where(char.IsLetterOrDigit).ToList();
         return [.. letters.Zip(letters.Skip(1))];
     }
 }

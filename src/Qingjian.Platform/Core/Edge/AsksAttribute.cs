@@ -38,7 +38,7 @@ public class AsksAttribute(string label) : Attribute
     /// <summary>A day from today, in Beijing, up to so many days later. Without it and <see cref="Past"/> any is taken.</summary>
     public int DaysAhead { get; set; }
 
-    /// <summary>Must be a telephone, as <see cref="Typed.Phone"/> reads it.</summary>
+    /// <summary>Must be a telephone, as <see cref="UserInput.Phone"/> reads it.</summary>
     public bool Phone { get; set; }
 
     /// <summary>The register from which it is chosen.</summary>
@@ -140,15 +140,15 @@ public static class AskedFields
     {
         if (asks.Phone)
         {
-            var number = Typed.Filled(typed);
-            if (Typed.Phone(number).Try(out var phone, out var unread))
+            var number = UserInput.Filled(typed);
+            if (UserInput.Phone(number).Try(out var phone, out var unread))
                 return phone;
             if (number.Length > 0 || !asks.Optional)
                 faults.Add(field, asks.Label + unread.Message);
             return "";
         }
         // Word leaves tabs and its own line breaks in what is pasted from it.
-        var text = (asks.Most > 200 ? Typed.Text(typed) : Typed.Line(typed)).ReplaceLineEndings("\n").Replace('\v', '\n').Replace('\t', ' ');
+        var text = (asks.Most > 200 ? UserInput.Text(typed) : UserInput.Line(typed)).ReplaceLineEndings("\n").Replace('\v', '\n').Replace('\t', ' ');
         if (Why(asks, text, null) is { } why)
             faults.Add(field, why);
         if (text.Any(symbol => char.IsControl(symbol) && symbol != '\n'))
@@ -167,7 +167,7 @@ public static class AskedFields
     }
 
     private static string? Beyond(AsksAttribute asks, object? value) =>
-        value is string text && Typed.Text(text).Length is var length && length > asks.Most ? $"{asks.Label}不超过{asks.Most}个字，现为{length}个字。" : null;
+        value is string text && UserInput.Text(text).Length is var length && length > asks.Most ? $"{asks.Label}不超过{asks.Most}个字，现为{length}个字。" : null;
 
     /// <summary>An earlier year was typed with too few digits.</summary>
     public const int FirstYear = 1900;
@@ -179,8 +179,8 @@ public static class AskedFields
     public static string? Why(AsksAttribute asks, object? value, DateOnly? today) =>
         value switch
         {
-            string text when Typed.Text(text) is { Length: > 0 } typed => Beyond(asks, text)
-                ?? (asks.Phone && !PersonalText.IsMasked(typed) && !Typed.Phone(typed).Try(out _, out var why) ? asks.Label + why.Message : null),
+            string text when UserInput.Text(text) is { Length: > 0 } typed => Beyond(asks, text)
+                ?? (asks.Phone && !PersonalText.IsMasked(typed) && !UserInput.Phone(typed).Try(out _, out var why) ? asks.Label + why.Message : null),
             null or string or ICollection { Count: 0 } => asks.Optional ? null : $"请填写{asks.Label}。",
             int or long or decimal or double when !double.IsNaN(asks.To) => Convert.ToDouble(value, CultureInfo.InvariantCulture) is var number
             && number >= asks.From

@@ -44,7 +44,7 @@ public sealed record ListQuery(
     internal int Take => Whole ? ExportLimit : Math.Clamp(Size, 1, 200);
 
     /// <summary>The free text without what nobody sees, or null.</summary>
-    public string? Text => Typed.Text(Q) is { Length: > 0 } text ? text : null;
+    public string? Text => UserInput.Text(Q) is { Length: > 0 } text ? text : null;
 
     /// <summary>The filter in words for the head of an export, or null for all rows.</summary>
     public string? Scope

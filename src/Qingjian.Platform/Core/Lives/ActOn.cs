@@ -7,14 +7,14 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.Lives;
 
 /// <summary>The request body of an act (a command).</summary>
-public interface IAsk
+public interface IRequest
 {
     /// <summary>Version the page was shown; another one now is a 409.</summary>
     long Version { get; }
 }
 
 /// <summary>An act that needs a reason: empty, it is refused before anything else is looked at.</summary>
-public interface IReasoned
+public interface IHasReason
 {
     /// <summary>Why; kept on the time line.</summary>
     string Reason { get; }
@@ -22,13 +22,13 @@ public interface IReasoned
 
 /// <summary>An act that takes no more than the version.</summary>
 /// <param name="Version">Version the page was shown.</param>
-public sealed record Plain(long Version) : IAsk;
+public sealed record EmptyRequest(long Version) : IRequest;
 
 /// <summary>An act that takes a reason alone.</summary>
 /// <param name="Version">Version the page was shown.</param>
 /// <param name="Reason">Why; kept on the time line.</param>
 [StableSchema("ReasonRequest")]
-public sealed record Reasoned(long Version, string Reason) : IAsk, IReasoned;
+public sealed record ReasonRequest(long Version, string Reason) : IRequest, IHasReason;
 
 /// <summary>
 /// A command on an entity that has a state machine: its guard (<see cref="Not"/>) and its effect (<see cref="Do"/>). The same class serves a person, a
@@ -36,8 +36,8 @@ public sealed record Reasoned(long Version, string Reason) : IAsk, IReasoned;
 /// commits once.
 /// </summary>
 /// <typeparam name="T">The thing.</typeparam>
-/// <typeparam name="TAsk">What is asked.</typeparam>
-public abstract class ActOn<T, TAsk>
+/// <typeparam name="TRequest">What is asked.</typeparam>
+public abstract class ActOn<T, TRequest>
     where T : class, ILiving
 {
     /// <summary>Whether there is anything to do it to yet. Where not, it is not offered; whoever asks all the same is answered by the act.</summary>
@@ -49,18 +49,18 @@ public abstract class ActOn<T, TAsk>
     public virtual Task<Refusal?> Not(T entity, Work work) => Task.FromResult<Refusal?>(null);
 
     /// <summary>The effect: changes the rows, or returns a refusal, in which case the changes are discarded.</summary>
-    public abstract Task<Refusal?> Do(T entity, TAsk ask, Work work);
+    public abstract Task<Refusal?> Do(T entity, TRequest request, Work work);
 
     /// <summary>What it says in a state that does not allow it, where the words of the life do not say enough.</summary>
     public virtual Refusal? Closed(T entity) => null;
 }
 
 /// <summary>An act that does no more than move the thing, with its reason.</summary>
-public sealed class Moves<T, TAsk> : ActOn<T, TAsk>
+public sealed class Moves<T, TRequest> : ActOn<T, TRequest>
     where T : class, ILiving
 {
     /// <inheritdoc/>
-    public override Task<Refusal?> Do(T entity, TAsk ask, Work work) => Task.FromResult<Refusal?>(null);
+    public override Task<Refusal?> Do(T entity, TRequest request, Work work) => Task.FromResult<Refusal?>(null);
 }
 
 /// <summary>The unit of work of one running command: who acts, when, and what else is written in the same transaction.</summary>
@@ -123,10 +123,10 @@ public sealed class Work
         return this;
     }
 
-    /// <summary>The reason, where it is not in the request's <see cref="IReasoned.Reason"/>.</summary>
+    /// <summary>The reason, where it is not in the request's <see cref="IHasReason.Reason"/>.</summary>
     public Work Because(string? reason)
     {
-        Act = Act with { Reason = Typed.Optional(reason) };
+        Act = Act with { Reason = UserInput.Optional(reason) };
         return this;
     }
 
@@ -266,12 +266,12 @@ public sealed class Work
 
     /// <summary>Another thing moves with this one: its own table decides, its own line, entry and record are written, all in the same commit.</summary>
     /// <returns>Why it may not move; null when it did.</returns>
-    public Task<Refusal?> Along<TOther, TAct, TAsk>(TOther other, TAsk ask)
+    public Task<Refusal?> Along<TOther, TAct, TRequest>(TOther other, TRequest request)
         where TOther : class, ILiving
-        where TAct : ActOn<TOther, TAsk> => services.GetRequiredService<Desk<TOther>>().Join<TAct, TAsk>(this, other, ask);
+        where TAct : ActOn<TOther, TRequest> => services.GetRequiredService<Desk<TOther>>().Join<TAct, TRequest>(this, other, request);
 
     /// <summary>The same on a part of the other thing.</summary>
-    public Task<Refusal?> Along<TOther, TAct, TAsk>(TOther other, object part, TAsk ask)
+    public Task<Refusal?> Along<TOther, TAct, TRequest>(TOther other, object part, TRequest request)
         where TOther : class, ILiving
-        where TAct : ActOn<TOther, TAsk> => services.GetRequiredService<Desk<TOther>>().Join<TAct, TAsk>(this, other, ask, part);
+        where TAct : ActOn<TOther, TRequest> => services.GetRequiredService<Desk<TOther>>().Join<TAct, TRequest>(this, other, request, part);
 }

@@ -58,10 +58,10 @@ internal abstract class ActRow<T>(Type act, string name, string word, Permission
     public virtual bool MovesOn => false;
 
     /// <summary>Type of its body.</summary>
-    public virtual Type Request => typeof(Plain);
+    public virtual Type Request => typeof(EmptyRequest);
 
     /// <summary>What the caller has to fill in.</summary>
-    public abstract AskKind Asks { get; }
+    public abstract InputKind Asks { get; }
 
     /// <summary>Whether the caller's post may do it.</summary>
     public bool Suits(Caller caller) => (Permission is { } permission && caller.May(permission)) || (Also is { } also && caller.May(also));
@@ -85,7 +85,7 @@ internal abstract class ActRow<T>(Type act, string name, string word, Permission
     public abstract Task<Vocabulary.Refusal?> Not(IServiceProvider services, T entity, Work work);
 
     /// <summary>Does it, or says why not.</summary>
-    public abstract Task<Vocabulary.Refusal?> Do(IServiceProvider services, T entity, object ask, Work work);
+    public abstract Task<Vocabulary.Refusal?> Do(IServiceProvider services, T entity, object request, Work work);
 
     /// <summary>What is asked, read from a body whose act is known by its name alone.</summary>
     /// <exception cref="BadHttpRequestException">The body is not what the act asks for.</exception>
@@ -99,19 +99,19 @@ internal abstract class ActRow<T>(Type act, string name, string word, Permission
 }
 
 /// <summary>An act that the house takes by itself, or that has a route of its own.</summary>
-internal class ActRow<T, TState, TAct, TAsk>(string name, string word, Permission? permission, Way<TState> way) : ActRow<T>(typeof(TAct), name, word, permission)
+internal class ActRow<T, TState, TAct, TRequest>(string name, string word, Permission? permission, Way<TState> way) : ActRow<T>(typeof(TAct), name, word, permission)
     where T : class, ILiving<TState>
     where TState : struct, Enum
-    where TAct : ActOn<T, TAsk>
+    where TAct : ActOn<T, TRequest>
 {
-    public override AskKind Asks { get; } =
-        typeof(TAsk) == typeof(Plain) ? AskKind.Nothing
-        : typeof(TAsk) == typeof(Reasoned) ? AskKind.Reason
-        : AskKind.Form;
+    public override InputKind Asks { get; } =
+        typeof(TRequest) == typeof(EmptyRequest) ? InputKind.Nothing
+        : typeof(TRequest) == typeof(ReasonRequest) ? InputKind.Reason
+        : InputKind.Form;
 
     public override bool MovesOn => way.Leads is not null;
 
-    public override Type Request => typeof(TAsk);
+    public override Type Request => typeof(TRequest);
 
     public override IEnumerable<object> Starts => way.Starts.Cast<object>();
 
@@ -133,14 +133,14 @@ internal class ActRow<T, TState, TAct, TAsk>(string name, string word, Permissio
     public override Task<Vocabulary.Refusal?> Not(IServiceProvider services, T entity, Work work) =>
         Blocks is null ? services.GetRequiredService<TAct>().Not(entity, work) : Task.FromResult(Blocks(entity, work.Caller));
 
-    public override Task<Vocabulary.Refusal?> Do(IServiceProvider services, T entity, object ask, Work work) =>
-        services.GetRequiredService<TAct>().Do(entity, (TAsk)ask, work);
+    public override Task<Vocabulary.Refusal?> Do(IServiceProvider services, T entity, object request, Work work) =>
+        services.GetRequiredService<TAct>().Do(entity, (TRequest)request, work);
 
     public override object Read(JsonElement body, JsonSerializerOptions options)
     {
         try
         {
-            return body.Deserialize<TAsk>(options) ?? throw new BadHttpRequestException("An act needs a body.");
+            return body.Deserialize<TRequest>(options) ?? throw new BadHttpRequestException("An act needs a body.");
         }
         catch (JsonException fault)
         {
@@ -152,12 +152,12 @@ internal class ActRow<T, TState, TAct, TAsk>(string name, string word, Permissio
 }
 
 /// <summary>An act for people, with its route.</summary>
-internal class AskedRow<T, TState, TAct, TAsk>(Life<T> life, string name, string word, Permission permission, Way<TState> way, string path)
-    : ActRow<T, TState, TAct, TAsk>(name, word, permission, way)
+internal class AskedRow<T, TState, TAct, TRequest>(Life<T> life, string name, string word, Permission permission, Way<TState> way, string path)
+    : ActRow<T, TState, TAct, TRequest>(name, word, permission, way)
     where T : class, ILiving<TState>
     where TState : struct, Enum
-    where TAct : ActOn<T, TAsk>
-    where TAsk : IAsk
+    where TAct : ActOn<T, TRequest>
+    where TRequest : IRequest
 {
     public override bool IsPosted => path.Length > 0;
 
@@ -173,13 +173,13 @@ internal class AskedRow<T, TState, TAct, TAsk>(Life<T> life, string name, string
             ? group.MapMethods(
                 pattern,
                 [method],
-                async Task<Results<NoContent, ProblemHttpResult>> (string id, TAsk request, Desk<T> desk, CancellationToken ct) =>
+                async Task<Results<NoContent, ProblemHttpResult>> (string id, TRequest request, Desk<T> desk, CancellationToken ct) =>
                     (await desk.Ask(this, id, request, ct)).Try(out _, out var problem) ? TypedResults.NoContent() : problem
             )
             : group.MapMethods(
                 pattern,
                 [method],
-                async Task<Results<Ok<TAnswer>, ProblemHttpResult>> (string id, TAsk request, Desk<T> desk, CancellationToken ct) =>
+                async Task<Results<Ok<TAnswer>, ProblemHttpResult>> (string id, TRequest request, Desk<T> desk, CancellationToken ct) =>
                     (await desk.Ask(this, id, request, ct)).Try(out var done, out var problem)
                         ? TypedResults.Ok(await answer(done.Thing, done.Work))
                         : problem
@@ -193,7 +193,7 @@ internal class AskedRow<T, TState, TAct, TAsk>(Life<T> life, string name, string
 }
 
 /// <summary>An act for people that answers something of its own.</summary>
-internal sealed class AnsweringRow<T, TState, TAct, TAsk, TOwn>(
+internal sealed class AnsweringRow<T, TState, TAct, TRequest, TOwn>(
     Life<T> life,
     string name,
     string word,
@@ -201,11 +201,11 @@ internal sealed class AnsweringRow<T, TState, TAct, TAsk, TOwn>(
     Way<TState> way,
     string path,
     Func<T, Work, Task<TOwn>> own
-) : AskedRow<T, TState, TAct, TAsk>(life, name, word, permission, way, path)
+) : AskedRow<T, TState, TAct, TRequest>(life, name, word, permission, way, path)
     where T : class, ILiving<TState>
     where TState : struct, Enum
-    where TAct : ActOn<T, TAsk>
-    where TAsk : IAsk
+    where TAct : ActOn<T, TRequest>
+    where TRequest : IRequest
 {
     // Among many its answer would be lost.
     public override bool IsPosted => false;

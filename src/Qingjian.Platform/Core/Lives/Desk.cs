@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Lives;
 /// <param name="Word">Chinese word for the button.</param>
 /// <param name="Blocked">Why it cannot be done yet; null when it can.</param>
 /// <param name="Asks">What has to be filled in for it.</param>
-public sealed record NextAct(string Act, string Word, string? Blocked, AskKind Asks)
+public sealed record NextAct(string Act, string Word, string? Blocked, InputKind Asks)
 {
     /// <summary>Console address of the form in which what stands in the way is mended; null where there is none.</summary>
     public string? MendPath { get; init; }
@@ -25,7 +25,7 @@ public sealed record NextAct(string Act, string Word, string? Blocked, AskKind A
 }
 
 /// <summary>What an act wants to know from whoever takes it.</summary>
-public enum AskKind
+public enum InputKind
 {
     /// <summary>Nothing: a click is enough.</summary>
     Nothing,
@@ -57,9 +57,9 @@ public sealed partial class Desk<T>
     /// <summary>Runs and commits an act that the program itself asks for, such as a listener or another module, on a row that is already loaded.</summary>
     /// <returns>Why it may not be done; null when it was. A refusal forgets every pending change of the module's context.</returns>
     /// <exception cref="DbUpdateConcurrencyException">Somebody else changed the thing meanwhile; nothing was written.</exception>
-    public async Task<Refusal?> Take<TAct, TAsk>(T entity, TAsk ask, CancellationToken ct)
-        where TAct : ActOn<T, TAsk>
-        where TAsk : notnull => (await Carry(life.Row(typeof(TAct), entity), entity, null, ask, ct)).Refused;
+    public async Task<Refusal?> Take<TAct, TRequest>(T entity, TRequest request, CancellationToken ct)
+        where TAct : ActOn<T, TRequest>
+        where TRequest : notnull => (await Carry(life.Row(typeof(TAct), entity), entity, null, request, ct)).Refused;
 
     /// <summary>Checks the state only: says why it does not allow the act, or null when it does. Call it before storing something that the act needs.</summary>
     public async Task<Refusal?> StateRefusal<TAct>(T entity, CancellationToken ct) =>
@@ -67,24 +67,24 @@ public sealed partial class Desk<T>
 
     /// <summary>One act on many things, each in a commit of its own. What another process took meanwhile, or what is refused, is left out.</summary>
     /// <param name="ids">Ids of the things.</param>
-    /// <param name="ask">What is asked of each; null leaves it alone.</param>
+    /// <param name="request">What is asked of each; null leaves it alone.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>How many were done.</returns>
-    public Task<int> Each<TAct, TAsk>(IEnumerable<string> ids, Func<T, TAsk?> ask, CancellationToken ct)
-        where TAct : ActOn<T, TAsk>
-        where TAsk : class => Each<TAct, TAsk>(db.Set<T>(), ids, ask, ct);
+    public Task<int> Each<TAct, TRequest>(IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
+        where TAct : ActOn<T, TRequest>
+        where TRequest : class => Each<TAct, TRequest>(db.Set<T>(), ids, request, ct);
 
     /// <summary>The same on things that are found among other rows than those the caller may know of.</summary>
-    public Task<int> Each<TAct, TAsk>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TAsk?> ask, CancellationToken ct)
-        where TAct : ActOn<T, TAsk>
-        where TAsk : class
+    public Task<int> Each<TAct, TRequest>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
+        where TAct : ActOn<T, TRequest>
+        where TRequest : class
     {
         ArgumentNullException.ThrowIfNull(ids);
-        ArgumentNullException.ThrowIfNull(ask);
+        ArgumentNullException.ThrowIfNull(request);
         return OneByOne(ids, async id =>
             await among.FirstOrDefaultAsync(each => each.Id == id, ct) is { } entity
-            && ask(entity) is { } asked
-            && await Take<TAct, TAsk>(entity, asked, ct) is null
+            && request(entity) is { } asked
+            && await Take<TAct, TRequest>(entity, asked, ct) is null
         );
     }
 
@@ -186,31 +186,31 @@ public sealed partial class Desk<T>
 
     /// <summary>Loads the row, then runs and commits an act that a user requested through a hand-written endpoint.</summary>
     /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
-    /// <param name="ask">What is asked; the version counts where it is an <see cref="IAsk"/>.</param>
+    /// <param name="request">What is asked; the version counts where it is an <see cref="IRequest"/>.</param>
     /// <param name="ct">Cancels.</param>
-    public Task<Answer> Ask<TAct, TAsk>(string id, TAsk ask, CancellationToken ct)
-        where TAct : ActOn<T, TAsk>
-        where TAsk : notnull => Ask<TAct, TAsk>(id, null, ask, ct);
+    public Task<Answer> Ask<TAct, TRequest>(string id, TRequest request, CancellationToken ct)
+        where TAct : ActOn<T, TRequest>
+        where TRequest : notnull => Ask<TAct, TRequest>(id, null, request, ct);
 
     /// <summary>The same on a part of the thing; null where there is no such part, which the act then says.</summary>
-    public async Task<Answer> Ask<TAct, TAsk>(string id, object? part, TAsk ask, CancellationToken ct)
-        where TAct : ActOn<T, TAsk>
-        where TAsk : notnull => await Find(id, ct) is { } entity ? await Ask(life.Row(typeof(TAct), entity), entity, part, ask, ct) : new(Problems.NotFound());
+    public async Task<Answer> Ask<TAct, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
+        where TAct : ActOn<T, TRequest>
+        where TRequest : notnull => await Find(id, ct) is { } entity ? await Ask(life.Row(typeof(TAct), entity), entity, part, request, ct) : new(Problems.NotFound());
 
-    internal async Task<Answer> Ask(ActRow<T> row, string id, IAsk ask, CancellationToken ct) =>
-        await Find(id, ct) is { } entity ? await Ask(row, entity, null, ask, ct) : new(Problems.NotFound());
+    internal async Task<Answer> Ask(ActRow<T> row, string id, IRequest request, CancellationToken ct) =>
+        await Find(id, ct) is { } entity ? await Ask(row, entity, null, request, ct) : new(Problems.NotFound());
 
-    private async Task<Answer> Ask(ActRow<T> row, T entity, object? part, object ask, CancellationToken ct)
+    private async Task<Answer> Ask(ActRow<T> row, T entity, object? part, object request, CancellationToken ct)
     {
         db.StandFor(entity);
-        var shown = db.IsSigning ? entity.Version : (ask as IAsk)?.Version ?? entity.Version;
+        var shown = db.IsSigning ? entity.Version : (request as IRequest)?.Version ?? entity.Version;
         if (!row.Opens(entity))
             return new((await Closed(row, entity, ct)).ToProblem());
         if (entity.Version != shown)
             return new(Problems.ChangedByOther());
         db.Expect(entity, shown);
         await TakePost(row, entity, part, ct);
-        var (work, refused) = await Carry(row, entity, part, ask, ct);
+        var (work, refused) = await Carry(row, entity, part, request, ct);
         return refused is null ? new(entity, work) : new(refused.ToProblem());
     }
 
@@ -255,12 +255,12 @@ public sealed partial class Desk<T>
     }
 
     /// <summary>Moves a thing as part of another's act; the other's commit writes it.</summary>
-    internal async Task<Refusal?> Join<TAct, TAsk>(Work with, T entity, TAsk ask, object? part = null)
-        where TAct : ActOn<T, TAsk>
+    internal async Task<Refusal?> Join<TAct, TRequest>(Work with, T entity, TRequest request, object? part = null)
+        where TAct : ActOn<T, TRequest>
     {
         var row = life.Row(typeof(TAct), entity);
         var work = WorkOn(entity, row.Name, row.Word, with.Cancellation, part);
-        if (await Try(row, entity, ask!, work) is { } why)
+        if (await Try(row, entity, request!, work) is { } why)
             return why;
         with.Topics.UnionWith(work.Topics);
         with.Act.Adopt(work.Act);
@@ -300,10 +300,10 @@ public sealed partial class Desk<T>
         return work.Topics;
     }
 
-    private async Task<(Work Work, Refusal? Refused)> Carry(ActRow<T> row, T entity, object? part, object ask, CancellationToken ct)
+    private async Task<(Work Work, Refusal? Refused)> Carry(ActRow<T> row, T entity, object? part, object request, CancellationToken ct)
     {
         var work = WorkOn(entity, row.Name, row.Word, ct, part);
-        if (await Try(row, entity, ask, work) is { } why)
+        if (await Try(row, entity, request, work) is { } why)
         {
             await db.Forget();
             if (why.OfPerson)
@@ -314,13 +314,13 @@ public sealed partial class Desk<T>
         return (work, null);
     }
 
-    private async Task<Refusal?> Try(ActRow<T> row, T entity, object ask, Work work)
+    private async Task<Refusal?> Try(ActRow<T> row, T entity, object request, Work work)
     {
         if (!row.Opens(entity))
             return await Closed(row, entity, work.Cancellation);
         if (OnlyWatches(row, entity))
             return Watches(row);
-        if (ask is IReasoned { Reason: var reason })
+        if (request is IHasReason { Reason: var reason })
         {
             if (string.IsNullOrWhiteSpace(reason))
                 return Refusal.OfField("reason-missing", "reason", $"请写明{row.Word}的理由，理由会留在经过里。");
@@ -328,10 +328,10 @@ public sealed partial class Desk<T>
         }
         if (await row.Not(services, entity, work) is { } blocked)
             return blocked;
-        if (AskedFields.Fault(ask, work.Today) is { } unfit)
+        if (AskedFields.Fault(request, work.Today) is { } unfit)
             return unfit;
         var was = life.StateOf(entity);
-        if (await row.Do(services, entity, ask, work) is { } refused)
+        if (await row.Do(services, entity, request, work) is { } refused)
             return refused;
         if (services.GetService<IAfterEachAct<T>>() is { } after)
             await after.Run(entity, work);

@@ -149,11 +149,11 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="path">Last part of the route, where it is not the name; empty for <c>PUT /{id}</c>, which edits the thing itself.</param>
     /// <param name="closed">Code of the refusal in other states, where it is not that of the life.</param>
     /// <param name="also">A further duty that may do it too, at the address where <see cref="LivesModule"/> maps it for that duty.</param>
-    public Life<T, TState> Act<TAct, TAsk>(string name, string word, Permission permission, Way<TState> way, string? path = null, string? closed = null, Permission? also = null)
-        where TAct : ActOn<T, TAsk>
-        where TAsk : IAsk
+    public Life<T, TState> Act<TAct, TRequest>(string name, string word, Permission permission, Way<TState> way, string? path = null, string? closed = null, Permission? also = null)
+        where TAct : ActOn<T, TRequest>
+        where TRequest : IRequest
     {
-        Acts.Add(new AskedRow<T, TState, TAct, TAsk>(this, name, word, permission, way, path ?? name) { Refusal = closed, Also = also });
+        Acts.Add(new AskedRow<T, TState, TAct, TRequest>(this, name, word, permission, way, path ?? name) { Refusal = closed, Also = also });
         return this;
     }
 
@@ -163,15 +163,15 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="permission">Duty of whoever may do it.</param>
     /// <param name="way">From where to where.</param>
     /// <param name="not">Why this caller cannot do it now; null when he can.</param>
-    public Life<T, TState> Act<TAsk>(string name, string word, Permission permission, Way<TState> way, Func<T, Caller, Refusal?>? not = null)
-        where TAsk : IAsk
+    public Life<T, TState> Act<TRequest>(string name, string word, Permission permission, Way<TState> way, Func<T, Caller, Refusal?>? not = null)
+        where TRequest : IRequest
     {
-        Acts.Add(new AskedRow<T, TState, Moves<T, TAsk>, TAsk>(this, name, word, permission, way, name) { Blocks = not });
+        Acts.Add(new AskedRow<T, TState, Moves<T, TRequest>, TRequest>(this, name, word, permission, way, name) { Blocks = not });
         return this;
     }
 
     /// <summary>An act for people that answers something of its own instead of what the other acts answer.</summary>
-    public Life<T, TState> Act<TAct, TAsk, TAnswer>(
+    public Life<T, TState> Act<TAct, TRequest, TAnswer>(
         string name,
         string word,
         Permission permission,
@@ -179,20 +179,20 @@ public sealed class Life<T, TState> : Life<T>
         Func<T, Work, Task<TAnswer>> answer,
         string? path = null
     )
-        where TAct : ActOn<T, TAsk>
-        where TAsk : IAsk
+        where TAct : ActOn<T, TRequest>
+        where TRequest : IRequest
     {
-        Acts.Add(new AnsweringRow<T, TState, TAct, TAsk, TAnswer>(this, name, word, permission, way, path ?? name, answer));
+        Acts.Add(new AnsweringRow<T, TState, TAct, TRequest, TAnswer>(this, name, word, permission, way, path ?? name, answer));
         return this;
     }
 
     /// <summary>An act for people on a part of the thing, e.g. a paper of a case. A route made by hand finds the part and takes the act through
     /// <see cref="Desk{T}"/>; it is offered beside the part.</summary>
-    public Life<T, TState> OnPart<TAct, TAsk>(string name, string word, Permission permission, Way<TState> way)
-        where TAct : ActOn<T, TAsk>
-        where TAsk : IAsk
+    public Life<T, TState> OnPart<TAct, TRequest>(string name, string word, Permission permission, Way<TState> way)
+        where TAct : ActOn<T, TRequest>
+        where TRequest : IRequest
     {
-        Acts.Add(new ActRow<T, TState, TAct, TAsk>(name, word, permission, way) { OfPart = true });
+        Acts.Add(new ActRow<T, TState, TAct, TRequest>(name, word, permission, way) { OfPart = true });
         return this;
     }
 
@@ -201,10 +201,10 @@ public sealed class Life<T, TState> : Life<T>
     /// <param name="word">Chinese word.</param>
     /// <param name="way">From where to where.</param>
     /// <param name="permission">For an act of people whose route is made by hand and takes it through <see cref="Desk{T}"/>: whom to offer it.</param>
-    public Life<T, TState> House<TAct, TAsk>(string name, string word, Way<TState> way, Permission? permission = null)
-        where TAct : ActOn<T, TAsk>
+    public Life<T, TState> House<TAct, TRequest>(string name, string word, Way<TState> way, Permission? permission = null)
+        where TAct : ActOn<T, TRequest>
     {
-        Acts.Add(new ActRow<T, TState, TAct, TAsk>(name, word, permission, way));
+        Acts.Add(new ActRow<T, TState, TAct, TRequest>(name, word, permission, way));
         return this;
     }
 

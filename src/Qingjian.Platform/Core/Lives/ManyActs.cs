@@ -168,7 +168,7 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
         return entities.FindAll(entity => known.Contains(entity.Id));
     }
 
-    private static bool IsUsual(ActRow<T> row) => row.MovesOn && !typeof(IReasoned).IsAssignableFrom(row.Request);
+    private static bool IsUsual(ActRow<T> row) => row.MovesOn && !typeof(IHasReason).IsAssignableFrom(row.Request);
 
     // Chains first. Lines of one name are one act, which is open in the states of all of them.
     private List<(string Name, string Word, List<ActRow<T>> Rows, bool Chain)> All() =>
@@ -198,5 +198,5 @@ internal sealed class ManyActs<T>(Life<T> life) : IManyActs
         );
 
     // A form that leaves the state as it is edits the thing, or notes what happened to it.
-    private static bool RecordsFacts(ActRow<T> row) => row is { Asks: AskKind.Form, MovesOn: false } && !typeof(IReasoned).IsAssignableFrom(row.Request);
+    private static bool RecordsFacts(ActRow<T> row) => row is { Asks: InputKind.Form, MovesOn: false } && !typeof(IHasReason).IsAssignableFrom(row.Request);
 }

@@ -32,7 +32,7 @@ internal static class CheckMany
         string Word,
         bool Usual,
         string? Path,
-        AskKind Asks,
+        InputKind Asks,
         TextField? Text,
         IReadOnlyList<string> Can,
         IReadOnlyList<NotDone> Cannot,
@@ -77,15 +77,15 @@ internal static class CheckMany
     private static string Lot(PlatformDb db, string id) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{db.Caller.PersonId} {db.Today.DayNumber} {id}")));
 
-    private static (AskKind, TextField?) Asked(Type request) =>
-        request.GetConstructors().Take(1).SelectMany(each => each.GetParameters()).Where(each => each.Name != nameof(IAsk.Version)).ToList() switch
+    private static (InputKind, TextField?) Asked(Type request) =>
+        request.GetConstructors().Take(1).SelectMany(each => each.GetParameters()).Where(each => each.Name != nameof(IRequest.Version)).ToList() switch
         {
-            [] => (AskKind.Nothing, null),
+            [] => (InputKind.Nothing, null),
             [var only] when only.ParameterType == typeof(string) && only.Name is "Reason" or "Remark" or "Opinion" or "Note" => (
-                AskKind.Reason,
+                InputKind.Reason,
                 new(JsonNamingPolicy.CamelCase.ConvertName(only.Name), new NullabilityInfoContext().Create(only).WriteState == NullabilityState.NotNull)
             ),
-            _ => (AskKind.Form, null),
+            _ => (InputKind.Form, null),
         };
 }
 

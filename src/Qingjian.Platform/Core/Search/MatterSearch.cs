@@ -28,7 +28,7 @@ internal sealed class MatterSearch(
 
     public async Task<FoundMatters> Find(string? typed, int most, CancellationToken ct)
     {
-        var text = Typed.Text(typed);
+        var text = UserInput.Text(typed);
         text = text[..Math.Min(text.Length, LongestText)];
         var found = await Find(text, most, MostCounted, ct);
         // Texts are stored as they were written, and some keyboards write letters and digits in full width.

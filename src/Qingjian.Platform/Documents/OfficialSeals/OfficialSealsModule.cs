@@ -71,7 +71,7 @@ internal static class OfficialSealsModule
         requests.MapFile<StampRequest, ReadStampRequests.Row>(Permission.ReadCases, ReadStampRequests.View);
         requests.MapLife(StampRequestLife.Table);
         requests
-            .MapPost("/", (AskForStamp.Request request, AskForStamp ask, CancellationToken ct) => ask.Handle(request, ct))
+            .MapPost("/", (AskForStamp.Request request, AskForStamp input, CancellationToken ct) => input.Handle(request, ct))
             .Requires(Permission.ReadCases)
             .WithSummary("为一份文书申请用印");
         requests.MapGet("/of-papers", ReadStampRequests.OfPapers).Requires(Permission.ReadCases).WithSummary("一批文书的用印进展");
@@ -79,7 +79,7 @@ internal static class OfficialSealsModule
         var signatures = app.MapGroup("/api/countersignatures").WithTags("文书签名");
         signatures.MapLife(CountersignatureLife.Table, ReadCountersignatures.Register);
         signatures
-            .MapPost("/", (AskToCountersign.Request request, AskToCountersign ask, CancellationToken ct) => ask.Handle(request, ct))
+            .MapPost("/", (AskToCountersign.Request request, AskToCountersign input, CancellationToken ct) => input.Handle(request, ct))
             .Requires(Permission.ReadCases)
             .WithSummary("请同事在文书上签名");
 

@@ -16,7 +16,7 @@ internal sealed record FilledIn(string Label, string Value, IReadOnlyList<string
             .. from parameter in request.GetType().GetConstructors().SelectMany(each => each.GetParameters())
             let label = parameter.GetCustomAttribute<CalledAttribute>()?.Label
                 ?? parameter.GetCustomAttribute<AsksAttribute>()?.For(parameter.Name!).Label
-                ?? (parameter.Name == nameof(Lives.IReasoned.Reason) ? "理由" : null)
+                ?? (parameter.Name == nameof(Lives.IHasReason.Reason) ? "理由" : null)
             let value = request.GetType().GetProperty(parameter.Name!)?.GetValue(request)
             where label is not null
             let files = parameter.Name is "FileIds" or "Files" ? (value as IEnumerable<string> ?? []).ToList() : []

@@ -19,7 +19,7 @@ internal static class SubmissionsModule
         var submissions = app.MapGroup("/api/submissions").WithTags("submissions");
         submissions.MapLife(SubmissionLife.Table, ListSubmissions.Register);
         submissions
-            .MapPost("/{id}/sign", Results<NoContent, ProblemHttpResult> (string id, Plain request) => Problems.NotFound())
+            .MapPost("/{id}/sign", Results<NoContent, ProblemHttpResult> (string id, EmptyRequest request) => Problems.NotFound())
             .Requires(Permission.SignStatements)
             .WithMetadata(new TakeStatements.SignsSubmission())
             .WithSummary("签署报送件");

@@ -64,7 +64,7 @@ internal static class TakeStatements
     private static async Task<ProblemHttpResult?> Recall(HttpContext http, CallerContext context)
     {
         var ct = http.RequestAborted;
-        var asked = await http.Request.ReadFromJsonAsync<Plain>(Json(http), ct);
+        var asked = await http.Request.ReadFromJsonAsync<EmptyRequest>(Json(http), ct);
         var id = (string)http.Request.RouteValues["id"]!;
         var db = http.RequestServices.GetRequiredService<PlatformDb>();
         if (await db.Set<Submission>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } kept)

@@ -41,11 +41,11 @@ internal static class MediaSettings
     {
         if (request.Port is < 1024 or > 65535 || request.Port - options.Value.ControlPort is >= 0 and <= 2)
             return Wrong("port", "请填写 1024 至 65535 之间没有被占用的端口，一般用 8189。");
-        var hosts = Typed.Text(request.Hosts).Replace('。', '.').Split([',', '，', '、', ';', '；', ' '], StringSplitOptions.RemoveEmptyEntries);
+        var hosts = UserInput.Text(request.Hosts).Replace('。', '.').Split([',', '，', '、', ';', '；', ' '], StringSplitOptions.RemoveEmptyEntries);
         if (hosts.Length > 8 || Array.Exists(hosts, host => Uri.CheckHostName(host) == UriHostNameType.Unknown))
             return Wrong("hosts", "请只填域名或者 IP 地址，不带 https:// 和端口；最多 8 个，用逗号隔开。");
         var machine = IPAddress.Loopback;
-        if (node.Clustered && request.Machine is { Length: > 0 } typed && !(IPAddress.TryParse(Typed.Text(typed), out machine) && IsOfMachine(machine)))
+        if (node.Clustered && request.Machine is { Length: > 0 } typed && !(IPAddress.TryParse(UserInput.Text(typed), out machine) && IsOfMachine(machine)))
             return Wrong("machine", "请填写集群中一台服务器的内网 IP 地址，例如 10.0.0.11。");
         var change = new SettingChange(
             request.Version,

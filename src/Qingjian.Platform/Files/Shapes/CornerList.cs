@@ -48,7 +48,7 @@ internal static partial class CornerList
 
         static double Value(string number) =>
             double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var plain) ? plain
-            : Typed.Degrees(number).Try(out var degrees, out var why) ? degrees
+            : UserInput.Degrees(number).Try(out var degrees, out var why) ? degrees
             : throw new ShapeException(why);
     }
 

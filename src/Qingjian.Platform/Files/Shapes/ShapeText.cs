@@ -38,10 +38,10 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
         };
 
     /// <summary>The words of a title or a heading that name a coordinate system, as <see cref="Read"/> understands them before the corners.</summary>
-    public static string SystemIn(string words) => string.Join(' ', SystemWords().Matches(Typed.Narrow(words)).Select(found => found.Value).Distinct());
+    public static string SystemIn(string words) => string.Join(' ', SystemWords().Matches(UserInput.Narrow(words)).Select(found => found.Value).Distinct());
 
     /// <summary>Whether some words name a datum that cannot be converted.</summary>
-    public static bool NamesOldDatum(string words) => SystemWords().Matches(Typed.Narrow(words)).Any(found => found.Groups["old"].Success);
+    public static bool NamesOldDatum(string words) => SystemWords().Matches(UserInput.Narrow(words)).Any(found => found.Groups["old"].Success);
 
     /// <summary>A geometry as well-known text, without heights.</summary>
     public static string Write(Geometry geometry) => new WKTWriter(2).Write(geometry);
@@ -56,7 +56,7 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
             return Refusal.Of("shape-cut", $"表格软件的一格最多{LongestOfficeCell}个字，后面的点已被截掉。请上传原来的地图文件，或者每个拐点写一行。");
         try
         {
-            var pieces = Typed.Narrow(typed).Split(Plus).Select(piece => Piece(piece, area)).ToList();
+            var pieces = UserInput.Narrow(typed).Split(Plus).Select(piece => Piece(piece, area)).ToList();
             if (pieces.DistinctBy(piece => piece.LacksMeridian).Count() > 1)
                 return Refusal.Of("shape-mixed", "经纬度和没有带号的平面坐标混在一起，请统一。");
             return pieces[0] with

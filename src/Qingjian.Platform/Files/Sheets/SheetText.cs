@@ -36,7 +36,7 @@ public static partial class SheetText
     public static string Read(string text)
     {
         // Old systems pad their fields with U+0000, which no office program shows.
-        var seen = Typed.Text(StoredText.Mended(text.Replace("\0", "", StringComparison.Ordinal)));
+        var seen = UserInput.Text(StoredText.Mended(text.Replace("\0", "", StringComparison.Ordinal)));
         if (seen.Length > 3 && seen.StartsWith("=\"", StringComparison.Ordinal) && seen[^1] == '"' && !seen.AsSpan(2, seen.Length - 3).Contains('"'))
             seen = seen[2..^1];
         return seen.Length > 1 && seen[0] == '\'' && (char.IsAsciiLetterOrDigit(seen[1]) || StartsLikeFormula(seen.AsSpan(1))) ? seen[1..] : seen;

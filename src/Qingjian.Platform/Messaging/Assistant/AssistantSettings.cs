@@ -101,8 +101,8 @@ internal static class AssistantSettings
         var set = stored with
         {
             Enabled = request.Enabled,
-            Address = Typed.Narrow(request.Address).Trim(),
-            Model = Typed.Narrow(request.Model).Trim(),
+            Address = UserInput.Narrow(request.Address).Trim(),
+            Model = UserInput.Narrow(request.Model).Trim(),
             Key = request.Key?.Replace("Bearer ", "", StringComparison.OrdinalIgnoreCase).Trim() ?? stored.Key,
             WaitSeconds = request.WaitSeconds,
             AtOnce = request.AtOnce,

@@ -206,7 +206,7 @@ internal static class ChannelActs
         (channel.Name, channel.Enabled, channel.Settings) = (request.Name.Trim(), request.Enabled, request.Settings);
         // Whatever it rested for may be mended now.
         channel.FreeAt = null;
-        (channel.QuietFrom, channel.QuietTo, channel.QuietPasses) = (Typed.Optional(request.QuietFrom), Typed.Optional(request.QuietTo), request.QuietPasses);
+        (channel.QuietFrom, channel.QuietTo, channel.QuietPasses) = (UserInput.Optional(request.QuietFrom), UserInput.Optional(request.QuietTo), request.QuietPasses);
         if (request.Token is { } token)
             channel.SealedToken = token.Length > 0 ? box.Seal(token) : null;
         if (request.SigningKey is { } signing)
@@ -252,9 +252,9 @@ internal static class ChannelActs
             return Refusal.OfField("channel-name", "name", "请填写通道名称，不超过50个字。");
         if (request.QuietPasses is not ("yellow" or "orange" or "red" or "none"))
             return Refusal.OfField("channel-passes", "quietPasses", "请选择静默时段仍然发送的级别。");
-        if (Typed.Optional(request.QuietFrom) is null != (Typed.Optional(request.QuietTo) is null))
+        if (UserInput.Optional(request.QuietFrom) is null != (UserInput.Optional(request.QuietTo) is null))
             return Refusal.OfField("channel-quiet", "quietTo", "静默时段的起止时间须一起填写，或者都不填。");
-        if (Typed.Optional(request.QuietFrom) is not null && (QuietHours.Read(request.QuietFrom) is null || QuietHours.Read(request.QuietTo) is null))
+        if (UserInput.Optional(request.QuietFrom) is not null && (QuietHours.Read(request.QuietFrom) is null || QuietHours.Read(request.QuietTo) is null))
             return Refusal.OfField("channel-quiet", "quietFrom", "静默时段请写成 22:00 这样的时间。");
         if (request.Kind == ChannelKind.Email)
         {

@@ -151,7 +151,7 @@ internal static partial class SubscriptionActs
         {
             ChannelKind.Email => MailAddress.TryCreate(text, out var mail) && mail.Address == text ? text : null,
             ChannelKind.WeComApp => WeComAccount.Read(text),
-            _ when MessageChannel.IsText(kind) => string.Concat(Typed.Narrow(text).Split(' ', '-')) is var number && Phone().IsMatch(number) ? number : null,
+            _ when MessageChannel.IsText(kind) => string.Concat(UserInput.Narrow(text).Split(' ', '-')) is var number && Phone().IsMatch(number) ? number : null,
             _ => "",
         };
     }

@@ -44,7 +44,7 @@ internal static class SiteSettings
 
     private static async Task<Results<NoContent, ProblemHttpResult>> SetAddress(NewAddress request, SettingsDesk desk, CancellationToken ct)
     {
-        var typed = Typed.Text(request.Address).Replace('：', ':').Replace('／', '/').Replace('。', '.');
+        var typed = UserInput.Text(request.Address).Replace('：', ':').Replace('／', '/').Replace('。', '.');
         if (typed.Length == 0)
             return await desk.Save(Address, new(request.Version, "不设置"), ct);
         if (

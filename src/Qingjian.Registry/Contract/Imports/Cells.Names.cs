@@ -22,9 +22,9 @@ public sealed partial class Cells
     /// <summary>Says which registered thing a cell was taken for, unless the cell has its name, alone or behind a code as in a drop-down list.</summary>
     public void Names(string title, string name, string? why = null)
     {
-        var (text, key) = (Typed.Text(row.Cells[Column(title)]), Typed.NameKey(name));
+        var (text, key) = (UserInput.Text(row.Cells[Column(title)]), UserInput.NameKey(name));
         var behindCode = text.Split([' ', '　'], 2) is [[var first, ..], var rest] && char.IsAsciiLetterOrDigit(first) ? rest : text;
-        if (Typed.NameKey(text) != key && Typed.NameKey(behindCode) != key)
+        if (UserInput.NameKey(text) != key && UserInput.NameKey(behindCode) != key)
             Stores(title, name, why);
     }
 
@@ -38,7 +38,7 @@ public sealed partial class Cells
     {
         ArgumentNullException.ThrowIfNull(divisions);
         var before = why is null ? stored.GetValueOrDefault(Column(title)) : null;
-        if (divisions.Find(code) is { } division && !Typed.NameKey(row.Cells[Column(title)]).EndsWith(Typed.NameKey(division.Name), StringComparison.Ordinal))
+        if (divisions.Find(code) is { } division && !UserInput.NameKey(row.Cells[Column(title)]).EndsWith(UserInput.NameKey(division.Name), StringComparison.Ordinal))
             Stores(title, divisions.NameOf(code), why ?? before?.Why, before?.ByDefault ?? byDefault);
     }
 
@@ -54,7 +54,7 @@ public sealed partial class Cells
         var named = candidates.Select(one => (Label: label(one), Thing: one)).OrderBy(one => one.Label, StringComparer.Ordinal).ToList();
         if (named.Count is > 0 and <= MostCandidates && named.DistinctBy(one => one.Label).Count() == named.Count)
         {
-            var chosen = Ask(title, typed ?? Typed.Text(row.Cells[Column(title)]), [.. named.Select(one => one.Label), NoneOfThem], why, fault);
+            var chosen = Ask(title, typed ?? UserInput.Text(row.Cells[Column(title)]), [.. named.Select(one => one.Label), NoneOfThem], why, fault);
             if (named.Find(one => one.Label == chosen).Thing is { } meant)
                 return meant;
         }
@@ -62,5 +62,5 @@ public sealed partial class Cells
         return null;
     }
 
-    private bool IsEmpty(string title) => Typed.Filled(row.Cells[Column(title)]).Length == 0;
+    private bool IsEmpty(string title) => UserInput.Filled(row.Cells[Column(title)]).Length == 0;
 }

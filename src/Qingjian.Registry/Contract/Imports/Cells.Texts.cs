@@ -4,12 +4,12 @@ namespace Qingjian.Registry.Contract.Imports;
 public sealed partial class Cells
 {
     /// <summary>Reads a text that must be there, on one line.</summary>
-    public string RequireLine(string title, int most) => AskedFields.ReadText(new(title) { Most = most }, title, Typed.Line(Text(title)), Faults);
+    public string RequireLine(string title, int most) => AskedFields.ReadText(new(title) { Most = most }, title, UserInput.Line(Text(title)), Faults);
 
     /// <summary>Reads a text on one line.</summary>
     /// <param name="otherwise">It stands in for an empty cell.</param>
     public string ReadLine(string title, int most = 200, string? otherwise = null) =>
-        AskedFields.ReadText(new(title) { Most = most, Optional = true }, title, Typed.Line(Optional(title) ?? otherwise), Faults);
+        AskedFields.ReadText(new(title) { Most = most, Optional = true }, title, UserInput.Line(Optional(title) ?? otherwise), Faults);
 
     /// <summary>Reads a long text with its line breaks.</summary>
     public string ReadLines(string title, int most) => AskedFields.ReadText(new(title) { Most = most, Optional = true }, title, Text(title), Faults);

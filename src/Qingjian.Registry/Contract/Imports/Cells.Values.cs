@@ -12,7 +12,7 @@ public sealed partial class Cells
     {
         if (Optional(title) is not { } text)
             return null;
-        if (!Typed.Degrees(text).Try(out var degrees, out var why))
+        if (!UserInput.Degrees(text).Try(out var degrees, out var why))
         {
             Spoilt(title, why.Message);
             return null;
@@ -21,13 +21,13 @@ public sealed partial class Cells
         return degrees;
     }
 
-    /// <summary>A number, see <see cref="Typed.Number"/>, in the unit that the title of the column names; null when the cell is empty or wrong.</summary>
+    /// <summary>A number, see <see cref="UserInput.Number"/>, in the unit that the title of the column names; null when the cell is empty or wrong.</summary>
     public decimal? Number(string title)
     {
         if (Optional(title) is not { } text)
             return null;
         var unit = Amounts.UnitOf(title);
-        if (!(unit.Length > 0 ? Amounts.Read(text, unit) : Typed.Number(Uncounted(title, text))).Try(out var number, out var why))
+        if (!(unit.Length > 0 ? Amounts.Read(text, unit) : UserInput.Number(Uncounted(title, text))).Try(out var number, out var why))
         {
             Spoilt(title, why.Message);
             return null;
@@ -44,7 +44,7 @@ public sealed partial class Cells
         if (Number(title) is not { } number)
             return null;
         if (number > 0 && number < least && !Text(title).Contains('%', StringComparison.Ordinal))
-            Fault(title, $"“{Text(title)}”不到{least}%，可能是表格软件去掉了百分号，请核对是否应为{Typed.Trimmed(number * 100)}。");
+            Fault(title, $"“{Text(title)}”不到{least}%，可能是表格软件去掉了百分号，请核对是否应为{UserInput.Trimmed(number * 100)}。");
         return number;
     }
 
@@ -53,14 +53,14 @@ public sealed partial class Cells
     {
         if (Optional(title) is not { } text)
             return null;
-        if (TwoLimits().Match(Typed.Narrow(text)) is { Success: true } two)
+        if (TwoLimits().Match(UserInput.Narrow(text)) is { Success: true } two)
         {
             var both = two.Groups["limit"].Captures.Select(limit => two.Groups["sign"].Value + limit.Value + two.Groups["unit"].Value).ToList();
             if (Doubt(title, text, both, "有两个限值，括号里的另有适用条件，如水温不高于12℃。") is not { } chosen)
                 return null;
             text = chosen;
         }
-        if (!Typed.Bounds(text).Try(out var bounds, out var why))
+        if (!UserInput.Bounds(text).Try(out var bounds, out var why))
         {
             Spoilt(title, why.Message);
             return null;
@@ -80,12 +80,12 @@ public sealed partial class Cells
         return null;
     }
 
-    /// <summary>A day, see <see cref="Typed.Day"/>.</summary>
+    /// <summary>A day, see <see cref="UserInput.Day"/>.</summary>
     public DateOnly? Day(string title)
     {
         if (Optional(title) is not { } text)
             return null;
-        if (!Typed.Day(text).Try(out var day, out var why))
+        if (!UserInput.Day(text).Try(out var day, out var why))
         {
             Spoilt(title, why.Message);
             return null;
@@ -94,8 +94,8 @@ public sealed partial class Cells
         return day;
     }
 
-    /// <summary>A moment of Beijing's clock, see <see cref="Typed.Moment(string)"/>.</summary>
-    public DateTime? Moment(string title) => Optional(title) is { } text ? Moment(title, text, Typed.Moment(text), Typed.HasClock(text)) : null;
+    /// <summary>A moment of Beijing's clock, see <see cref="UserInput.Moment(string)"/>.</summary>
+    public DateTime? Moment(string title) => Optional(title) is { } text ? Moment(title, text, UserInput.Moment(text), UserInput.HasClock(text)) : null;
 
     /// <summary>A moment whose day and time may stand in two columns, in either order; an hour may stand there alone.</summary>
     /// <param name="title">Column of the day, or of both.</param>
@@ -103,7 +103,7 @@ public sealed partial class Cells
     public DateTime? Moment(string title, string beside)
     {
         var (one, other) = (Text(title), Text(beside));
-        return other.Length == 0 ? Moment(title) : Moment(title, $"{one} {other}", Typed.Moment(one, other), withClock: true);
+        return other.Length == 0 ? Moment(title) : Moment(title, $"{one} {other}", UserInput.Moment(one, other), withClock: true);
     }
 
     /// <summary>A moment whose day was put together from several columns.</summary>
@@ -112,8 +112,8 @@ public sealed partial class Cells
     /// <param name="beside">Column of the time; may be empty.</param>
     public DateTime? MomentOn(string title, string day, string beside) =>
         Optional(beside) is { } time
-            ? Moment(title, Text(title), Typed.Moment(day, time), withClock: true)
-            : Moment(title, Text(title), Typed.Moment(day), withClock: false);
+            ? Moment(title, Text(title), UserInput.Moment(day, time), withClock: true)
+            : Moment(title, Text(title), UserInput.Moment(day), withClock: false);
 
     /// <summary>A last day; words for “for good” stand for none.</summary>
     public DateOnly? LastDay(string title, DateOnly? first = null) => IsForGood(Term(title)?.Last ?? Text(title)) ? null : EndOfTerm(title, first);
@@ -127,19 +127,19 @@ public sealed partial class Cells
     /// <param name="wordsWillDo">A term that names no day, such as 立行立改, gives null without a fault.</param>
     public DateOnly? Deadline(string title, DateOnly? set, bool wordsWillDo = false)
     {
-        var text = Typed.Narrow(Text(title));
-        if (text.Length == 0 || Typed.Day(text).Try(out _, out _))
+        var text = UserInput.Narrow(Text(title));
+        if (text.Length == 0 || UserInput.Day(text).Try(out _, out _))
             return Day(title);
         var said = Due().Match(text).Groups;
         var (when, count) = (said["when"].Value, said["count"].Success ? (int?)ChineseNumber.Read(said["count"].Value) : null);
         count ??= int.TryParse(said["count"].Value, CultureInfo.InvariantCulture, out var figure) ? figure : null;
         var due =
-            Typed.Day(when).Try(out var day, out _) ? day
-            : Typed.EndOfMonth(said["year"].Success ? $"{said["year"].Value}年12月" : when) is { } end ? end
+            UserInput.Day(when).Try(out var day, out _) ? day
+            : UserInput.EndOfMonth(said["year"].Success ? $"{said["year"].Value}年12月" : when) is { } end ? end
             : set is not { Year: < 9000 } start ? null
             : count is { } days ? start.AddDays(days)
-            : Typed.Months(when) is { } months ? start.AddMonths(months)
-            : Term(title) is { } term && Typed.Day(term.Last).Try(out day, out _) ? day
+            : UserInput.Months(when) is { } months ? start.AddMonths(months)
+            : Term(title) is { } term && UserInput.Day(term.Last).Try(out day, out _) ? day
             : (DateOnly?)null;
         if (due is { } last)
             Stores(title, last.ToString("O", CultureInfo.InvariantCulture), "按期限的最后一天。");
@@ -156,15 +156,15 @@ public sealed partial class Cells
     public DateOnly? EndOfTerm(string title, DateOnly? first)
     {
         var text = Text(title);
-        if (Term(title) is { } term && Typed.Day(term.Last).Try(out var last, out _))
+        if (Term(title) is { } term && UserInput.Day(term.Last).Try(out var last, out _))
         {
             if (last < term.First)
                 Spoilt(title, $"“{text}”的止日早于起日，请核对。");
             return Reckoned(last, "取这段期间的最后一天。");
         }
-        if (Typed.EndOfMonth(text) is { } end)
+        if (UserInput.EndOfMonth(text) is { } end)
             return Reckoned(end, "只写到月，按这个月的最后一天。");
-        if (Typed.Months(text) is not { } months)
+        if (UserInput.Months(text) is not { } months)
             return Day(title);
         if (first is { Year: < 9000 } start)
             return Reckoned(start.AddMonths(months).AddDays(-1), $"从起始日期算{text}。");
@@ -178,29 +178,29 @@ public sealed partial class Cells
         }
     }
 
-    /// <summary>Yes or no, see <see cref="Typed.Flag(string, string)"/>; empty is no. Any other word is asked.</summary>
+    /// <summary>Yes or no, see <see cref="UserInput.Flag(string, string)"/>; empty is no. Any other word is asked.</summary>
     public bool Flag(string title)
     {
         var text = Optional(title) ?? (AsTyped(title) == "无" ? "无" : "");
         if (text.Length == 0)
             return false;
-        if (Typed.Flag(text, title) is not { } yes)
+        if (UserInput.Flag(text, title) is not { } yes)
             return Asked(title, text, YesNo, "看不出是“是”还是“否”。") == "是";
         Stores(title, yes ? "是" : "否");
         return yes;
     }
 
-    /// <summary>One of the named choices, see <see cref="Typed.Choice{T}"/>; the default when empty. A word that is not plain is asked. Of several words for
+    /// <summary>One of the named choices, see <see cref="UserInput.Choice{T}"/>; the default when empty. A word that is not plain is asked. Of several words for
     /// one value the first is that of the pages.</summary>
     public T Choice<T>(string title, IReadOnlyList<(string Word, T Value)> choices, T otherwise)
     {
         ArgumentNullException.ThrowIfNull(choices);
         // 无 may be a choice.
-        var text = Optional(title) ?? choices.Select(choice => choice.Word).FirstOrDefault(word => word == Typed.Text(row.Cells[Column(title)]));
+        var text = Optional(title) ?? choices.Select(choice => choice.Word).FirstOrDefault(word => word == UserInput.Text(row.Cells[Column(title)]));
         if (text is null || Meant(title, text, choices) is not (>= 0 and var at))
             return otherwise;
         var shown = choices.First(choice => EqualityComparer<T>.Default.Equals(choice.Value, choices[at].Value)).Word;
-        if (Typed.NameKey(shown) != Typed.NameKey(text))
+        if (UserInput.NameKey(shown) != UserInput.NameKey(text))
             Stores(title, shown);
         return choices[at].Value;
     }
@@ -226,12 +226,12 @@ public sealed partial class Cells
         return chosen;
     }
 
-    /// <summary>A measured value as it was reported, see <see cref="Typed.Reading"/>; null when the cell is empty or wrong.</summary>
+    /// <summary>A measured value as it was reported, see <see cref="UserInput.Reading"/>; null when the cell is empty or wrong.</summary>
     public MeasuredValue? Reading(string title)
     {
         if (Optional(title) is not { } text)
             return null;
-        if (!Typed.Reading(text).Try(out var read, out var why))
+        if (!UserInput.Reading(text).Try(out var read, out var why))
         {
             Spoilt(title, why.Message);
             return null;
@@ -265,7 +265,7 @@ public sealed partial class Cells
             );
             return null;
         }
-        var value = times == 1 && read.Bound != Bound.Below ? number : Typed.Trimmed(number * times / (read.Bound == Bound.Below ? 2 : 1));
+        var value = times == 1 && read.Bound != Bound.Below ? number : UserInput.Trimmed(number * times / (read.Bound == Bound.Below ? 2 : 1));
         Shows(
             title,
             Plain(times != 1 && Math.Abs(value) > 0.001m ? decimal.Round(value, 9) : value),
@@ -291,12 +291,12 @@ public sealed partial class Cells
     /// <param name="why">One short sentence, where the step is not plain.</param>
     public void Shows(string title, string figure, string unit = "", string? why = null)
     {
-        var cell = Typed.Text(row.Cells[Column(title)]);
+        var cell = UserInput.Text(row.Cells[Column(title)]);
         var same =
             cell == figure
             || (
                 Printed().Match(cell) is { Success: true } printed
-                && Typed.Number(printed.Groups["number"].Value).Try(out var number, out _)
+                && UserInput.Number(printed.Groups["number"].Value).Try(out var number, out _)
                 && Plain(number) == figure
             );
         Stores(title, same && why is null ? cell : $"{figure} {unit}".Trim(), why);
@@ -308,7 +308,7 @@ public sealed partial class Cells
 
     private static readonly char[] Separators = ['、', ',', '，', ';', '；', '/', '\n'];
 
-    private static string Plain(decimal number) => Typed.Trimmed(number).ToString(CultureInfo.InvariantCulture);
+    private static string Plain(decimal number) => UserInput.Trimmed(number).ToString(CultureInfo.InvariantCulture);
 
     // 5台 below 数量, and 30天 below 天数.
     private static string Uncounted(string title, string text) =>
@@ -321,13 +321,13 @@ public sealed partial class Cells
 
     private (DateOnly First, string Last)? Term(string title)
     {
-        var text = Typed.Narrow(Text(title)).TrimStart('自', '从').TrimEnd('。', '止');
+        var text = UserInput.Narrow(Text(title)).TrimStart('自', '从').TrimEnd('。', '止');
         for (var at = 6; at < Math.Min(text.Length, 30); at++)
             if (
                 text[at] is '至' or '到' or '~' or '〜' or '—' or '–' or '-'
-                && Typed.Day(text[..at].TrimEnd(' ', '起', ',')).Try(out var first, out _)
+                && UserInput.Day(text[..at].TrimEnd(' ', '起', ',')).Try(out var first, out _)
                 && text[(at + 1)..].Trim('—', '-', ' ') is var last
-                && (IsForGood(last) || Typed.Day(last).Try(out _, out _))
+                && (IsForGood(last) || UserInput.Day(last).Try(out _, out _))
             )
                 return (first, last);
         return null;
@@ -363,7 +363,7 @@ public sealed partial class Cells
 
     private int Meant<T>(string title, string text, IReadOnlyList<(string Word, T Value)> choices)
     {
-        var match = Typed.Choice(text, choices);
+        var match = UserInput.Choice(text, choices);
         if (match.At >= 0)
             return match.At;
         var near = match.Near.Select(at => choices[at]).ToList();

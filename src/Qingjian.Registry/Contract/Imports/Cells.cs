@@ -28,7 +28,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     /// <summary>The text of a column; empty when it is not filled in, when a sign stands there for nothing, or when an office program spoilt it.</summary>
     public string Text(string title)
     {
-        var text = Typed.Filled(row.Cells[Column(title)]);
+        var text = UserInput.Filled(row.Cells[Column(title)]);
         if (text.Length == 0 && row.Cells[Column(title)].Any(char.IsLetter))
             emptied.Add(Column(title));
         if (SheetText.Fault(text) is { } fault)
@@ -44,7 +44,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     public string AsTyped(string title)
     {
         verbatim.Add(Column(title));
-        return Typed.Text(row.Cells[Column(title)]);
+        return UserInput.Text(row.Cells[Column(title)]);
     }
 
     /// <summary>The text, or null when there is none.</summary>
@@ -58,7 +58,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     public void Stores(string title, string value, string? why = null, bool byDefault = false)
     {
         var column = Column(title);
-        if (value == Typed.Text(row.Cells[column]))
+        if (value == UserInput.Text(row.Cells[column]))
             stored.Remove(column);
         else
             stored[column] = new(column, value, why) { ByDefault = byDefault };
@@ -77,7 +77,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     public ImportRow AsSettled() =>
         row with
         {
-            Cells = [.. row.Cells.Select((text, at) => doubts.Find(doubt => doubt.Column == at && doubt.Typed == Typed.Text(text))?.Chosen ?? text)],
+            Cells = [.. row.Cells.Select((text, at) => doubts.Find(doubt => doubt.Column == at && doubt.Typed == UserInput.Text(text))?.Chosen ?? text)],
         };
 
     /// <summary>Leaves the row out because what it speaks of is stored already, and this import does not change it.</summary>
@@ -154,7 +154,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
             doubts.Add(new(column, typed, options, why, chosen));
         if (chosen is null)
             Spoilt(title, fault);
-        else if (typed == Typed.Text(row.Cells[column]))
+        else if (typed == UserInput.Text(row.Cells[column]))
             Stores(title, chosen, AsChosen);
         return chosen;
     }

@@ -43,11 +43,11 @@ public sealed class Owners
         only = enterprises.Count == 1 ? enterprises.First() : null;
         byCode = enterprises.ToLookup(e => e.CreditCode);
         byPermit = enterprises.ToLookup(e => e.PermitNo);
-        byLegalName = enterprises.Where(e => e.LegalName.Length > 0).ToLookup(e => Typed.NameKey(e.LegalName));
+        byLegalName = enterprises.Where(e => e.LegalName.Length > 0).ToLookup(e => UserInput.NameKey(e.LegalName));
         byName = enterprises
             .Select(e => (e.Name, Now: e))
             .Concat(merged)
-            .Select(e => (Key: Typed.NameKey(e.Name), e.Now))
+            .Select(e => (Key: UserInput.NameKey(e.Name), e.Now))
             .Distinct()
             .ToLookup(e => e.Key, e => e.Now);
         outlets = mouths.ToLookup(o => o.EnterpriseId);
@@ -111,7 +111,7 @@ public sealed class Owners
     /// <summary>The sources that a text may mean: those of this credit code, else of this permit, name, or name on the business licence.</summary>
     public IReadOnlyList<SourceEnterprise> Named(string text)
     {
-        var (code, name) = (Plants.CodeOf(text), Typed.NameKey(text));
+        var (code, name) = (Plants.CodeOf(text), UserInput.NameKey(text));
         return [.. new[] { byCode[code], byPermit[code], byName[name], byLegalName[name] }.FirstOrDefault(found => found.Any()) ?? []];
     }
 
@@ -119,11 +119,11 @@ public sealed class Owners
     /// comes back without it, so that the import asks.</summary>
     public string? NameIn(string text)
     {
-        var key = Typed.NameKey(text);
+        var key = UserInput.NameKey(text);
         var held = stems.Value.Where(e => e.Stem.Length >= ShortestStem && key.Contains(e.Stem, StringComparison.Ordinal)).ToList();
         // The name of a plant holds that of its company.
         return held.Where(e => !held.Exists(other => other.Stem != e.Stem && other.Stem.Contains(e.Stem, StringComparison.Ordinal)))
-                .Select(e => key.Contains(Typed.NameKey(e.Source.Name), StringComparison.Ordinal) ? e.Source.Name : e.Stem)
+                .Select(e => key.Contains(UserInput.NameKey(e.Source.Name), StringComparison.Ordinal) ? e.Source.Name : e.Stem)
                 .Distinct()
                 .ToList()
                 is [var one]
@@ -143,7 +143,7 @@ public sealed class Owners
             title,
             plant.Name,
             text.Length == 0 || code == plant.CreditCode || code == plant.PermitNo ? null
-                : Typed.NameKey(text) == Typed.NameKey(plant.LegalName) ? "按营业执照名称找到。"
+                : UserInput.NameKey(text) == UserInput.NameKey(plant.LegalName) ? "按营业执照名称找到。"
                 : "登记的名称与表中不同：按代码或者合并前的名称找到，请核对。"
         );
         return plant;
@@ -170,7 +170,7 @@ public sealed class Owners
     }
 
     /// <summary>A name without its legal form.</summary>
-    public static string Stem(string name) => LegalForms.Aggregate(Typed.NameKey(name), (rest, form) => rest.Replace(form, "", StringComparison.Ordinal));
+    public static string Stem(string name) => LegalForms.Aggregate(UserInput.NameKey(name), (rest, form) => rest.Replace(form, "", StringComparison.Ordinal));
 
     /// <summary>The outlet of a row, by code or by name, or null with a fault of its cell.</summary>
     public SourceOutlet? Outlet(Cells cells, SourceEnterprise owner, string title = OutletTitle)
@@ -183,13 +183,13 @@ public sealed class Owners
             cells.Fault(title, "请填写排放口编号。");
             return null;
         }
-        var (code, name) = (CodeText.Normalise(text, out _), Typed.NameKey(text));
+        var (code, name) = (CodeText.Normalise(text, out _), UserInput.NameKey(text));
         if (outlets[owner.Id].FirstOrDefault(o => o.Code == code) is { } found)
         {
             cells.Stores(title, found.Code);
             return found;
         }
-        var named = outlets[owner.Id].Where(o => Typed.NameKey(o.Name) == name || Typed.NameKey(o.Code + o.Name) == name).ToList();
+        var named = outlets[owner.Id].Where(o => UserInput.NameKey(o.Name) == name || UserInput.NameKey(o.Code + o.Name) == name).ToList();
         if (named is [var one])
         {
             cells.Names(title, Both(one), "按排放口名称找到。");

@@ -86,7 +86,7 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
 
     /// <summary>Whether the caller is a security administrator, and somebody else bears his name.</summary>
     public static bool IsNamesake(Caller caller, string personId, string name) =>
-        caller.Role == Role.SecurityAdministrator && !caller.Is(personId) && Typed.NameKey(name) == Typed.NameKey(caller.Name);
+        caller.Role == Role.SecurityAdministrator && !caller.Is(personId) && UserInput.NameKey(name) == UserInput.NameKey(caller.Name);
 
     /// <summary>The refusal of giving one's own name to an account that already has posts.</summary>
     public static Refusal OwnName(string field) =>

@@ -10,7 +10,7 @@ internal static class NetworkList
     /// <summary>What somebody typed, with any sign between the networks.</summary>
     public static Outcome<string> Read(string? typed, string field)
     {
-        var texts = Typed.Narrow(typed ?? "").Split([',', ';', '、', ' ', '\n', '\r', '\t'], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();
+        var texts = UserInput.Narrow(typed ?? "").Split([',', ';', '、', ' ', '\n', '\r', '\t'], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();
         if (texts.Count > Most)
             return Refusal.OfField("networks", field, $"最多写{Most}个地址或网段，请把相邻的合成一个网段。");
         if (texts.Find(text => Networks.Read(text) is null) is { } wrong)

@@ -153,7 +153,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
 
     private string ReadIndustry(string? typed, List<Refusal> faults, List<FormNote> notes)
     {
-        var text = Typed.Narrow(typed ?? "");
+        var text = UserInput.Narrow(typed ?? "");
         var code = LeadingCode().Match(text) is { Success: true } found
             ? found.Groups["digits"].Value
             : (divisions.Industries.Named(text) is [var named, ..] ? named.Code : text);

@@ -47,7 +47,7 @@ internal static class ApplyAsModelUnit
             OrganisationName = unit.ShortName,
             ReviewedIn = Above(unit),
             ApplicantId = db.Caller.PersonId,
-            Statement = Typed.Text(request.Statement),
+            Statement = UserInput.Text(request.Statement),
             Lines = [.. sheet.Body.Items.Zip(marks, (item, mark) => new ModelUnitLine(item, mark.Points, mark.Note!))],
             PassPoints = sheet.Body.PassPoints,
             OwnPoints = marks.Sum(mark => mark.Points),

@@ -108,7 +108,7 @@ internal sealed record ModelUnitMark(string Code, int Points, string? Note = nul
         {
             if (marks.Where(each => each?.Code == item.Code).ToList() is not [var mark] || mark.Points < 0 || mark.Points > item.Worth)
                 return Refusal.OfField("model-unit-mark", item.Code, $"“{item.Name}”请给一个0到{item.Worth}的分数。");
-            var note = Typed.Text(mark.Note);
+            var note = UserInput.Text(mark.Note);
             if (note.Length > LongestNote)
                 return Refusal.OfField("model-unit-note", item.Code, $"“{item.Name}”的说明不超过{LongestNote}个字。");
             if (explained && mark.Points < item.Worth && note.Length == 0)

@@ -3,13 +3,13 @@ namespace Qingjian.Staff.Agencies.ModelUnits;
 /// <summary>评审, item by item. The figures of the day are kept with the points, since they move on.</summary>
 internal sealed class ScoreModelUnit(UnitGauges gauges) : ActOn<ModelUnitReview, ScoreModelUnit.Request>
 {
-    internal sealed record Request(long Version, IReadOnlyList<ModelUnitMark> Marks) : IAsk;
+    internal sealed record Request(long Version, IReadOnlyList<ModelUnitMark> Marks) : IRequest;
 
     public override Task<Refusal?> Not(ModelUnitReview entity, Work work) => Task.FromResult(entity.Partial(work.Caller));
 
-    public override async Task<Refusal?> Do(ModelUnitReview entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(ModelUnitReview entity, Request request, Work work)
     {
-        if (!ModelUnitMark.For([.. entity.Lines.Select(line => line.Item)], ask.Marks, explained: true).Try(out var marks, out var why))
+        if (!ModelUnitMark.For([.. entity.Lines.Select(line => line.Item)], request.Marks, explained: true).Try(out var marks, out var why))
             return why;
         var read = await gauges.Of(entity.OrganisationId, work.Cancellation);
         // The form offers the figure as the reason for points taken off; it is none for more points than it suggests.

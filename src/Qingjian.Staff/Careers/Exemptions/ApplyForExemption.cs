@@ -24,9 +24,9 @@ internal static class ApplyForExemption
             Number = $"免责〔{year}〕{await db.NextNumber("exemption", caller.DivisionCode[..4], year, ct)}号",
             PersonId = caller.PersonId,
             PersonName = caller.Name,
-            Matter = Typed.Text(request.Matter),
-            Reference = Typed.Line(request.Reference),
-            Diligence = Typed.Text(request.Diligence),
+            Matter = UserInput.Text(request.Matter),
+            Reference = UserInput.Line(request.Reference),
+            Diligence = UserInput.Text(request.Diligence),
             AppliedAt = db.Now,
         };
         await desk.Commit(exemption, desk.Begin(exemption, "apply", "申请", ct));

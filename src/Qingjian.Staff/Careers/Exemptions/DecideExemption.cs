@@ -3,14 +3,14 @@ namespace Qingjian.Staff.Careers.Exemptions;
 /// <summary>认定.</summary>
 internal sealed class DecideExemption : ActOn<Exemption, DecideExemption.Request>
 {
-    internal sealed record Request(long Version, [Asks("结论")] ExemptionResult Result, [Asks("依据和理由", Most = 2000)] string Grounds) : IAsk;
+    internal sealed record Request(long Version, [Asks("结论")] ExemptionResult Result, [Asks("依据和理由", Most = 2000)] string Grounds) : IRequest;
 
     public override Task<Refusal?> Not(Exemption entity, Work work) => Task.FromResult(entity.Involved(work.Caller));
 
-    public override Task<Refusal?> Do(Exemption entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Exemption entity, Request request, Work work)
     {
-        entity.Grounds = Typed.Text(ask.Grounds);
-        entity.State = ask.Result switch
+        entity.Grounds = UserInput.Text(request.Grounds);
+        entity.State = request.Result switch
         {
             ExemptionResult.Exempt => ExemptionState.Exempted,
             ExemptionResult.Lessen => ExemptionState.Lessened,

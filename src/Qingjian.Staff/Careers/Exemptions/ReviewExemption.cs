@@ -3,13 +3,13 @@ namespace Qingjian.Staff.Careers.Exemptions;
 /// <summary>核查.</summary>
 internal sealed class ReviewExemption : ActOn<Exemption, ReviewExemption.Request>
 {
-    internal sealed record Request(long Version, [Asks("核查情况", Most = 2000)] string Findings, [Asks("建议")] ExemptionResult Advice) : IAsk;
+    internal sealed record Request(long Version, [Asks("核查情况", Most = 2000)] string Findings, [Asks("建议")] ExemptionResult Advice) : IRequest;
 
     public override Task<Refusal?> Not(Exemption entity, Work work) => Task.FromResult(entity.Involved(work.Caller));
 
-    public override Task<Refusal?> Do(Exemption entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Exemption entity, Request request, Work work)
     {
-        (entity.ReviewerId, entity.Findings, entity.Advice, entity.ReviewedAt) = (work.Caller.PersonId, Typed.Text(ask.Findings), ask.Advice, work.Now);
+        (entity.ReviewerId, entity.Findings, entity.Advice, entity.ReviewedAt) = (work.Caller.PersonId, UserInput.Text(request.Findings), request.Advice, work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -11,5 +11,5 @@ internal static class MentoringLife
         .Act<SumUpMentoring, SumUpMentoring.Request>("sum-up", "提交总结", Permission.ReadPeople, From(Running).To(Summed))
         .Act<PassMentoring, PassMentoring.Request>("pass", "考核合格", Permission.KeepStaffFiles, From(Summed).To(Passed))
         .Act<ProlongMentoring, ProlongMentoring.Request>("prolong", "延长带教", Permission.KeepStaffFiles, From(Running, Summed).To(Running))
-        .Act<Reasoned>("dissolve", "解除结对", Permission.KeepStaffFiles, From(Running, Summed).To(Dissolved));
+        .Act<ReasonRequest>("dissolve", "解除结对", Permission.KeepStaffFiles, From(Running, Summed).To(Dissolved));
 }

@@ -44,7 +44,7 @@ internal static class PairOfficers
             Mentor = mentor.Name,
             LearnerId = learner.Id,
             Learner = learner.Name,
-            Goals = [.. request.Goals.Split('\n').Select(Typed.Line).Where(line => line.Length > 0).Distinct().Select(line => new MentoringGoal(line))],
+            Goals = [.. request.Goals.Split('\n').Select(UserInput.Line).Where(line => line.Length > 0).Distinct().Select(line => new MentoringGoal(line))],
             BegunAt = db.Now,
             DueAt = BeijingTime.EndOf(request.Until),
         };

@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Careers.Mentors;
 /// <summary>考核合格.</summary>
 internal sealed class PassMentoring : ActOn<Mentoring, PassMentoring.Request>
 {
-    internal sealed record Request(long Version, [Asks("考核意见", Most = 1000)] string Review) : IAsk;
+    internal sealed record Request(long Version, [Asks("考核意见", Most = 1000)] string Review) : IRequest;
 
     public override Task<Refusal?> Not(Mentoring entity, Work work) =>
         Task.FromResult(
@@ -15,9 +15,9 @@ internal sealed class PassMentoring : ActOn<Mentoring, PassMentoring.Request>
                 )
         );
 
-    public override Task<Refusal?> Do(Mentoring entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Mentoring entity, Request request, Work work)
     {
-        entity.Review = Typed.Text(ask.Review);
+        entity.Review = UserInput.Text(request.Review);
         return Task.FromResult<Refusal?>(null);
     }
 }

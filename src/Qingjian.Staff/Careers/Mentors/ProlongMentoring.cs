@@ -3,16 +3,16 @@ namespace Qingjian.Staff.Careers.Mentors;
 /// <summary>延长带教.</summary>
 internal sealed class ProlongMentoring : ActOn<Mentoring, ProlongMentoring.Request>
 {
-    internal sealed record Request(long Version, [Asks("带教至")] DateOnly Until, [Asks("理由", Most = 500)] string Reason) : IAsk, IReasoned;
+    internal sealed record Request(long Version, [Asks("带教至")] DateOnly Until, [Asks("理由", Most = 500)] string Reason) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Mentoring entity, Work work) => Task.FromResult(entity.OwnPair(work.Caller));
 
-    public override Task<Refusal?> Do(Mentoring entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Mentoring entity, Request request, Work work)
     {
-        if (ask.Until <= work.Today || BeijingTime.EndOf(ask.Until) < entity.DueAt)
+        if (request.Until <= work.Today || BeijingTime.EndOf(request.Until) < entity.DueAt)
             return Task.FromResult<Refusal?>(Refusal.OfField("mentoring-until", "until", "请选择今天以后、不早于原定期限的一天。"));
-        entity.DueAt = BeijingTime.EndOf(ask.Until);
-        work.Say($"延长带教至{BeijingTime.InChinese(ask.Until)}");
+        entity.DueAt = BeijingTime.EndOf(request.Until);
+        work.Say($"延长带教至{BeijingTime.InChinese(request.Until)}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -7,18 +7,18 @@ internal sealed class ReachGoal : ActOn<Mentoring, ReachGoal.Request>
         long Version,
         [Asks("目标", Most = 1000)] string Goal,
         [Asks("达成情况", Most = 300, Example = "例如：在哪次任务中独立完成")] string Shown
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<bool> Useful(Mentoring entity, Work work) => Task.FromResult(entity.Goals.Any(goal => goal.ReachedOn is null));
 
     public override Task<Refusal?> Not(Mentoring entity, Work work) => Task.FromResult(entity.NotMentor(work.Caller));
 
-    public override Task<Refusal?> Do(Mentoring entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Mentoring entity, Request request, Work work)
     {
-        if (!entity.Goals.Any(goal => goal.Text == ask.Goal && goal.ReachedOn is null))
+        if (!entity.Goals.Any(goal => goal.Text == request.Goal && goal.ReachedOn is null))
             return Task.FromResult<Refusal?>(Refusal.OfField("goal-unknown", "goal", "请选择一个还没有达成的目标。"));
-        entity.Goals = [.. entity.Goals.Select(goal => goal.Text == ask.Goal ? new(goal.Text, work.Today, Typed.Text(ask.Shown)) : goal)];
-        work.Say($"达成目标：{ask.Goal}");
+        entity.Goals = [.. entity.Goals.Select(goal => goal.Text == request.Goal ? new(goal.Text, work.Today, UserInput.Text(request.Shown)) : goal)];
+        work.Say($"达成目标：{request.Goal}");
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -3,13 +3,13 @@ namespace Qingjian.Staff.Careers.Mentors;
 /// <summary>提交总结, whether all goals were reached or not.</summary>
 internal sealed class SumUpMentoring : ActOn<Mentoring, SumUpMentoring.Request>
 {
-    internal sealed record Request(long Version, [Asks("带教总结", Most = 2000)] string Summary) : IAsk;
+    internal sealed record Request(long Version, [Asks("带教总结", Most = 2000)] string Summary) : IRequest;
 
     public override Task<Refusal?> Not(Mentoring entity, Work work) => Task.FromResult(entity.NotMentor(work.Caller));
 
-    public override Task<Refusal?> Do(Mentoring entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Mentoring entity, Request request, Work work)
     {
-        (entity.Summary, entity.SummedAt) = (Typed.Text(ask.Summary), work.Now);
+        (entity.Summary, entity.SummedAt) = (UserInput.Text(request.Summary), work.Now);
         return Task.FromResult<Refusal?>(null);
     }
 }

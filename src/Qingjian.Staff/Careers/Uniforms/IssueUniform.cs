@@ -41,7 +41,7 @@ internal static class IssueUniform
                     Zone = request.Zone,
                     Pieces = before[garment.Code].Any() ? allowance.RenewedPieces : allowance.FirstPieces,
                     Unit = garment.Unit,
-                    Size = Typed.Line(request.Size),
+                    Size = UserInput.Line(request.Size),
                     IssuedOn = request.IssuedOn,
                     DueOn = request.IssuedOn.AddYears(allowance.ServiceYears),
                 }
@@ -49,7 +49,7 @@ internal static class IssueUniform
         }
         var title = $"配发{person.Name}{(garments.Count == 1 ? garments[0].Name : $"制式服装{garments.Count}种")}";
         await db.Commit(
-            new Act("uniform.issue", "person", person.Id, title) { Reason = Typed.Text(request.Reason) is { Length: > 0 } said ? said : null },
+            new Act("uniform.issue", "person", person.Id, title) { Reason = UserInput.Text(request.Reason) is { Length: > 0 } said ? said : null },
             ct
         );
         live.Raise("people");
@@ -87,7 +87,7 @@ internal static class IssueUniform
             return Refusal.OfField("uniform-garment", "garment", $"{request.Zone.InChinese()}不配发这个品种，请核对气候区和品种。");
         if (before[one.Code].Any(each => each.IssuedOn >= request.IssuedOn))
             return Refusal.OfField("uniform-day", "issuedOn", $"{one.Name}在这一天或者之后已有配发记录，请按先后登记。");
-        if (!IsDue(one) && Typed.Text(request.Reason).Length == 0)
+        if (!IsDue(one) && UserInput.Text(request.Reason).Length == 0)
             return Refusal.OfField("uniform-early", "reason", $"{one.Name}的使用年限未满，提前换发请写明理由。");
         return new List<Garment> { one };
 

@@ -35,9 +35,9 @@ internal static class DescribeModel
             return why.ToProblem();
         db.Expect(model, request.Version);
         (model.Maker, model.Parameters, model.Troubleshooting) = (
-            Typed.Line(request.Maker),
-            Typed.Text(request.Parameters),
-            Typed.Text(request.Troubleshooting)
+            UserInput.Line(request.Maker),
+            UserInput.Text(request.Parameters),
+            UserInput.Text(request.Troubleshooting)
         );
         (model.Videos, model.Manuals) = (videos, manuals);
         if (model.KeptBy.Length == 0)

@@ -28,7 +28,7 @@ internal sealed class DeviceModel : IOfHouse, IVersioned
     /// <summary>The model of this name, added when it is new. Its id follows from the name, so blanks and capitals make no second one.</summary>
     public static async Task<DeviceModel> Named(StaffDb db, EquipmentKind kind, string name, CancellationToken ct)
     {
-        var id = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{kind.Code}:{Typed.NameKey(name)}")), 0, 16);
+        var id = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{kind.Code}:{UserInput.NameKey(name)}")), 0, 16);
         return await db.FindAsync<DeviceModel>([id], ct)
             ?? db.Add(
                 new DeviceModel
@@ -36,7 +36,7 @@ internal sealed class DeviceModel : IOfHouse, IVersioned
                     Id = id,
                     KindCode = kind.Code,
                     KindName = kind.Name,
-                    Name = Typed.Line(name),
+                    Name = UserInput.Line(name),
                 }
             ).Entity;
     }

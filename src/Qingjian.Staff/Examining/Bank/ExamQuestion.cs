@@ -40,7 +40,7 @@ internal sealed class ExamQuestion : IScoped, IVersioned
     public long Version { get; set; }
 
     /// <summary>The same for two questions that differ in blanks, width or the order of their options alone.</summary>
-    public string Likeness() => $"{CourseId}|{Kind}|{Typed.NameKey(Stem)}|{string.Join('|', Options.Select(Typed.NameKey).Order(StringComparer.Ordinal))}";
+    public string Likeness() => $"{CourseId}|{Kind}|{UserInput.NameKey(Stem)}|{string.Join('|', Options.Select(UserInput.NameKey).Order(StringComparer.Ordinal))}";
 
     public static ExamQuestion Of(Course course, ExamQuestionKind kind, DateTimeOffset now) =>
         new()

@@ -115,7 +115,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
         await (await banks.Courses(ct)).Where(course => course.State == CourseState.Offered).OrderBy(course => course.Division).ToListAsync(ct);
 
     private static Course? Named(List<Course> courses, string? title) =>
-        title is null ? null : courses.Find(course => Typed.NameKey(course.Title) == Typed.NameKey(title));
+        title is null ? null : courses.Find(course => UserInput.NameKey(course.Title) == UserInput.NameKey(title));
 
     // 无 may be an option or an answer, but a picture or a failed formula is neither.
     private static string Written(Cells cells, string title) => cells.Optional(title) ?? cells.AsTyped(title);
@@ -134,7 +134,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
     private static IReadOnlyList<string> Options(Cells cells)
     {
         var options = Letters.Select(letter => Written(cells, $"选项{letter}")).ToList();
-        var last = options.FindLastIndex(option => Typed.Filled(option).Length > 0);
+        var last = options.FindLastIndex(option => UserInput.Filled(option).Length > 0);
         if (last < 0)
             return WrittenAnswers.Parted(cells.Text(Together));
         var named = WrittenAnswers.Letters(cells.AsTyped(Solution)) is [.., var letter] && letter - 'A' < options.Count ? letter - 'A' : 0;
@@ -148,7 +148,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
             return cells.Choice(Kind, KindWords, null);
         var sheet = typed.Length == 0 ? row.Sheet ?? "" : "";
         ExamQuestionKind? kind =
-            Kinds.Where(each => each.Words.Any(word => Typed.Mention(sheet, word) >= 0)).ToList() is [var named] ? named.Kind
+            Kinds.Where(each => each.Words.Any(word => UserInput.Mention(sheet, word) >= 0)).ToList() is [var named] ? named.Kind
             : options.Count > 0 && (WrittenAnswers.Meanings(solution, options).FirstOrDefault() ?? WrittenAnswers.Letters(solution)) is { } letters
                 ? (letters.Length > 1 ? ExamQuestionKind.MultipleChoice : ExamQuestionKind.SingleChoice)
             : WrittenAnswers.Truth(solution) is not null ? ExamQuestionKind.Judgement

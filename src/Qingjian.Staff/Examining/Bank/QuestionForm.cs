@@ -15,11 +15,11 @@ internal static class QuestionForm
         List<string> given =
         [
             .. options.Select(
-                (option, at) => AskedFields.ReadText(Option, "options", Typed.Line(WrittenAnswers.Unlettered(Typed.Text(Untabbed(option)), at)), faults)
+                (option, at) => AskedFields.ReadText(Option, "options", UserInput.Line(WrittenAnswers.Unlettered(UserInput.Text(Untabbed(option)), at)), faults)
             ),
         ];
         given = given[..(given.FindLastIndex(option => option.Length > 0) + 1)];
-        if (Typed.Text(solution).Length == 0)
+        if (UserInput.Text(solution).Length == 0)
         {
             faults.Add("solution", question.Kind == ExamQuestionKind.CaseAnalysis ? "请填写参考答案，阅卷人据此给分。" : "请填写答案。");
             return;

@@ -7,7 +7,7 @@ internal static partial class WrittenAnswers
 
     /// <summary>AB, A,B, Ａ、Ｂ, (b) (a) and 答案：A和B are all AB; null where anything else stands there.</summary>
     public static string? Letters(string typed) =>
-        Between().Replace(Typed.Narrow(typed).ToUpperInvariant(), "") is { Length: > 0 } letters && letters.All(char.IsAsciiLetterUpper)
+        Between().Replace(UserInput.Narrow(typed).ToUpperInvariant(), "") is { Length: > 0 } letters && letters.All(char.IsAsciiLetterUpper)
             ? string.Concat(letters.Distinct().Order())
             : null;
 
@@ -15,11 +15,11 @@ internal static partial class WrittenAnswers
     /// none where it names no option, or its letter and its text disagree.</summary>
     public static List<string> Meanings(string typed, IReadOnlyList<string> options)
     {
-        var keys = options.Select((option, at) => Key(Unlettered(Typed.Text(option), at))).ToList();
+        var keys = options.Select((option, at) => Key(Unlettered(UserInput.Text(option), at))).ToList();
         var letters = Letters(typed);
         if (letters is not null && letters[^1] - 'A' < keys.Count)
             return [letters];
-        var text = Prefix().Replace(Typed.Narrow(typed), "");
+        var text = Prefix().Replace(UserInput.Narrow(typed), "");
         var labels = Label().Matches(text);
         var lettered = labels is [{ Index: 0 }, ..]
             ? labels.Select(
@@ -41,17 +41,17 @@ internal static partial class WrittenAnswers
                 .Distinct(),
         ];
 
-        static string Key(string option) => Typed.NameKey(option).Trim('。', ';', ',', '、', '|');
+        static string Key(string option) => UserInput.NameKey(option).Trim('。', ';', ',', '、', '|');
     }
 
     /// <summary>Null where the word is neither.</summary>
     public static bool? Truth(string typed) =>
-        Between().Replace(Typed.Narrow(typed).ToUpperInvariant(), "") switch
+        Between().Replace(UserInput.Narrow(typed).ToUpperInvariant(), "") switch
         {
             "" or "无" or "有" or "没有" => null,
             "正确" or "对的" or "T" or "V" or "∨" or "☑" or "✅" => true,
             "错" or "错误" or "错的" or "不对" or "不正确" or "F" or "✘" or "✕" or "✖" or "╳" or "❌" => false,
-            var word => Typed.Flag(word),
+            var word => UserInput.Flag(word),
         };
 
     /// <summary>An option without the letter before it.</summary>

@@ -56,7 +56,7 @@ internal static class SetExam
             Id = id,
             Division = course.Division,
             Guests = course.Guests,
-            Title = Typed.Line(request.Title),
+            Title = UserInput.Line(request.Title),
             CourseId = course.Id,
             Award = new(course.Title, course.Kind, course.Tier, course.DeviceKind, course.Hours, course.ValidMonths),
             SessionId = request.SessionId,

@@ -6,7 +6,7 @@ namespace Qingjian.Staff.Examining.Exams;
 /// <summary>安排补考: the same rule and new papers, for those who failed or stayed away.</summary>
 internal sealed class SetMakeUp(StaffDb db, Banks banks) : ActOn<Exam, SetMakeUp.Request>
 {
-    internal sealed record Request(long Version, [Asks("开考时间")] DateTimeOffset OpensAt, [Asks("截止时间")] DateTimeOffset ClosesAt) : IAsk;
+    internal sealed record Request(long Version, [Asks("开考时间")] DateTimeOffset OpensAt, [Asks("截止时间")] DateTimeOffset ClosesAt) : IRequest;
 
     public override Task<bool> Useful(Exam entity, Work work) => Task.FromResult(entity.MakeUpId is null);
 
@@ -16,9 +16,9 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : ActOn<Exam, SetMakeUp
             ? Refusal.Of("exam-unmarked", $"还有{waiting}份答卷没有阅完，请先阅卷。")
         : null;
 
-    public override async Task<Refusal?> Do(Exam entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Exam entity, Request request, Work work)
     {
-        if ((Exam.UnfitTimes(ask.OpensAt, ask.ClosesAt, entity.Minutes, work.Now) ?? await banks.Short(entity.CourseId, entity.Parts, work.Cancellation)) is { } why)
+        if ((Exam.UnfitTimes(request.OpensAt, request.ClosesAt, entity.Minutes, work.Now) ?? await banks.Short(entity.CourseId, entity.Parts, work.Cancellation)) is { } why)
             return why;
         var earlier = await db.Exams.Where(each => each.FirstId == entity.FirstId).Select(each => new { each.Id, each.Title }).ToListAsync(work.Cancellation);
         var first = earlier.Single(each => each.Id == entity.FirstId).Title;
@@ -36,8 +36,8 @@ internal sealed class SetMakeUp(StaffDb db, Banks banks) : ActOn<Exam, SetMakeUp
             FullScore = entity.FullScore,
             PassScore = entity.PassScore,
             Minutes = entity.Minutes,
-            OpensAt = ask.OpensAt,
-            ClosesAt = ask.ClosesAt,
+            OpensAt = request.OpensAt,
+            ClosesAt = request.ClosesAt,
             SetById = work.Caller.PersonId,
         };
         entity.MakeUpId = next.Id;

@@ -1,9 +1,9 @@
 namespace Qingjian.Staff.Examining.Sittings;
 
 /// <summary>Time is up: the house hands in what was saved.</summary>
-internal sealed class CollectSitting(Grading grading) : ActOn<Sitting, Plain>
+internal sealed class CollectSitting(Grading grading) : ActOn<Sitting, EmptyRequest>
 {
-    public override async Task<Refusal?> Do(Sitting entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(Sitting entity, EmptyRequest request, Work work)
     {
         await grading.Collect(entity, work);
         return null;

@@ -8,21 +8,21 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : ActOn<Sitt
         [Asks("第几题")] int Question,
         [Asks("应得的分数", Hint = "以0.5分为单位。")] double Points,
         [Asks("更正的理由", Most = 300, Hint = "考生看得到。由合格改为不合格的，证书随即作废，资格随即撤销。")] string Reason
-    ) : IAsk, IReasoned;
+    ) : IRequest, IHasReason;
 
     public override Task<Refusal?> Not(Sitting entity, Work work) => markers.Not(entity, work);
 
-    public override async Task<Refusal?> Do(Sitting entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Sitting entity, Request request, Work work)
     {
-        var (place, before) = (ask.Question - 1, entity.Score);
+        var (place, before) = (request.Question - 1, entity.Score);
         if (entity.Questions.ElementAtOrDefault(place) is not { } question)
             return Refusal.OfField("sitting-question", "question", $"这份答卷共{entity.Length}题，请核对题号。");
-        if (!question.Allows(ask.Points) || ask.Points == question.Earned)
+        if (!question.Allows(request.Points) || request.Points == question.Earned)
             return Refusal.OfField("sitting-corrected", "points", $"这一题满分{question.Points}分，现为{question.Earned}分，请填写另一个分数，以0.5分为单位。");
         var corrected = question with
         {
-            Earned = ask.Points,
-            Comment = $"{question.Comment}\n评分由{question.Earned}分更正为{ask.Points}分：{Typed.Text(ask.Reason)}".Trim(),
+            Earned = request.Points,
+            Comment = $"{question.Comment}\n评分由{question.Earned}分更正为{request.Points}分：{UserInput.Text(request.Reason)}".Trim(),
         };
         entity.Questions = [.. entity.Questions.Select((each, at) => at == place ? corrected : each)];
         await grading.Settle(entity, work);
@@ -30,9 +30,9 @@ internal sealed class CorrectMark(Grading grading, Markers markers) : ActOn<Sitt
             .Keep(
                 new
                 {
-                    ask.Question,
+                    request.Question,
                     From = question.Earned,
-                    To = ask.Points,
+                    To = request.Points,
                 }
             );
         return null;

@@ -5,21 +5,21 @@ internal sealed class MarkSitting(Grading grading, Markers markers) : ActOn<Sitt
 {
     internal sealed record Mark(int Place, double Points, string? Comment = null);
 
-    internal sealed record Request(long Version, IReadOnlyList<Mark> Marks) : IAsk;
+    internal sealed record Request(long Version, IReadOnlyList<Mark> Marks) : IRequest;
 
     public override Task<Refusal?> Not(Sitting entity, Work work) => markers.Not(entity, work);
 
-    public override async Task<Refusal?> Do(Sitting entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Sitting entity, Request request, Work work)
     {
         var questions = entity.Questions.ToList();
         foreach (var (place, question) in entity.Questions.Index().Where(each => each.Item.Earned is null))
         {
-            var mark = ask.Marks.FirstOrDefault(each => each?.Place == place);
+            var mark = request.Marks.FirstOrDefault(each => each?.Place == place);
             if (mark is null || !question.Allows(mark.Points))
                 return Refusal.OfField("sitting-points", $"points{place}", $"请给第{place + 1}题打分：0到{question.Points}分，以0.5分为单位。");
             if (mark.Comment?.Length > 500)
                 return Refusal.OfField("sitting-comment", $"comment{place}", $"第{place + 1}题的评语不超过500个字。");
-            questions[place] = question with { Earned = mark.Points, Comment = Typed.Text(mark.Comment) };
+            questions[place] = question with { Earned = mark.Points, Comment = UserInput.Text(mark.Comment) };
         }
         entity.Questions = questions;
         await grading.Settle(entity, work);

@@ -6,15 +6,15 @@ internal sealed class AcceptInvitation : ActOn<ExpertInvitation, AcceptInvitatio
     internal sealed record Request(
         long Version,
         [Asks("声明没有利害关系", Hint = "专家与当事人没有亲属、任职、投资关系，也没有为其提供过与此事有关的咨询、评价、运维或者代理服务。")] bool Impartial
-    ) : IAsk;
+    ) : IRequest;
 
     public override Task<Refusal?> Not(ExpertInvitation entity, Work work) => Task.FromResult(entity.NotAnswering(work.Caller));
 
-    public override Task<Refusal?> Do(ExpertInvitation entity, Request ask, Work work)
+    public override Task<Refusal?> Do(ExpertInvitation entity, Request request, Work work)
     {
         work.Say($"专家{entity.ExpertName}接受邀请，声明没有利害关系");
         return Task.FromResult(
-            ask.Impartial ? null : Refusal.OfField("invitation-impartial", "impartial", "接受邀请须作出这项声明；有利害关系的，请申明回避。")
+            request.Impartial ? null : Refusal.OfField("invitation-impartial", "impartial", "接受邀请须作出这项声明；有利害关系的，请申明回避。")
         );
     }
 }

@@ -11,7 +11,7 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
         long Version,
         [Asks<ExpertInvitation>(Hint = "写明结论和依据。提交后不能修改。")] string Opinion,
         [Asks("附件", Optional = true, Hint = "外聘专家的意见须附本人签名的原件扫描件。")] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
     public override async Task<Refusal?> Not(ExpertInvitation entity, Work work)
     {
@@ -23,13 +23,13 @@ internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable>
         return null;
     }
 
-    public override async Task<Refusal?> Do(ExpertInvitation entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(ExpertInvitation entity, Request request, Work work)
     {
-        if (!(await guideFiles.Take(ask.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
+        if (!(await guideFiles.Take(request.FileIds, [], "fileIds", work.Cancellation)).Try(out var files, out var why))
             return why;
         if (entity.PersonId is null && files.Count == 0)
             return Refusal.OfField("opinion-unsigned", "fileIds", "代外聘专家录入意见，请上传其签名的意见原件。");
-        (entity.Opinion, entity.Enclosures, entity.GivenAt) = (Typed.Text(ask.Opinion), files, work.Now);
+        (entity.Opinion, entity.Enclosures, entity.GivenAt) = (UserInput.Text(request.Opinion), files, work.Now);
         foreach (var file in files)
             work.Act.Enter("evidence.add", file.Sha256, file.Size);
         await Write(entity, work, entity.PersonId is null ? $"由{work.Caller.Name}按签名原件录入" : "专家本人登录系统提交");

@@ -10,9 +10,9 @@ internal static class InvitationLife
         .ForGuests()
         .Act<GiveOpinion, GiveOpinion.Request>("opine", "出具意见", Permission.ReadCases, Way.From(Accepted).To(InvitationState.Given))
         .ForGuests()
-        .Act<DeclineInvitation, Reasoned>("decline", "谢绝", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Declined))
+        .Act<DeclineInvitation, ReasonRequest>("decline", "谢绝", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Declined))
         .ForGuests()
-        .Act<DeclareConflict, Reasoned>("recuse", "申明回避", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Recused))
+        .Act<DeclareConflict, ReasonRequest>("recuse", "申明回避", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Recused))
         .ForGuests()
-        .Act<WithdrawInvitation, Reasoned>("withdraw", "撤回邀请", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Withdrawn));
+        .Act<WithdrawInvitation, ReasonRequest>("withdraw", "撤回邀请", Permission.ReadCases, Way.From(Invited, Accepted).To(InvitationState.Withdrawn));
 }

@@ -7,16 +7,16 @@ internal sealed class AmendBase(StaffDb db) : ActOn<TrainingBase, AmendBase.Requ
         [Asks("地址", Most = 100)] string Address,
         [Asks("容量（人）")] int Seats,
         [Asks("可以练什么", Optional = true, Most = 500)] string? About = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(TrainingBase entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(TrainingBase entity, Request request, Work work)
     {
-        if (TrainingBase.Unfit(ask.Seats) is { } unfit)
+        if (TrainingBase.Unfit(request.Seats) is { } unfit)
             return unfit;
         var coming = await BaseBooking.Holding(db, work.Now).Where(each => each.BaseId == entity.Id).ToListAsync(work.Cancellation);
-        if (BaseBooking.Busiest(coming, work.Now) is var taken && taken > ask.Seats)
+        if (BaseBooking.Busiest(coming, work.Now) is var taken && taken > request.Seats)
             return Refusal.OfField("base-overbooked", "seats", $"有一个半天已经预约了{taken}人，请先取消一些预约，再减少容量。");
-        (entity.Address, entity.Seats, entity.About) = (Typed.Line(ask.Address), ask.Seats, Typed.Text(ask.About));
+        (entity.Address, entity.Seats, entity.About) = (UserInput.Line(request.Address), request.Seats, UserInput.Text(request.About));
         return null;
     }
 }

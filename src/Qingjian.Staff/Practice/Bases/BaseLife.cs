@@ -7,6 +7,6 @@ internal static class BaseLife
 
     public static readonly Life<TrainingBase, TrainingBaseState> Table = new Life<TrainingBase, TrainingBaseState>("training-base", "实训基地")
         .Act<AmendBase, AmendBase.Request>("amend", "修改", Permission.RunTraining, Way.From(Open))
-        .Act<CloseBase, Reasoned>("close", "停用", Permission.RunTraining, Way.From(Open).To(Closed))
-        .Act<Plain>("reopen", "重新开放", Permission.RunTraining, Way.From(Closed).To(Open));
+        .Act<CloseBase, ReasonRequest>("close", "停用", Permission.RunTraining, Way.From(Open).To(Closed))
+        .Act<EmptyRequest>("reopen", "重新开放", Permission.RunTraining, Way.From(Closed).To(Open));
 }

@@ -74,7 +74,7 @@ internal static class BookBase
             StartsAt = starts,
             EndsAt = ends,
             People = request.People,
-            Purpose = Typed.Line(request.Purpose),
+            Purpose = UserInput.Line(request.Purpose),
             BookedByName = db.Caller.Name,
         };
         // Written with the booking, on the version read before the count: of two at once, in whichever process, one fails.

@@ -4,6 +4,6 @@ internal static class BookingLife
 {
     public static readonly Life<BaseBooking, BaseBookingState> Table = new Life<BaseBooking, BaseBookingState>("base-booking", "基地预约").Act<
         CancelBooking,
-        Reasoned
+        ReasonRequest
     >("cancel", "取消预约", Permission.KeepStaffFiles, Way.From(BaseBookingState.Booked).To(BaseBookingState.Cancelled));
 }

@@ -25,7 +25,7 @@ internal static class OpenBase
     {
         if ((AskedFields.Fault(request) ?? TrainingBase.Unfit(request.Seats)) is { } fault)
             return fault.ToProblem();
-        var name = Typed.Line(request.Name);
+        var name = UserInput.Line(request.Name);
         if (await db.Set<TrainingBase>().AnyAsync(each => each.Name == name, ct))
             return Refusal.OfField("base-known", "name", "已经有同名的基地，请打开它修改，或者换一个名称。").ToProblem();
         var site = new TrainingBase
@@ -35,9 +35,9 @@ internal static class OpenBase
             Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
             Kind = request.Kind,
             Name = name,
-            Address = Typed.Line(request.Address),
+            Address = UserInput.Line(request.Address),
             Seats = request.Seats,
-            About = Typed.Text(request.About),
+            About = UserInput.Text(request.About),
         };
         await desk.Commit(site, desk.Begin(site, "open", "登记基地", ct));
         return TypedResults.Ok(new Opened(site.Id));

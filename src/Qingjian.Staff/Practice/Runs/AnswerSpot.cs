@@ -3,15 +3,15 @@ namespace Qingjian.Staff.Practice.Runs;
 /// <summary>An answer may be changed until the end; nothing says before then whether it is right.</summary>
 internal sealed class AnswerSpot : ActOn<SceneRun, AnswerSpot.Request>
 {
-    internal sealed record Request(long Version, int Place, int Option) : IAsk;
+    internal sealed record Request(long Version, int Place, int Option) : IRequest;
 
     public override Task<Refusal?> Not(SceneRun entity, Work work) => Task.FromResult(entity.NotPlaying(work));
 
-    public override Task<Refusal?> Do(SceneRun entity, Request ask, Work work)
+    public override Task<Refusal?> Do(SceneRun entity, Request request, Work work)
     {
-        if (entity.Spots.ElementAtOrDefault(ask.Place) is not { Found: true } played || ask.Option < 0 || ask.Option >= played.Spot.Options.Count)
+        if (entity.Spots.ElementAtOrDefault(request.Place) is not { Found: true } played || request.Option < 0 || request.Option >= played.Spot.Options.Count)
             return Task.FromResult<Refusal?>(Refusal.Of("run-answer", "没有这道题或者这个选项，请刷新后再答。"));
-        entity.Put(ask.Place, played with { Given = ask.Option });
+        entity.Put(request.Place, played with { Given = request.Option });
         return Task.FromResult<Refusal?>(null);
     }
 }

@@ -5,7 +5,7 @@ namespace Qingjian.Staff.Practice.Runs;
 /// <summary>A click on the picture. Only the server knows where the faults are.</summary>
 internal sealed class PointAtFault : ActOn<SceneRun, PointAtFault.Request>
 {
-    internal sealed record Request(long Version, string Picture, double X, double Y) : IAsk;
+    internal sealed record Request(long Version, string Picture, double X, double Y) : IRequest;
 
     public override Task<Refusal?> Not(SceneRun entity, Work work) =>
         Task.FromResult(
@@ -17,9 +17,9 @@ internal sealed class PointAtFault : ActOn<SceneRun, PointAtFault.Request>
                 )
         );
 
-    public override Task<Refusal?> Do(SceneRun entity, Request ask, Work work)
+    public override Task<Refusal?> Do(SceneRun entity, Request request, Work work)
     {
-        var point = new ScenePoint(ask.Picture, ask.X, ask.Y);
+        var point = new ScenePoint(request.Picture, request.X, request.Y);
         if (!point.IsOn(entity.Pictures))
             return Task.FromResult<Refusal?>(Refusal.Of("run-point", "请点在图上。"));
         var hit = entity.Spots.Index().Where(each => each.Item.Spot.Kind == HotSpotKind.Fault && each.Item.Spot.Covers(point)).ToList();

@@ -8,6 +8,6 @@ internal sealed class WatchRuns(StaffDb db, Desk<SceneRun> desk) : IRecurring
     {
         var now = db.Now;
         var due = await db.Set<SceneRun>().Where(run => run.State == SceneRunState.Playing && run.EndsAt <= now).Select(run => run.Id).ToListAsync(ct);
-        await desk.Each<CollectRun, Plain>(due, run => new(run.Version), ct);
+        await desk.Each<CollectRun, EmptyRequest>(due, run => new(run.Version), ct);
     }
 }

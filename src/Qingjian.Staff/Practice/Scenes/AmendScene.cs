@@ -8,12 +8,12 @@ internal sealed class AmendScene(ScenePictures pictures) : ActOn<Scene, AmendSce
         [Asks("情景", Most = 500)] string Brief,
         [Asks("限时（分钟）")] int Minutes,
         [Asks("添加照片", Optional = true)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(Scene entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(Scene entity, Request request, Work work)
     {
-        (entity.Title, entity.Brief, entity.Minutes) = (Typed.Line(ask.Title), Typed.Text(ask.Brief), ask.Minutes);
-        work.Say(ask.FileIds is { Count: > 0 } added ? $"添加{added.Count}张照片" : "修改");
-        return Scene.Unfit(ask.Minutes) ?? await pictures.Add(entity, ask.FileIds, work.Cancellation);
+        (entity.Title, entity.Brief, entity.Minutes) = (UserInput.Line(request.Title), UserInput.Text(request.Brief), request.Minutes);
+        work.Say(request.FileIds is { Count: > 0 } added ? $"添加{added.Count}张照片" : "修改");
+        return Scene.Unfit(request.Minutes) ?? await pictures.Add(entity, request.FileIds, work.Cancellation);
     }
 }

@@ -30,8 +30,8 @@ internal static class BeginScene
             Division = db.Caller.DivisionCode,
             Guests = Centre.Audience(db.Caller.DivisionCode, divisions),
             Maker = await units.Own(ct),
-            Title = Typed.Line(request.Title),
-            Brief = Typed.Text(request.Brief),
+            Title = UserInput.Line(request.Title),
+            Brief = UserInput.Text(request.Brief),
             Minutes = request.Minutes,
         };
         if ((AskedFields.Fault(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, ct)) is { } fault)

@@ -43,10 +43,10 @@ internal sealed record HotSpot(
     public HotSpot Tidy() =>
         this with
         {
-            Name = Typed.Line(Name),
-            Question = Typed.Line(Question),
-            Options = [.. Options.Select(Typed.Line)],
-            Explanation = Typed.Text(Explanation),
+            Name = UserInput.Line(Name),
+            Question = UserInput.Line(Question),
+            Options = [.. Options.Select(UserInput.Line)],
+            Explanation = UserInput.Text(Explanation),
         };
 
     /// <summary>What keeps it from being played, in Chinese.</summary>

@@ -5,11 +5,11 @@ internal sealed class PlaceSpots : ActOn<Scene, PlaceSpots.Request>
 {
     private const int Most = 40;
 
-    internal sealed record Request(long Version, IReadOnlyList<string> Pictures, IReadOnlyList<HotSpot> Spots) : IAsk;
+    internal sealed record Request(long Version, IReadOnlyList<string> Pictures, IReadOnlyList<HotSpot> Spots) : IRequest;
 
-    public override Task<Refusal?> Do(Scene entity, Request ask, Work work)
+    public override Task<Refusal?> Do(Scene entity, Request request, Work work)
     {
-        (entity.Pictures, entity.Spots) = ([.. entity.Pictures.Intersect(ask.Pictures)], [.. ask.Spots.OfType<HotSpot>().Select(spot => spot.Tidy())]);
+        (entity.Pictures, entity.Spots) = ([.. entity.Pictures.Intersect(request.Pictures)], [.. request.Spots.OfType<HotSpot>().Select(spot => spot.Tidy())]);
         work.Say($"保存{entity.Spots.Count}个热点");
         return Task.FromResult(Fault(entity));
     }

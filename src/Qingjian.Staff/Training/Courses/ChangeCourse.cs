@@ -15,7 +15,7 @@ internal sealed class ChangeCourse(CourseForm form) : ActOn<Course, ChangeCourse
         [Asks("资格有效期（月）", Optional = true, Hint = CourseForm.MonthsHint)] int? ValidMonths = null,
         [Asks("课程简介", Optional = true, Most = 2000)] string? About = null,
         [Asks("资料和视频", Optional = true, Hint = CourseForm.FilesHint)] IReadOnlyList<string>? FileIds = null
-    ) : IAsk, ICourseFacts;
+    ) : IRequest, ICourseFacts;
 
-    public override Task<Refusal?> Do(Course entity, Request ask, Work work) => form.Fill(entity, ask, work.Cancellation);
+    public override Task<Refusal?> Do(Course entity, Request request, Work work) => form.Fill(entity, request, work.Cancellation);
 }

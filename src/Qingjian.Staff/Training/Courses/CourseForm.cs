@@ -24,7 +24,7 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, PostTrainingLaw p
 
     public async Task<Refusal?> Fill(Course course, ICourseFacts facts, CancellationToken ct)
     {
-        var (title, forDevice) = (Typed.Line(facts.Title), facts.Kind == QualificationKind.Device);
+        var (title, forDevice) = (UserInput.Line(facts.Title), facts.Kind == QualificationKind.Device);
         if (forDevice && law.Now.Find(facts.DeviceKind ?? "") is null)
             return Refusal.OfField("course-device", "deviceKind", "请选择这门课程教的装备种类。");
         if (facts.Hours is < 1 or > 1000)
@@ -45,7 +45,7 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, PostTrainingLaw p
         if (!ids.TrueForAll(id => id is not null && known.ContainsKey(id)))
             return Refusal.OfField("course-file", "fileIds", "有的资料没有找到，请重新上传。");
         (course.Title, course.Kind, course.Tier, course.DeviceKind) = (title, facts.Kind, facts.Tier, forDevice ? facts.DeviceKind : null);
-        (course.Hours, course.ValidMonths, course.About, course.Material) = (facts.Hours, months, Typed.Text(facts.About), ids.ConvertAll(id => known[id]));
+        (course.Hours, course.ValidMonths, course.About, course.Material) = (facts.Hours, months, UserInput.Text(facts.About), ids.ConvertAll(id => known[id]));
         return null;
     }
 }

@@ -49,7 +49,7 @@ internal static class OrderTraining
             People = request.People,
             Manner = request.Manner,
             WishedBy = request.WishedBy,
-            Note = Typed.Text(request.Note),
+            Note = UserInput.Text(request.Note),
             OrderedByName = db.Caller.Name,
             OrderedAt = db.Now,
         };

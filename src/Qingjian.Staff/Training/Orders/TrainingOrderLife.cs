@@ -5,10 +5,10 @@ namespace Qingjian.Staff.Training.Orders;
 internal static class TrainingOrderLife
 {
     public static readonly Life<TrainingOrder, TrainingOrderState> Table = new Life<TrainingOrder, TrainingOrderState>("training-order", "培训点单")
-        .Act<Reasoned>("decline", "不予安排", Permission.RunTraining, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Declined), (order, caller) =>
+        .Act<ReasonRequest>("decline", "不予安排", Permission.RunTraining, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Declined), (order, caller) =>
             Centre.Only(order.CentreDivision, caller)
         )
-        .Act<Reasoned>("withdraw", "撤回", Permission.KeepStaffFiles, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Withdrawn), (order, caller) =>
+        .Act<ReasonRequest>("withdraw", "撤回", Permission.KeepStaffFiles, Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Withdrawn), (order, caller) =>
             order.Division == caller.DivisionCode ? null : Refusal.OfCaller("training-order-own", "点单由提出的单位撤回。")
         )
         .House<ServeOrder, TrainingSession>("plan", "安排培训", Way.From(TrainingOrderState.Ordered).To(TrainingOrderState.Planned))
@@ -22,20 +22,20 @@ internal static class TrainingOrderLife
 
 internal sealed class ServeOrder : ActOn<TrainingOrder, TrainingSession>
 {
-    public override Task<Refusal?> Do(TrainingOrder entity, TrainingSession ask, Work work)
+    public override Task<Refusal?> Do(TrainingOrder entity, TrainingSession request, Work work)
     {
-        entity.SessionId = ask.Id;
-        work.Say($"安排在{PaperWords.Of(ask.StartsAt)}开班").At($"/training-sessions/{ask.Id}");
+        entity.SessionId = request.Id;
+        work.Say($"安排在{PaperWords.Of(request.StartsAt)}开班").At($"/training-sessions/{request.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }
 
 internal sealed class ReopenOrder : ActOn<TrainingOrder, TrainingSession>
 {
-    public override Task<Refusal?> Do(TrainingOrder entity, TrainingSession ask, Work work)
+    public override Task<Refusal?> Do(TrainingOrder entity, TrainingSession request, Work work)
     {
         entity.SessionId = null;
-        work.Say("培训班取消，重新等待安排").At($"/training-sessions/{ask.Id}");
+        work.Say("培训班取消，重新等待安排").At($"/training-sessions/{request.Id}");
         return Task.FromResult<Refusal?>(null);
     }
 }

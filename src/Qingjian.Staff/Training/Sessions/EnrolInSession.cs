@@ -1,7 +1,7 @@
 namespace Qingjian.Staff.Training.Sessions;
 
 /// <summary>报名: everybody for himself, while there are seats and the session has not ended.</summary>
-internal sealed class EnrolInSession(StaffDb db, Units units) : ActOn<TrainingSession, Plain>
+internal sealed class EnrolInSession(StaffDb db, Units units) : ActOn<TrainingSession, EmptyRequest>
 {
     public override async Task<Refusal?> Not(TrainingSession entity, Work work) =>
         work.Caller.Is(entity.TrainerId) || !Centre.Serves(entity.Division, work.Caller)
@@ -11,7 +11,7 @@ internal sealed class EnrolInSession(StaffDb db, Units units) : ActOn<TrainingSe
         : entity.Enrolled >= entity.Seats ? Refusal.Of("training-full", $"{entity.Seats}个名额已经报满，请本单位负责人点单下一期。")
         : null;
 
-    public override async Task<Refusal?> Do(TrainingSession entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(TrainingSession entity, EmptyRequest request, Work work)
     {
         db.Add(
             new Enrolment

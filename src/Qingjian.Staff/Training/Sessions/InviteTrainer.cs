@@ -7,11 +7,11 @@ internal sealed class InviteTrainer(Trainers trainers) : ActOn<TrainingSession, 
         long Version,
         [Asks("讲师", Optional = true)] string? TrainerId = null,
         [Asks("外请讲师", Optional = true, Most = 60, Hint = Trainers.OutsideHint)] string? Outsider = null
-    ) : IAsk;
+    ) : IRequest;
 
-    public override async Task<Refusal?> Do(TrainingSession entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(TrainingSession entity, Request request, Work work)
     {
-        var why = await trainers.Invite(entity, ask.TrainerId, ask.Outsider, work.Cancellation);
+        var why = await trainers.Invite(entity, request.TrainerId, request.Outsider, work.Cancellation);
         work.Say($"改请{entity.TrainerName}授课");
         return why;
     }

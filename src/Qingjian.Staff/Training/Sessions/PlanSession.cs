@@ -49,7 +49,7 @@ internal static class PlanSession
             CourseId = course.Id,
             Title = course.Title,
             Manner = request.Manner,
-            Place = Typed.Line(request.Place),
+            Place = UserInput.Line(request.Place),
             StartsAt = request.StartsAt,
             EndsAt = request.EndsAt,
             Seats = request.Seats,

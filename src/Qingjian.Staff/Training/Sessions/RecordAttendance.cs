@@ -5,7 +5,7 @@ namespace Qingjian.Staff.Training.Sessions;
 /// <summary>登记出勤: the session was held and its orders are fulfilled. Taken again, it corrects who was there.</summary>
 internal sealed class RecordAttendance(StaffDb db) : ActOn<TrainingSession, RecordAttendance.Request>
 {
-    internal sealed record Request(long Version, IReadOnlyList<string> PresentIds) : IAsk;
+    internal sealed record Request(long Version, IReadOnlyList<string> PresentIds) : IRequest;
 
     public override Task<Refusal?> Not(TrainingSession entity, Work work) =>
         Task.FromResult(
@@ -14,9 +14,9 @@ internal sealed class RecordAttendance(StaffDb db) : ActOn<TrainingSession, Reco
             : null
         );
 
-    public override async Task<Refusal?> Do(TrainingSession entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(TrainingSession entity, Request request, Work work)
     {
-        var (roll, present) = (await db.Enrolments.Where(each => each.SessionId == entity.Id).ToListAsync(work.Cancellation), ask.PresentIds.ToHashSet());
+        var (roll, present) = (await db.Enrolments.Where(each => each.SessionId == entity.Id).ToListAsync(work.Cancellation), request.PresentIds.ToHashSet());
         if (present.Count == 0 || !present.IsSubsetOf(roll.Select(each => each.PersonId)))
             return Refusal.OfField("training-present", "presentIds", "请在已报名的学员中勾选到场的人；没有人到场的，请取消培训班。");
         foreach (var each in roll)

@@ -7,7 +7,7 @@ internal sealed class Trainers(StaffDb db, Colleagues colleagues)
 
     public async Task<Refusal?> Invite(TrainingSession session, string? personId, string? outsider, CancellationToken ct)
     {
-        var name = Typed.Line(outsider);
+        var name = UserInput.Line(outsider);
         if (string.IsNullOrEmpty(personId) == (name.Length == 0))
             return Refusal.OfField("training-who", "trainerId", "请选择一位讲师，或者填写外请讲师，二者取一。");
         PersonCard? colleague = null;

@@ -101,7 +101,7 @@ public abstract class CaseLabelTests(HostFixture host)
         (await Issued("丹江沿岸")).ShouldBeGreaterThan(0);
         (await Issued("汉江沿岸")).ShouldBe(0);
 
-        var ask = new
+        var request = new
         {
             label = "汉江沿岸",
             sourceCode = "routine_inspection",
@@ -109,10 +109,10 @@ public abstract class CaseLabelTests(HostFixture host)
             element = "water",
             content = "汉江沿岸专项检查",
         };
-        (await lead.PostAsJsonAsync("/api/clues/for-label", ask).Done()).GetProperty("made").GetInt32().ShouldBe(1);
+        (await lead.PostAsJsonAsync("/api/clues/for-label", request).Done()).GetProperty("made").GetInt32().ShouldBe(1);
         (await Total($"/api/clues?segment={Uri.EscapeDataString("汉江沿岸")}")).ShouldBe(1);
         await engineer.DeleteAsync($"/api/labels/{label}").Done();
-        (await lead.PostAsJsonAsync("/api/clues/for-label", ask).Refused()).Status.ShouldBe(422);
+        (await lead.PostAsJsonAsync("/api/clues/for-label", request).Refused()).Status.ShouldBe(422);
 
         async Task<int> Total(string path) => (await lead.GetAsync(path).Done()).GetProperty("total").GetInt32();
 

@@ -45,7 +45,7 @@ internal sealed partial class CaseStory
         (string What, object? Read, object? OnFile)[] pairs =
         [
             ("kind", reading.Kind, decided ? CheckedKind.Decision : CheckedKind.Notice),
-            ("party", Typed.NameKey(reading.Party ?? ""), Typed.NameKey(file.Party.Name)),
+            ("party", UserInput.NameKey(reading.Party ?? ""), UserInput.NameKey(file.Party.Name)),
             ("fine", reading.Fine, penalty.Fine?.Yuan),
             (
                 "duty",

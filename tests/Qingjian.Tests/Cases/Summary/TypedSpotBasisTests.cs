@@ -15,7 +15,7 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
     {
         var story = await CaseStory.Begin(host);
         await story.CompleteAgency();
-        var ask = new
+        var request = new
         {
             party = new
             {
@@ -30,17 +30,17 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
             basis = "某条例第30条",
             provides = (object?)new { fineMin = 50, fineMax = 150 },
         };
-        await SummaryTests.Decide(story, ask with { basis = "生态环境法典第1106条" }).Barred("no-basis", "已在案由目录中");
-        await SummaryTests.Decide(story, ask with { basis = "生态环境法典第1132条" }).Barred("no-basis", "款、项已在案由目录中");
-        await SummaryTests.Decide(story, ask with { violated = "水污染防治法第10条" }).Barred("no-basis", "不适用于此后终了的行为");
-        await SummaryTests.Decide(story, ask with { basis = "环境法典第1132条" }).Barred("no-basis", "请写全称");
+        await SummaryTests.Decide(story, request with { basis = "生态环境法典第1106条" }).Barred("no-basis", "已在案由目录中");
+        await SummaryTests.Decide(story, request with { basis = "生态环境法典第1132条" }).Barred("no-basis", "款、项已在案由目录中");
+        await SummaryTests.Decide(story, request with { violated = "水污染防治法第10条" }).Barred("no-basis", "不适用于此后终了的行为");
+        await SummaryTests.Decide(story, request with { basis = "环境法典第1132条" }).Barred("no-basis", "请写全称");
         await SummaryTests
             .Decide(
                 story,
                 new
                 {
-                    ask.party,
-                    ask.fine,
+                    request.party,
+                    request.fine,
                     facts = "废水超标3倍",
                 }
             )
@@ -50,37 +50,37 @@ public sealed class TypedSpotBasisTests(SqliteHost host) : IClassFixture<SqliteH
                 story,
                 new
                 {
-                    ask.party,
-                    ask.fine,
+                    request.party,
+                    request.fine,
                     facts = "2026年7月30日没有填报",
                 }
             )
             .Barred("days-differ", "适用的法律不同");
-        await SummaryTests.Decide(story, ask with { provides = null }).Barred("no-basis", "罚款的最高额");
-        await SummaryTests.Decide(story, ask with { provides = new { fineMin = 150, fineMax = 50 } }).Barred("no-basis", "最低额不能高于它");
-        await SummaryTests.Decide(story, ask with { fine = 49 }).Barred("spot-range", "没有规定这样的处罚");
-        await SummaryTests.Decide(story, ask with { fine = 151 }).Barred("spot-range", "没有规定这样的处罚");
+        await SummaryTests.Decide(story, request with { provides = null }).Barred("no-basis", "罚款的最高额");
+        await SummaryTests.Decide(story, request with { provides = new { fineMin = 150, fineMax = 50 } }).Barred("no-basis", "最低额不能高于它");
+        await SummaryTests.Decide(story, request with { fine = 49 }).Barred("spot-range", "没有规定这样的处罚");
+        await SummaryTests.Decide(story, request with { fine = 151 }).Barred("spot-range", "没有规定这样的处罚");
         string[] warning = ["警告"],
             licence = ["吊销许可证件"];
-        await SummaryTests.Decide(story, ask with { provides = new { may = warning } }).Barred("spot-range", "没有罚款");
-        await SummaryTests.Decide(story, ask with { provides = new { fineMax = 150, shall = warning } }).Barred("ordered-by-law", "应当给予警告");
-        await SummaryTests.Decide(story, ask with { provides = new { fineMax = 150, shall = licence } }).Barred("ordered-by-law", "不能当场作出");
+        await SummaryTests.Decide(story, request with { provides = new { may = warning } }).Barred("spot-range", "没有罚款");
+        await SummaryTests.Decide(story, request with { provides = new { fineMax = 150, shall = warning } }).Barred("ordered-by-law", "应当给予警告");
+        await SummaryTests.Decide(story, request with { provides = new { fineMax = 150, shall = licence } }).Barred("ordered-by-law", "不能当场作出");
         await SummaryTests
             .Decide(
                 story,
                 new
                 {
-                    ask.party,
-                    ask.fine,
-                    ask.basisKey,
-                    ask.violated,
-                    ask.basis,
-                    ask.provides,
+                    request.party,
+                    request.fine,
+                    request.basisKey,
+                    request.violated,
+                    request.basis,
+                    request.provides,
                     warning = true,
                 }
             )
             .Barred("spot-range", "没有规定这样的处罚");
-        var decided = await SummaryTests.Decide(story, ask).Taken();
+        var decided = await SummaryTests.Decide(story, request).Taken();
         (await story.Officer.GetStringAsync($"/api/spot-penalties/{decided!["id"]}")).ShouldContain("自填依据规定的处罚：罚款");
     }
 }

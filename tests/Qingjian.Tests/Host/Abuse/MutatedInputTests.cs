@@ -94,7 +94,7 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
     [Fact]
     public void Coordinates_as_people_write_them() =>
         Run(100_000, Texts("109.94", "109°56′24.5″", "东经109度56分24秒", "E109 56 24", "33:52:12N", "１０９．９４°"), bytes =>
-            Typed.Degrees(Encoding.UTF8.GetString(bytes)).Try(out var degrees, out _) && Holds(double.IsFinite(degrees))
+            UserInput.Degrees(Encoding.UTF8.GetString(bytes)).Try(out var degrees, out _) && Holds(double.IsFinite(degrees))
         );
 
     [Fact]
@@ -102,15 +102,15 @@ public sealed class MutatedInputTests(ITestOutputHelper output)
     {
         (string Good, Func<string, bool> Read)[] readers =
         [
-            ("1,234.5", text => Typed.Number(text).Try(out _, out _)),
-            ("1.2万", text => Typed.Number(text).Try(out _, out _)),
-            ("6~9", text => Typed.Bounds(text).Try(out _, out _)),
-            ("2026年1月31日", text => Typed.Day(text).Try(out _, out _)),
-            ("46053", text => Typed.Day(text).Try(out _, out _)),
-            ("2026-01-31 24:00", text => Typed.Moment(text).Try(out _, out _)),
-            ("2026-01-31T10:00:05+08:00", text => Typed.Moment(text).Try(out _, out _)),
-            ("30 mg/m3", text => Typed.Measured(text).Try(out _, out _)),
-            ("0914-2312369", text => Typed.Phone(text).Try(out _, out _)),
+            ("1,234.5", text => UserInput.Number(text).Try(out _, out _)),
+            ("1.2万", text => UserInput.Number(text).Try(out _, out _)),
+            ("6~9", text => UserInput.Bounds(text).Try(out _, out _)),
+            ("2026年1月31日", text => UserInput.Day(text).Try(out _, out _)),
+            ("46053", text => UserInput.Day(text).Try(out _, out _)),
+            ("2026-01-31 24:00", text => UserInput.Moment(text).Try(out _, out _)),
+            ("2026-01-31T10:00:05+08:00", text => UserInput.Moment(text).Try(out _, out _)),
+            ("30 mg/m3", text => UserInput.Measured(text).Try(out _, out _)),
+            ("0914-2312369", text => UserInput.Phone(text).Try(out _, out _)),
             ("91611002MA0000001X", text => CreditCode.Read(text).Try(out _, out _)),
         ];
         var reader = readers[0];

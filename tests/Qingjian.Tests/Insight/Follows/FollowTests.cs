@@ -23,16 +23,16 @@ public abstract partial class FollowTests(HostFixture host) : MessageScenes(host
         await scene.Judge();
         using var nobody = Host.Anonymous();
         Host.Services.GetRequiredService<IOptions<PublicOptions>>().Value.Address = "https://env.example.test/";
-        var ask = new { enterpriseId = scene.EnterpriseId, address = "Somebody@Example.test" };
-        (await nobody.PostAsJsonAsync("/api/public/follows", ask).Refused()).Status.ShouldBe(422, "the house has no mail yet");
+        var request = new { enterpriseId = scene.EnterpriseId, address = "Somebody@Example.test" };
+        (await nobody.PostAsJsonAsync("/api/public/follows", request).Refused()).Status.ShouldBe(422, "the house has no mail yet");
 
         using var mail = new SmtpReceiver();
         await Stored(ChannelKind.Email, new(Host: "127.0.0.1", Port: mail.Port, From: "qingjian@example.test"), "999999");
         (await nobody.GetAsync("/api/public/follows").Done()).GetProperty("byMail").GetBoolean().ShouldBeTrue();
-        (await nobody.PostAsJsonAsync("/api/public/follows", ask with { address = "nobody" }).Refused()).Status.ShouldBe(422);
-        (await nobody.PostAsJsonAsync("/api/public/follows", ask with { enterpriseId = "unknown" }).Refused()).Status.ShouldBe(404);
+        (await nobody.PostAsJsonAsync("/api/public/follows", request with { address = "nobody" }).Refused()).Status.ShouldBe(422);
+        (await nobody.PostAsJsonAsync("/api/public/follows", request with { enterpriseId = "unknown" }).Refused()).Status.ShouldBe(404);
         for (var time = 0; time < 5; time++)
-            await nobody.PostAsJsonAsync("/api/public/follows", ask).Done();
+            await nobody.PostAsJsonAsync("/api/public/follows", request).Done();
         await Tell();
         mail.Mails.Count.ShouldBe(3, "nobody's mailbox is filled by others");
         mail.Mails.ShouldAllBe(letter => letter.To.Contains("somebody@example.test"));

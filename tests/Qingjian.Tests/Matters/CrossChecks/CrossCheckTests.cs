@@ -409,7 +409,7 @@ public sealed class WasteCodeTests
     [InlineData("HW02至HW06", "900-402-06 271-001-02", "900-214-08")]
     public void A_licence_covers_what_its_cell_names(string cell, string covered, string others)
     {
-        var ranges = WasteCodes.Covered(Qingjian.Vocabulary.Typed.Narrow(cell));
+        var ranges = WasteCodes.Covered(Qingjian.Vocabulary.UserInput.Narrow(cell));
         $"{covered} {others}"
             .Split(' ')
             .Where(code => ranges.Exists(range => range.From <= WasteCodes.NumberOf(code) && WasteCodes.NumberOf(code) <= range.To))

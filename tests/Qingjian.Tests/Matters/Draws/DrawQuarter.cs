@@ -106,14 +106,14 @@ internal sealed class DrawQuarter(HostFixture host)
         var (visitOn, perDay, rest) = ((await Progress()).Text("nextWorkday"), (int?)null, 1);
         while (rest > 0)
         {
-            var ask = new
+            var request = new
             {
                 visitOn,
                 perDay,
                 spread = true,
                 most = 20,
             };
-            var sent = await Lead.PostAsJsonAsync($"{Path}/send", ask).Done();
+            var sent = await Lead.PostAsJsonAsync($"{Path}/send", request).Done();
             sent.Each("left", "reason").ShouldBeEmpty();
             (perDay, rest) = (sent.GetProperty("perDay").GetInt32(), sent.GetProperty("rest").GetInt32());
         }
@@ -262,14 +262,14 @@ internal sealed class DrawQuarter(HostFixture host)
         var versions = (await who.PostAsJsonAsync("/api/many/check", new { ids }).Done()).GetProperty("versions");
         foreach (var some in ids.Chunk(200))
         {
-            var ask = new
+            var request = new
             {
                 type = "task",
                 act,
                 things = some.Select(id => new { id, version = versions.GetProperty(id).GetInt64() }),
                 body = new { },
             };
-            (await who.PostAsJsonAsync("/api/many/take", ask).Done()).Each("refused", "why").ShouldBeEmpty();
+            (await who.PostAsJsonAsync("/api/many/take", request).Done()).Each("refused", "why").ShouldBeEmpty();
         }
         Acts++;
     }

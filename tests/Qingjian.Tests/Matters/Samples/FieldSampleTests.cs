@@ -203,18 +203,18 @@ public abstract class FieldSampleTests(HostFixture host)
     private static async Task<JsonElement> Thing(HttpClient client, string path) =>
         (await client.GetFromJsonAsync<JsonElement>("/api" + path)).GetProperty("thing");
 
-    private static async Task<object> WithVersion(HttpClient client, string path, object ask)
+    private static async Task<object> WithVersion(HttpClient client, string path, object request)
     {
-        var body = JsonSerializer.SerializeToNode(ask)!;
+        var body = JsonSerializer.SerializeToNode(request)!;
         body["version"] = (await client.GetFromJsonAsync<JsonElement>("/api" + path)).GetProperty("version").GetInt64();
         return body;
     }
 
-    private static async Task Act(HttpClient client, string path, string act, object ask) =>
-        await Post(client, $"/api{path}/{act}", await WithVersion(client, path, ask));
+    private static async Task Act(HttpClient client, string path, string act, object request) =>
+        await Post(client, $"/api{path}/{act}", await WithVersion(client, path, request));
 
-    private static async Task Refused(HttpClient client, string path, string act, object ask, string code) =>
-        (await CodeOf(await client.PostAsJsonAsync($"/api{path}/{act}", await WithVersion(client, path, ask)))).ShouldBe(code);
+    private static async Task Refused(HttpClient client, string path, string act, object request, string code) =>
+        (await CodeOf(await client.PostAsJsonAsync($"/api{path}/{act}", await WithVersion(client, path, request)))).ShouldBe(code);
 }
 
 [Trait("run", "full")]

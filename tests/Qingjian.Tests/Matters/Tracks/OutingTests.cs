@@ -240,14 +240,14 @@ public abstract partial class OutingTests(HostFixture host) : IAsyncLifetime
         trip.Each("sources", "id").ShouldNotContain(scene.EnterpriseId);
         trip.GetProperty("tasks").EnumerateArray().Single(each => each.Text("id") == other).GetProperty("metres").GetInt32().ShouldBe(1111);
 
-        var ask = new { id = NewId.Make(), otherTaskId = other };
-        await Post(wang, $"{At}/ask-along", ask);
-        await Post(wang, $"{At}/ask-along", ask with { id = NewId.Make() });
+        var request = new { id = NewId.Make(), otherTaskId = other };
+        await Post(wang, $"{At}/ask-along", request);
+        await Post(wang, $"{At}/ask-along", request with { id = NewId.Make() });
         (await Outing(lead)).Each("messages", "kind").ShouldBe(["along"]);
-        (await lead.Box("todo")).ShouldContain(ask.id);
+        (await lead.Box("todo")).ShouldContain(request.id);
         using var crew = await neighbour.Officer(neighbour.Wang, "王执法");
         await neighbour.Accepted(lead, crew, other);
-        (await lead.Box("todo")).ShouldNotContain(ask.id);
+        (await lead.Box("todo")).ShouldNotContain(request.id);
         (await crew.PostAsJsonAsync($"/api/tasks/{other}/ask-along", new { id = NewId.Make(), otherTaskId = id }).Code()).ShouldBe("along-taken");
     }
 

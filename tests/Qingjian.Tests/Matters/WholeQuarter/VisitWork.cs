@@ -149,14 +149,14 @@ internal sealed class VisitWork(Office office, ProblemWork problems)
         var (visitOn, perDay, rest) = (office.After(1), (int?)null, 1);
         while (rest > 0)
         {
-            var ask = new
+            var request = new
             {
                 visitOn,
                 perDay,
                 spread = true,
                 most = 20,
             };
-            var sent = await (perDay is null ? office.Send(office.Lead, $"{DrawPath}/send", ask) : office.Lead.PostAsJsonAsync($"{DrawPath}/send", ask).Done());
+            var sent = await (perDay is null ? office.Send(office.Lead, $"{DrawPath}/send", request) : office.Lead.PostAsJsonAsync($"{DrawPath}/send", request).Done());
             sent.Each("left", "reason").ShouldBeEmpty();
             (perDay, rest) = (sent.GetProperty("perDay").GetInt32(), sent.GetProperty("rest").GetInt32());
         }

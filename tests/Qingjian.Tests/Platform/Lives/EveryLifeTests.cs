@@ -164,7 +164,7 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
 
     private sealed record Route(string Act, string Method, string Pattern, Permission Duty, Type Asks)
     {
-        public bool NeedsReason => typeof(IReasoned).IsAssignableFrom(Asks);
+        public bool NeedsReason => typeof(IHasReason).IsAssignableFrom(Asks);
     }
 
     private static readonly string[] Kinds =
@@ -198,8 +198,8 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
     {
         var life = host.Services.GetServices<ILife>().Single(life => life.Type == thing);
         var arguments = life.GetType().GetGenericArguments();
-        var ask = GetType().GetMethod(nameof(AskAll), BindingFlags.NonPublic | BindingFlags.Instance)!.MakeGenericMethod(arguments);
-        (await (Task<List<string>>)ask.Invoke(this, [life])!).ShouldBeEmpty();
+        var request = GetType().GetMethod(nameof(AskAll), BindingFlags.NonPublic | BindingFlags.Instance)!.MakeGenericMethod(arguments);
+        (await (Task<List<string>>)request.Invoke(this, [life])!).ShouldBeEmpty();
     }
 
     private async Task<List<string>> AskAll<T, TState>(Life<T, TState> life)
@@ -339,8 +339,8 @@ public sealed class EveryLifeTests(SqliteHost host) : IClassFixture<SqliteHost>,
             .ToDictionary(
                 one => JsonNamingPolicy.CamelCase.ConvertName(one.Name!),
                 one =>
-                    one.Name == nameof(IAsk.Version) ? version
-                    : one.Name == nameof(IReasoned.Reason) ? reason
+                    one.Name == nameof(IRequest.Version) ? version
+                    : one.Name == nameof(IHasReason.Reason) ? reason
                     : Empty(one.ParameterType)
             );
 

@@ -132,11 +132,11 @@ public abstract class EncryptionTests(HostFixture host)
         using var city = await host.As(Role.SecurityAdministrator);
         using var county = await host.As(Role.SecurityAdministrator, "611002");
         using var system = await host.As(Role.SystemAdministrator);
-        var ask = new { after = (await Show()).GetProperty("keys").GetArrayLength(), suite = "aes" };
-        (await system.PostAsJsonAsync(Keys, ask)).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
-        (await county.PostAsJsonAsync(Keys, ask).Code()).ShouldBe("data-key-of-superior");
-        await city.PostAsJsonAsync(Keys, ask).Done();
-        (await city.PostAsJsonAsync(Keys, ask)).StatusCode.ShouldBe(HttpStatusCode.Conflict);
+        var request = new { after = (await Show()).GetProperty("keys").GetArrayLength(), suite = "aes" };
+        (await system.PostAsJsonAsync(Keys, request)).StatusCode.ShouldBe(HttpStatusCode.Forbidden);
+        (await county.PostAsJsonAsync(Keys, request).Code()).ShouldBe("data-key-of-superior");
+        await city.PostAsJsonAsync(Keys, request).Done();
+        (await city.PostAsJsonAsync(Keys, request)).StatusCode.ShouldBe(HttpStatusCode.Conflict);
     }
 
     [Fact]

@@ -108,7 +108,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
         await SoftToken.Make(scene);
         using var leader = await host.As(Role.BureauLeader, "611000");
         (await leader.GetStringAsync($"{Keys}/devices")).ShouldBe("""["missing","soft"]""");
-        var ask = new
+        var request = new
         {
             name = Bureau,
             kind = "device",
@@ -117,12 +117,12 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
             keyName = "Rsa",
             version = 0L,
         };
-        (await Said(ask with { device = SoftToken.Module })).ShouldContain("没有配置");
-        (await Said(ask with { device = "missing" })).ShouldContain("加载不了");
-        (await Said(ask with { secret = "000000" })).ShouldContain("不接受这个 PIN");
-        (await Said(ask with { keyName = "" })).ShouldContain("EcdsaP256");
-        Value(await Seal("ofd", Value(await Open(await leader.PostAsJsonAsync($"{Keys}/connect", ask with { keyName = "EcdsaP256" }).Done()))));
-        var key = await leader.PostAsJsonAsync($"{Keys}/connect", ask).Done();
+        (await Said(request with { device = SoftToken.Module })).ShouldContain("没有配置");
+        (await Said(request with { device = "missing" })).ShouldContain("加载不了");
+        (await Said(request with { secret = "000000" })).ShouldContain("不接受这个 PIN");
+        (await Said(request with { keyName = "" })).ShouldContain("EcdsaP256");
+        Value(await Seal("ofd", Value(await Open(await leader.PostAsJsonAsync($"{Keys}/connect", request with { keyName = "EcdsaP256" }).Done()))));
+        var key = await leader.PostAsJsonAsync($"{Keys}/connect", request).Done();
         key.Text("tokenLabel").ShouldBe("bureau");
         var opened = Value(await Open(key));
         foreach (var signature in await Many())
@@ -142,7 +142,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
         Why(await opened.Sign([1], default)).Code.ShouldBe("signing-pin");
         (await Flags()).ShouldNotContain("user PIN count low");
 
-        await leader.PostAsJsonAsync($"{Keys}/{key.Id()}/connect", ask with { secret = "changed", version = 2 }).Done();
+        await leader.PostAsJsonAsync($"{Keys}/{key.Id()}/connect", request with { secret = "changed", version = 2 }).Done();
         opened = Value(await Open(key));
         Value(await Seal("pdf", opened));
         await WhileAway(() => HangsAndRecovers(scene, "changed"));
@@ -168,7 +168,7 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
         await service.Start();
         using var leader = await host.As(Role.BureauLeader, "611000");
         byte[][] files = [Issue(service.Key.Public).GetEncoded()];
-        var ask = new
+        var request = new
         {
             name = Bureau,
             kind = "service",
@@ -177,9 +177,9 @@ public sealed class SigningKeyTests(SigningKeyTests.SigningHost host) : IClassFi
             keyName = "k1",
             files,
         };
-        (await leader.PostAsJsonAsync($"{Keys}/connect", ask with { secret = "other" }).Code()).ShouldBe("signing-token");
-        (await leader.PostAsJsonAsync($"{Keys}/connect", ask with { address = "签章平台" }).Code()).ShouldBe("signing-address");
-        var key = Value(await Open(await leader.PostAsJsonAsync($"{Keys}/connect", ask).Done()));
+        (await leader.PostAsJsonAsync($"{Keys}/connect", request with { secret = "other" }).Code()).ShouldBe("signing-token");
+        (await leader.PostAsJsonAsync($"{Keys}/connect", request with { address = "签章平台" }).Code()).ShouldBe("signing-address");
+        var key = Value(await Open(await leader.PostAsJsonAsync($"{Keys}/connect", request).Done()));
         Value(await Seal("pdf", key));
         service.Asked[^1].EnumerateObject().Select(each => each.Name).ShouldBe(["keyId", "algorithm", "digest"]);
         (await Direct(new())).ShouldBe("signing-address");

@@ -53,9 +53,9 @@ public sealed class MeaningTests(SqliteHost host) : IClassFixture<SqliteHost>, I
         foreach (var word in list.OrderBy(_ => random.Next()).Take(12))
         foreach (var turned in before.Select(sign => around[random.Next(around.Length)] + sign + word).Concat(behind.Select(sign => word + sign)))
         {
-            list.ElementAtOrDefault(Typed.Choice(turned, list)).ShouldNotBe(word, turned);
+            list.ElementAtOrDefault(UserInput.Choice(turned, list)).ShouldNotBe(word, turned);
             // Nor the other way round.
-            Typed.Choice(word, [turned]).ShouldBe(-1, turned);
+            UserInput.Choice(word, [turned]).ShouldBe(-1, turned);
         }
     }
 

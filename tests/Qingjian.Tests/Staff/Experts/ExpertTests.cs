@@ -70,7 +70,7 @@ public abstract class ExpertTests(HostFixture host)
 
         // Who is not asked.
         var report = await story.Officer.Stored("监测报告.pdf", [.. "%PDF-1.4 report"u8]);
-        var ask = new
+        var request = new
         {
             matterId = story.Case,
             expertId = IdIn(own),
@@ -78,19 +78,19 @@ public abstract class ExpertTests(HostFixture host)
             until = "2026-12-31",
             fileIds = new[] { report },
         };
-        var askLin = ask with { expertId = IdIn(lin), fileIds = [] };
+        var askLin = request with { expertId = IdIn(lin), fileIds = [] };
         (await bystander.PostAsJsonAsync(Invitations, askLin).Code()).ShouldBe("invitation-who");
         (await wang.PostAsJsonAsync(Invitations, askLin).Code()).ShouldBe("not-found");
-        (await story.Officer.PostAsJsonAsync(Invitations, ask with { expertId = IdIn(handler) }).Code()).ShouldBe("invitation-handler");
+        (await story.Officer.PostAsJsonAsync(Invitations, request with { expertId = IdIn(handler) }).Code()).ShouldBe("invitation-handler");
         await lead.Take(lin, "retire", Why).Done();
         (await story.Officer.PostAsJsonAsync(Invitations, askLin).Code()).ShouldBe("invitation-unlisted");
         await lead.Take(lin, "relist", Why).Done();
 
         // A colleague of another county answers himself, and sees no more than he is given.
-        await wang.Take(await story.Officer.Begin(Invitations, ask), "decline", Why).Done();
-        await story.Officer.Take(await story.Officer.Begin(Invitations, ask), "withdraw", Why).Done();
-        var invitation = await story.Officer.Begin(Invitations, ask);
-        (await story.Officer.PostAsJsonAsync(Invitations, ask).Code()).ShouldBe("invitation-open");
+        await wang.Take(await story.Officer.Begin(Invitations, request), "decline", Why).Done();
+        await story.Officer.Take(await story.Officer.Begin(Invitations, request), "withdraw", Why).Done();
+        var invitation = await story.Officer.Begin(Invitations, request);
+        (await story.Officer.PostAsJsonAsync(Invitations, request).Code()).ShouldBe("invitation-open");
         (await wang.Box("todo")).ShouldBe([IdIn(invitation)]);
         (await wang.Status($"{invitation}/files/{report}"), await wang.Status($"/api/cases/{story.Case}")).ShouldBe((200, 404));
         (await story.Officer.Take(invitation, "accept", new { impartial = true }).Code()).ShouldBe("invitation-expert");
@@ -129,7 +129,7 @@ public abstract class ExpertTests(HostFixture host)
             @sealed = true,
         };
         await story.Begins("begin-special", team, story.Leader);
-        (await story.Officer.PostAsJsonAsync(Invitations, ask).Code()).ShouldBe("invitation-sealed");
+        (await story.Officer.PostAsJsonAsync(Invitations, request).Code()).ShouldBe("invitation-sealed");
         var later = await story.Officer.Begin(Invitations, askLin);
         await story.Officer.Take(later, "accept", new { impartial = true }).Done();
         (await story.Officer.Take(later, "opine", new { opinion = "同意。" }).Code()).ShouldBe("opinion-unsigned");

@@ -31,8 +31,8 @@ internal static class DraftLife
         trail: "draft"
     )
         .House<TryDraft, TryDraft.Request>("try", "试算", From(Draft), Permission.ConfirmRules)
-        .House<EnactDraft, Reasoned>("enact", "施行", From(Draft).To(Enacted), Permission.ReadDrafts)
-        .Act<WithdrawDraft, Reasoned>("withdraw", "撤回", Permission.ReadDrafts, From(Draft).To(Withdrawn));
+        .House<EnactDraft, ReasonRequest>("enact", "施行", From(Draft).To(Enacted), Permission.ReadDrafts)
+        .Act<WithdrawDraft, ReasonRequest>("withdraw", "撤回", Permission.ReadDrafts, From(Draft).To(Withdrawn));
 
     /// <summary>Keeps who ended the draft, when and on what decision.</summary>
     public static void End(this RuleDraft draft, Work work) =>

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
 /// <summary>施行: a draft becomes law from its first day on. By another person than wrote it. One that was
 /// not uploaded as a sheet needs a trial, and its day must lie ahead.</summary>
-internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area) : ActOn<RuleDraft, Reasoned>
+internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area) : ActOn<RuleDraft, ReasonRequest>
 {
     public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/{id}/enact", Handle).Requires(Permission.ReadDrafts).WithSummary("使规则草案生效");
 
@@ -29,14 +29,14 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
             : Refusal.Of("day-passed", $"施行日期{entity.InForceFrom:yyyy-MM-dd}已到或已过，不能倒签。请撤回，改用以后的日期另起草案。");
     }
 
-    public override Task<Refusal?> Do(RuleDraft entity, Reasoned ask, Work work)
+    public override Task<Refusal?> Do(RuleDraft entity, ReasonRequest request, Work work)
     {
         // Another draft of the same rule may have been put in force since.
         if (!law.With(entity.File).Try(out _, out var why))
             return Task.FromResult<Refusal?>(why);
         entity.End(work);
         if (entity.Uploaded)
-            db.Confirmations.Add(RuleConfirmation.Of(entity.Sha256, entity.Path, entity.Title, entity.Document, ask.Reason, db));
+            db.Confirmations.Add(RuleConfirmation.Of(entity.Sha256, entity.Path, entity.Title, entity.Document, request.Reason, db));
         work.Fixed(entity.Sha256)
             .Act.Enter(
                 "config",
@@ -56,7 +56,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     // The law takes the draft once it is written, and before the next one is looked at by any program.
     private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
         string id,
-        Reasoned request,
+        ReasonRequest request,
         Desk<RuleDraft> desk,
         EnactedDrafts enacted,
         Leases leases,
@@ -65,7 +65,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     {
         await using var turn = await leases.Await("monitoring.enacting", ct);
         await enacted.Renew(ct);
-        if (!(await desk.Ask<EnactDraft, Reasoned>(id, request, ct)).Try(out _, out var problem))
+        if (!(await desk.Ask<EnactDraft, ReasonRequest>(id, request, ct)).Try(out _, out var problem))
             return problem;
         await enacted.Changed(CancellationToken.None);
         return TypedResults.NoContent();

@@ -32,29 +32,29 @@ internal sealed class TryDraft(MonitoringDb db) : ActOn<RuleDraft, TryDraft.Requ
             ? Refusal.Of("trial-running", "该草案正在试算，请等它完成。")
         : null;
 
-    public override Task<Refusal?> Do(RuleDraft entity, Request ask, Work work)
+    public override Task<Refusal?> Do(RuleDraft entity, Request request, Work work)
     {
-        if (Fault(ask, work.Today) is { } fault)
+        if (Fault(request, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);
         db.Add(
             new DraftTrial
             {
                 Id = NewId.Make(),
                 DraftId = entity.Id,
-                From = ask.From,
-                To = ask.To,
+                From = request.From,
+                To = request.To,
                 Division = work.Caller.Division,
                 AskedByName = work.Caller.Name,
                 AskedAt = work.Now,
             }
         );
-        work.Say($"申请试算（{ask.From:yyyy-MM-dd}至{ask.To:yyyy-MM-dd}）");
+        work.Say($"申请试算（{request.From:yyyy-MM-dd}至{request.To:yyyy-MM-dd}）");
         return Task.FromResult<Refusal?>(null);
     }
 
-    private static Refusal? Fault(Request ask, DateOnly today) =>
-        ask.To < ask.From || ask.To.DayNumber - ask.From.DayNumber >= MostDays
+    private static Refusal? Fault(Request request, DateOnly today) =>
+        request.To < request.From || request.To.DayNumber - request.From.DayNumber >= MostDays
             ? Refusal.OfField("period", "from", $"请选择一段不超过{MostDays}天的日期，起始日不晚于截止日。")
-        : ask.To >= today ? Refusal.OfField("period-open", "to", "截止日要早于今天：当天的数据还没有收齐。")
+        : request.To >= today ? Refusal.OfField("period-open", "to", "截止日要早于今天：当天的数据还没有收齐。")
         : null;
 }

@@ -131,7 +131,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
         return rules[^1];
 
         string Line(string column) => cells.ReadLine(column, 100);
-        static bool Differs(string typed, string first) => typed.Length > 0 && Typed.NameKey(typed) != Typed.NameKey(first);
+        static bool Differs(string typed, string first) => typed.Length > 0 && UserInput.NameKey(typed) != UserInput.NameKey(first);
     }
 
     private string? Corrects(Cells cells, string id, DateOnly from)

@@ -71,7 +71,7 @@ internal sealed class StandardRows : IRuleRows
         if (name.Length == 0 || medium == 0)
             return null;
         var word = medium == Medium.Water ? "water" : "air";
-        if (categories.FirstOrDefault(each => Typed.NameKey((string)each!["category"]!) == Typed.NameKey(name)) is not { } category)
+        if (categories.FirstOrDefault(each => UserInput.NameKey((string)each!["category"]!) == UserInput.NameKey(name)) is not { } category)
         {
             category = new JsonObject
             {

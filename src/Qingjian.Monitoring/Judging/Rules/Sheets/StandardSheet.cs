@@ -59,7 +59,7 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
     // GB18918—2002 and GB 18918-2002 are one standard.
     public string IdOf(string document)
     {
-        var number = StandardNumber.In(document).ToList() is [var one] ? one : Typed.Narrow(document);
+        var number = StandardNumber.In(document).ToList() is [var one] ? one : UserInput.Narrow(document);
         return law.Book.Rules.FirstOrDefault(rule => rule.Kind == "limits" && StandardNumber.Key(rule.Id) == StandardNumber.Key(number))?.Id ?? number;
     }
 

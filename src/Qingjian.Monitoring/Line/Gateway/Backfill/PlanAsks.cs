@@ -53,13 +53,13 @@ internal static class PlanAsks
     private static (int Times, DateTime First) Before(IReadOnlyList<AskedBefore> asked, DateTime start)
     {
         var (times, first) = (0, DateTime.MaxValue);
-        foreach (var ask in asked)
+        foreach (var request in asked)
         {
-            if (start < ask.From || start > ask.To)
+            if (start < request.From || start > request.To)
                 continue;
             times++;
-            if (ask.At < first)
-                first = ask.At;
+            if (request.At < first)
+                first = request.At;
         }
         return (times, first);
     }

@@ -143,11 +143,11 @@ internal sealed class PullBack(
                 );
                 if (plan.Next is { } again && (next is null || again < next))
                     next = again;
-                foreach (var ask in plan.Asks)
+                foreach (var request in plan.Asks)
                 {
                     if (asked >= options.Value.MostAsks)
                         break;
-                    if (!await Ask(station, kind, command, ask, ct))
+                    if (!await Ask(station, kind, command, request, ct))
                         return Watch(station, null, asked);
                     asked++;
                 }
@@ -172,10 +172,10 @@ internal sealed class PullBack(
         return asked;
     }
 
-    private async Task<bool> Ask(Station station, PeriodKind kind, int command, PlannedAsk ask, CancellationToken ct)
+    private async Task<bool> Ask(Station station, PeriodKind kind, int command, PlannedAsk request, CancellationToken ct)
     {
         var shift = station.DataTimeIsPeriodEnd ? MissingPeriods.StepOf(kind, station) : TimeSpan.Zero;
-        var fields = new Dictionary<string, string> { ["BeginTime"] = Text(ask.From + shift), ["EndTime"] = Text(ask.To + shift) };
+        var fields = new Dictionary<string, string> { ["BeginTime"] = Text(request.From + shift), ["EndTime"] = Text(request.To + shift) };
         var askedAt = clock.GetUtcNow();
         var sent = await conversations.Send(station.Mn, command, fields, Caller.System with { Name = AskedBy }, over: null, ct);
         if (!sent.Try(out var conversation, out var why))
@@ -184,7 +184,7 @@ internal sealed class PullBack(
             return false;
         }
         await conversations.Ended(conversation);
-        var got = await Arrived(station, kind, ask, ct);
+        var got = await Arrived(station, kind, request, ct);
         await using var scope = scopes.CreateAsyncScope();
         scope.ServiceProvider.GetRequiredService<CallerContext>().Current = Caller.System with { Name = AskedBy };
         var db = scope.ServiceProvider.GetRequiredService<GatewayDb>();
@@ -198,10 +198,10 @@ internal sealed class PullBack(
             Mn = station.Mn,
             Name = station.Name,
             Command = command,
-            FromAt = BeijingTime.InstantOf(ask.From),
-            ToAt = BeijingTime.InstantOf(ask.To),
-            Periods = ask.Periods,
-            Turn = ask.Turn,
+            FromAt = BeijingTime.InstantOf(request.From),
+            ToAt = BeijingTime.InstantOf(request.To),
+            Periods = request.Periods,
+            Turn = request.Turn,
             AskedAt = askedAt,
             EndedAt = clock.GetUtcNow(),
             Got = got,
@@ -209,19 +209,19 @@ internal sealed class PullBack(
             Outcome = ended?.Outcome ?? "",
         };
         db.BackfillAsks.Add(row);
-        await db.Commit(new Act("backfill.ask", "monitor", station.MonitorId, $"自动补数 {station.Name}：{command} 缺{ask.Periods}组，收到{got}组"), ct);
+        await db.Commit(new Act("backfill.ask", "monitor", station.MonitorId, $"自动补数 {station.Name}：{command} 缺{request.Periods}组，收到{got}组"), ct);
         live.Raise("conversations");
         return ended?.State is not (ConversationState.NoAnswer or ConversationState.Interrupted);
     }
 
     // Answers are stored raw first and become readings a moment later.
-    private async Task<int> Arrived(Station station, PeriodKind kind, PlannedAsk ask, CancellationToken ct)
+    private async Task<int> Arrived(Station station, PeriodKind kind, PlannedAsk request, CancellationToken ct)
     {
         var until = Environment.TickCount64 + (long)Arrival.TotalMilliseconds;
         while (true)
         {
-            var got = MissingPeriods.Present(readings, station, kind, ask.From, ask.To);
-            if (got >= ask.Periods || Environment.TickCount64 > until)
+            var got = MissingPeriods.Present(readings, station, kind, request.From, request.To);
+            if (got >= request.Periods || Environment.TickCount64 > until)
                 return got;
             await Task.Delay(100, ct);
         }
@@ -234,12 +234,12 @@ internal sealed class PullBack(
         var rows = await scope
             .ServiceProvider.GetRequiredService<GatewayDb>()
             .BackfillAsks.AsNoTracking()
-            .Where(ask => ask.MonitorId == station.MonitorId && ask.ToAt >= from && ask.Command == command)
-            .Select(ask => new
+            .Where(request => request.MonitorId == station.MonitorId && request.ToAt >= from && request.Command == command)
+            .Select(request => new
             {
-                ask.FromAt,
-                ask.ToAt,
-                ask.AskedAt,
+                request.FromAt,
+                request.ToAt,
+                request.AskedAt,
             })
             .ToListAsync(ct);
         return rows.ConvertAll(row => new AskedBefore(BeijingTime.ClockOf(row.FromAt), BeijingTime.ClockOf(row.ToAt), BeijingTime.ClockOf(row.AskedAt)));

@@ -5,7 +5,7 @@ using Qingjian.Platform.Storage;
 namespace Qingjian.Platform.OfficialSeals;
 
 /// <summary>盖章. Whatever fails, nothing is written: the approval stays and the keeper tries again.</summary>
-internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper stamper, PdfConverter converter) : ActOn<StampRequest, Plain>
+internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper stamper, PdfConverter converter) : ActOn<StampRequest, EmptyRequest>
 {
     public const int ConvertedTogether = 20;
 
@@ -26,7 +26,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
                 : Refusal.Of("seal-suspended", "印章已停用。批准仍然有效，请在局领导重新启用后盖章。")
         );
 
-    public override async Task<Refusal?> Do(StampRequest entity, Plain ask, Work work)
+    public override async Task<Refusal?> Do(StampRequest entity, EmptyRequest request, Work work)
     {
         var (seal, paper) = ((await db.SealOf(entity, work.Cancellation))!, (await db.PaperOf(entity.PaperId, work.Cancellation))!);
         var docx = (await db.Set<PaperFile>().AsNoTracking().SingleAsync(each => each.PaperId == paper.Id, work.Cancellation)).Docx;

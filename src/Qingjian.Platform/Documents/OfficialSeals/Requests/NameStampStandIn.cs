@@ -5,16 +5,16 @@ namespace Qingjian.Platform.OfficialSeals;
 /// <summary>指定盖章人 for one paper, where the keepers are away or may not read it.</summary>
 internal sealed class NameStampStandIn(StampRouting routing) : ActOn<StampRequest, NameStampStandIn.Request>
 {
-    internal sealed record Request(long Version, string PersonId) : IAsk;
+    internal sealed record Request(long Version, string PersonId) : IRequest;
 
     public override Task<Refusal?> Not(StampRequest entity, Work work) =>
         Task.FromResult(entity.IsUnder(work.Caller) ? null : Refusal.OfCaller("not-own-seal", "这是上级机关的印章，盖章人由该机关的负责人指定。"));
 
-    public override async Task<Refusal?> Do(StampRequest entity, Request ask, Work work)
+    public override async Task<Refusal?> Do(StampRequest entity, Request request, Work work)
     {
-        entity.StandInId = ask.PersonId;
+        entity.StandInId = request.PersonId;
         await routing.Route(entity, work.Cancellation);
-        if (entity.WaitsFor.FirstOrDefault(each => each.Id == ask.PersonId) is not { } named)
+        if (entity.WaitsFor.FirstOrDefault(each => each.Id == request.PersonId) is not { } named)
             return Refusal.OfField("stand-in", "personId", "盖章人须是能查看这份文书的在岗人员，并且不是批准人。请另选一人。");
         work.Say($"指定{named.Name}为这份文书盖章");
         return null;

@@ -43,7 +43,7 @@ internal sealed class WatchStampRequests(
         var open = desk.All.Where(each => StampRequest.Open.Contains(each.State) && (about == null || each.SealId == about || each.OwnerId == about));
         foreach (var seen in await open.ToListAsync(ct))
             if (await routing.Lapsed(seen, ct) is { } why)
-                await desk.Each<DropStamp, Reasoned>([seen.Id], request => new(request.Version, why), ct);
+                await desk.Each<DropStamp, ReasonRequest>([seen.Id], request => new(request.Version, why), ct);
             else if (seen.State != StampRequestState.Refused && await routing.Route(seen, ct))
                 await desk.Amend(
                     [seen.Id],
@@ -60,6 +60,6 @@ internal sealed class WatchStampRequests(
         var unsigned = signatures.All.Where(each => each.State == CountersignatureState.Waiting && (about == null || each.OwnerId == about));
         foreach (var seen in await unsigned.ToListAsync(ct))
             if (await db.PaperOf(seen.PaperId, ct) is { } paper && await db.Voided(paper, ct) is { } why)
-                await signatures.Each<DropCountersignature, Reasoned>([seen.Id], asked => new(asked.Version, why), ct);
+                await signatures.Each<DropCountersignature, ReasonRequest>([seen.Id], asked => new(asked.Version, why), ct);
     }
 }

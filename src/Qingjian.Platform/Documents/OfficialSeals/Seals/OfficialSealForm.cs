@@ -75,9 +75,9 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
         if (otherKeys || otherSeal || picture.Millimetres != seal.Millimetres || !picture.Png.SequenceEqual(seal.Picture))
             seal.TriedAt = null;
         (seal.KeyId, seal.PdfKeyId) = (fields.KeyId, pdfKeyId == fields.KeyId ? null : pdfKeyId);
-        (seal.Name, seal.IssuedFile) = (issued?.View.Name ?? Typed.Line(fields.Name), issued?.File);
+        (seal.Name, seal.IssuedFile) = (issued?.View.Name ?? UserInput.Line(fields.Name), issued?.File);
         (seal.Picture, seal.Millimetres) = (picture.Png, picture.Millimetres);
-        seal.Registration = Typed.Line(fields.Registration) is { Length: > 0 } recorded ? recorded : null;
+        seal.Registration = UserInput.Line(fields.Registration) is { Length: > 0 } recorded ? recorded : null;
         seal.Keepers = staff.FindAll(each => fields.KeeperIds.Contains(each.Id));
         seal.Approvers = staff.FindAll(each => fields.ApproverIds.Contains(each.Id));
         return null;
@@ -107,7 +107,7 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
     private async Task<Outcome<SealPicture>> Picture(OfficialSeal seal, OfficialSealFields fields, CancellationToken ct)
     {
         if (fields.Draw)
-            return await drawing.Draw(seal.AgencyName, Typed.Line(fields.LowerLine) is { Length: > 0 } lower ? lower : null, fields.Millimetres, ct);
+            return await drawing.Draw(seal.AgencyName, UserInput.Line(fields.LowerLine) is { Length: > 0 } lower ? lower : null, fields.Millimetres, ct);
         if (fields.PictureFileId is not { } id)
             return seal.Picture.Length > 0 ? new SealPicture(seal.Picture, fields.Millimetres) : Refusal.Of("required", "请上传印章图样，或者选择由系统绘制。");
         if (await files.Find([id], ct) is not [{ Size: <= LargestPicture } file] || !db.Caller.Is(file.By))

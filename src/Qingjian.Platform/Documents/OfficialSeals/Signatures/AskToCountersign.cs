@@ -38,7 +38,7 @@ internal sealed class AskToCountersign(PlatformDb db, Desk<Countersignature> des
             return Problems.NotFound();
         if ((PaperReaders.WorksOn(paper, db.Caller) ? AskedFields.Fault(request) : AskForStamp.OnlyReads) is { } unfit)
             return unfit.ToProblem();
-        var made = await Begin(paper, new(paper.Id, Typed.Line(request.Capacity), request.PersonId, Own: false), new(db.Caller.PersonId, db.Caller.Name), ct);
+        var made = await Begin(paper, new(paper.Id, UserInput.Line(request.Capacity), request.PersonId, Own: false), new(db.Caller.PersonId, db.Caller.Name), ct);
         return made.Try(out var asked, out var why) ? TypedResults.Ok(asked) : why.ToProblem();
     }
 

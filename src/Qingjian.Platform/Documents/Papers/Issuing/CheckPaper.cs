@@ -40,7 +40,7 @@ internal static class CheckPaper
         var asked = digest.Trim().ToLowerInvariant();
         if (asked.Length is < PublicSite.DigitsShown or > 64 || !asked.All(char.IsAsciiHexDigit))
             return Refusal.OfField("digest", "digest", "摘要应为文书核验码中的 32 位（或者完整的 64 位）十六进制数（0-9、a-f）。").ToProblem();
-        var named = Typed.Optional(number);
+        var named = UserInput.Optional(number);
         // The question comes from nobody's post: papers of every area are asked, and only the one whose digest is known answers.
         foreach (var kind in kinds)
             if (await kind.Find(asked, named, ct) is { } issued)

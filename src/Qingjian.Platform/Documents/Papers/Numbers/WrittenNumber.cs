@@ -9,7 +9,7 @@ internal sealed partial record WrittenNumber(string Lead, int Year, int Sequence
 
     /// <summary>Null for a text of another form.</summary>
     public static WrittenNumber? Read(string text) =>
-        Form.Match(Typed.NameKey(text)) is { Success: true, Groups: var parts }
+        Form.Match(UserInput.NameKey(text)) is { Success: true, Groups: var parts }
             ? new(
                 parts["lead"].Value,
                 int.Parse(parts["year"].Value, CultureInfo.InvariantCulture),
@@ -19,5 +19,5 @@ internal sealed partial record WrittenNumber(string Lead, int Year, int Sequence
             : null;
 
     /// <summary>Whether two 代字 name one series. People write or leave out the closing 字.</summary>
-    public static bool SameLead(string one, string other) => Typed.NameKey(one).TrimEnd('字') == Typed.NameKey(other).TrimEnd('字');
+    public static bool SameLead(string one, string other) => UserInput.NameKey(one).TrimEnd('字') == UserInput.NameKey(other).TrimEnd('字');
 }

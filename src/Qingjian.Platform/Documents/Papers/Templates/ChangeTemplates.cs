@@ -43,7 +43,7 @@ internal static class ChangeTemplates
         if (kind.Faults(docx, db.Now) is [_, ..] faults)
             return Faulty(faults);
 
-        var name = Typed.Line(Path.GetFileNameWithoutExtension(file.FileName));
+        var name = UserInput.Line(Path.GetFileNameWithoutExtension(file.FileName));
         var template = new PaperTemplate
         {
             Id = NewId.Make(),

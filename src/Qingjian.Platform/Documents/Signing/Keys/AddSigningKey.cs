@@ -20,28 +20,28 @@ internal static class AddSigningKey
     }
 
     private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Make(
-        ToMake ask,
+        ToMake request,
         PlatformDb db,
         SigningKeys keys,
         KeySigners signers,
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(ask) is { } fault)
+        if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (!Enum.IsDefined(ask.Algorithm))
+        if (!Enum.IsDefined(request.Algorithm))
             return Refusal.OfField("field-unfit", "algorithm", "请选择算法。").ToProblem();
-        if (ask.Trial)
-            return (await keys.MakeTrial(Typed.Line(ask.Name), db.Caller.DivisionCode, ask.Algorithm, ct)).ToAnswer();
-        var row = db.Add(signers.RowOf(StoredKey.Make(ask.Algorithm), Typed.Line(ask.Name), db.Caller.DivisionCode)).Entity;
+        if (request.Trial)
+            return (await keys.MakeTrial(UserInput.Line(request.Name), db.Caller.DivisionCode, request.Algorithm, ct)).ToAnswer();
+        var row = db.Add(signers.RowOf(StoredKey.Make(request.Algorithm), UserInput.Line(request.Name), db.Caller.DivisionCode)).Entity;
         return TypedResults.Ok(await row.Commit(db, "make", "生成签名密钥", ct));
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Import(ToImport ask, PlatformDb db, KeySigners signers, CancellationToken ct)
+    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Import(ToImport request, PlatformDb db, KeySigners signers, CancellationToken ct)
     {
-        if (AskedFields.Fault(ask) is { } fault)
+        if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        if (!CertificateFiles.Read(ask.Files, ask.Password).Try(out var files, out var why))
+        if (!CertificateFiles.Read(request.Files, request.Password).Try(out var files, out var why))
             return why.ToProblem();
         why = Refusal.OfField(
             "key-missing",
@@ -53,7 +53,7 @@ internal static class AddSigningKey
         foreach (var key in files.Keys.Select(each => Malformed.OrNull(() => StoredKey.Of(each))).OfType<StoredKey>())
             if ((await CertificateChoice.Among(files.Certificates, null, key.Signer, db.Now, ct)).Try(out var certificate, out why))
             {
-                var row = db.Add(signers.RowOf(key, Typed.Line(ask.Name), db.Caller.DivisionCode)).Entity;
+                var row = db.Add(signers.RowOf(key, UserInput.Line(request.Name), db.Caller.DivisionCode)).Entity;
                 row.Take(certificate, db.Now);
                 return TypedResults.Ok(await row.Commit(db, "import", "导入签名密钥", ct));
             }

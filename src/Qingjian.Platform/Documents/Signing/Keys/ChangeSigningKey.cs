@@ -20,7 +20,7 @@ internal static class ChangeSigningKey
 
     private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Certify(
         string id,
-        Issued ask,
+        Issued request,
         PlatformDb db,
         KeySigners signers,
         CancellationToken ct
@@ -28,8 +28,8 @@ internal static class ChangeSigningKey
     {
         if (await Find(id, db, ct) is not { } row)
             return Problems.NotFound();
-        db.Expect(row, ask.Version);
-        if (!CertificateFiles.Read(ask.Files, ask.Password).Try(out var files, out var why))
+        db.Expect(row, request.Version);
+        if (!CertificateFiles.Read(request.Files, request.Password).Try(out var files, out var why))
             return why.ToProblem();
         var (known, offered) = (row.Certificate(), files.Certificates);
         // The certificates of the issuers may come later than the key's own.
@@ -42,18 +42,18 @@ internal static class ChangeSigningKey
         return row.Take(certificate, db.Now) is { } early ? early.ToProblem() : TypedResults.Ok(await row.Commit(db, "certify", "导入印章证书", ct));
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Change(string id, Request ask, PlatformDb db, CancellationToken ct)
+    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Change(string id, Request request, PlatformDb db, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } row)
             return Problems.NotFound();
-        if (AskedFields.Fault(ask) is { } fault)
+        if (AskedFields.Fault(request) is { } fault)
             return fault.ToProblem();
-        db.Expect(row, ask.Version);
+        db.Expect(row, request.Version);
         var title =
-            ask.Retired == row.Retired ? "修改签名密钥的名称"
-            : ask.Retired ? "停用签名密钥"
+            request.Retired == row.Retired ? "修改签名密钥的名称"
+            : request.Retired ? "停用签名密钥"
             : "恢复使用签名密钥";
-        (row.Name, row.Retired) = (Typed.Line(ask.Name), ask.Retired);
+        (row.Name, row.Retired) = (UserInput.Line(request.Name), request.Retired);
         return TypedResults.Ok(await row.Commit(db, "change", title, ct));
     }
 

@@ -30,7 +30,7 @@ internal static class ConnectSigningKey
     }
 
     private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Add(
-        Request ask,
+        Request request,
         PlatformDb db,
         KeySigners signers,
         SigningDevices devices,
@@ -41,16 +41,16 @@ internal static class ConnectSigningKey
         {
             Division = db.Caller.DivisionCode,
             Name = "",
-            Kind = ask.Kind,
+            Kind = request.Kind,
         };
-        return await Connect(row, ask, signers, devices, db.Now, ct) is { } why
+        return await Connect(row, request, signers, devices, db.Now, ct) is { } why
             ? why.ToProblem()
             : TypedResults.Ok(await db.Add(row).Entity.Commit(db, "connect", "连接签名密钥", ct));
     }
 
     private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Again(
         string id,
-        Request ask,
+        Request request,
         PlatformDb db,
         KeySigners signers,
         SigningDevices devices,
@@ -59,8 +59,8 @@ internal static class ConnectSigningKey
     {
         if (await db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } row)
             return Problems.NotFound();
-        db.Expect(row, ask.Version);
-        if (await Connect(row, ask, signers, devices, db.Now, ct) is not { } why)
+        db.Expect(row, request.Version);
+        if (await Connect(row, request, signers, devices, db.Now, ct) is not { } why)
             return TypedResults.Ok(await row.Commit(db, "connect", "重新连接签名密钥", ct));
         await db.Forget();
         return why.ToProblem();
@@ -68,27 +68,27 @@ internal static class ConnectSigningKey
 
     private static async Task<Refusal?> Connect(
         SigningKeyRow row,
-        Request ask,
+        Request request,
         KeySigners signers,
         SigningDevices devices,
         DateTimeOffset now,
         CancellationToken ct
     )
     {
-        if (AskedFields.Fault(ask) is { } fault)
+        if (AskedFields.Fault(request) is { } fault)
             return fault;
-        if (ask.Kind != row.Kind || ask.Kind is not (SigningKeyKind.Device or SigningKeyKind.Service))
+        if (request.Kind != row.Kind || request.Kind is not (SigningKeyKind.Device or SigningKeyKind.Service))
             return Refusal.Of("key-kind", "只有签名设备和签章服务需要连接，保管方式也不能更改。请另外添加一把密钥。");
-        if (!CertificateFiles.Read(ask.Files, null).Try(out var files, out var why))
+        if (!CertificateFiles.Read(request.Files, null).Try(out var files, out var why))
             return why;
-        var (known, offered, secret) = (row.Certificate(), files.Certificates, ask.Secret.Trim());
+        var (known, offered, secret) = (row.Certificate(), files.Certificates, request.Secret.Trim());
         if (offered.Count == 0 && known is not null)
             offered.Add(known.Own);
-        (row.Name, row.KeyName) = (Typed.Line(ask.Name), ask.KeyName?.Trim() ?? "");
-        row.Location = (row.Kind == SigningKeyKind.Device ? ask.Device : ask.Address)?.Trim() ?? "";
+        (row.Name, row.KeyName) = (UserInput.Line(request.Name), request.KeyName?.Trim() ?? "");
+        row.Location = (row.Kind == SigningKeyKind.Device ? request.Device : request.Address)?.Trim() ?? "";
         if (row.Kind == SigningKeyKind.Device)
         {
-            if (!(await devices.Read(row.Location, new(ask.TokenLabel?.Trim() ?? "", secret, null), row.KeyName, ct)).Try(out var found, out why))
+            if (!(await devices.Read(row.Location, new(request.TokenLabel?.Trim() ?? "", secret, null), row.KeyName, ct)).Try(out var found, out why))
                 return why;
             (row.TokenLabel, row.KeyName) = (found.Token, found.KeyName);
             offered.AddRange(found.Certificates);

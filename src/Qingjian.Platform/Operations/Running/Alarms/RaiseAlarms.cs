@@ -31,7 +31,7 @@ internal sealed class RaiseAlarms(PlatformDb db, Desk<SystemAlarm> desk, TellAla
         var troubles = Trouble.In(reports, db.Now);
         foreach (var alarm in await db.Set<SystemAlarm>().Where(alarm => alarm.EndedAt == null).ToListAsync(ct))
             if (!troubles.Remove(alarm.Part, out var trouble))
-                await desk.Take<EndAlarm, Plain>(alarm, new(alarm.Version), ct);
+                await desk.Take<EndAlarm, EmptyRequest>(alarm, new(alarm.Version), ct);
             else if (alarm.IsOutgrownBy(trouble))
                 await desk.Take<WidenAlarm, Trouble>(alarm, trouble, ct);
         foreach (var (part, trouble) in troubles)

@@ -5,11 +5,11 @@ namespace Qingjian.Platform.Running.Alarms;
 /// <summary>It shows in a further program, or has become grave: it lies in the inbox again. Only the second is worth another message.</summary>
 internal sealed class WidenAlarm(TellAlarm tell) : ActOn<SystemAlarm, Trouble>
 {
-    public override async Task<Refusal?> Do(SystemAlarm entity, Trouble ask, Work work)
+    public override async Task<Refusal?> Do(SystemAlarm entity, Trouble request, Work work)
     {
-        var graver = ask.Part.Grave && !entity.Grave;
-        work.Say(graver ? "升为最高级别" : $"也出现在 {string.Join("、", ask.Programs.Except(entity.Programs))}");
-        entity.Learn(ask);
+        var graver = request.Part.Grave && !entity.Grave;
+        work.Say(graver ? "升为最高级别" : $"也出现在 {string.Join("、", request.Programs.Except(entity.Programs))}");
+        entity.Learn(request);
         if (graver)
             await tell.Add(entity, work.Cancellation);
         return null;

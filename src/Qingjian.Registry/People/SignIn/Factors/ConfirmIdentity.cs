@@ -11,8 +11,8 @@ internal static class ConfirmIdentity
     [StableSchema("ConfirmationRequest")]
     internal sealed record Request(string Secret);
 
-    public static bool Stops(this Reauthentication ask, Session session, SignInPolicy policy, DateTimeOffset now) =>
-        (ask == Reauthentication.Always || policy.AsksAgain) && !(session.ProvenAt + Lasts > now);
+    public static bool Stops(this Reauthentication request, Session session, SignInPolicy policy, DateTimeOffset now) =>
+        (request == Reauthentication.Always || policy.AsksAgain) && !(session.ProvenAt + Lasts > now);
 
     public static ProblemHttpResult Wanted() =>
         Refusal.Of("confirm-wanted", "这一步须再次验证身份，请输入口令或动态码后再办理。").ToProblem(StatusCodes.Status428PreconditionRequired);
@@ -36,7 +36,7 @@ internal static class ConfirmIdentity
         var account = await sessions.Owner(ct);
         var act = new Act("session.confirm", "account", account.Id, "再次验证身份");
         // No password is as short as a code.
-        if (account.TwoFactorEnabled && Typed.Narrow(request.Secret).Length <= OneTimeCodes.Digits + 1)
+        if (account.TwoFactorEnabled && UserInput.Narrow(request.Secret).Length <= OneTimeCodes.Digits + 1)
         {
             if (!(await door.ByCode(account, request.Secret)).Try(out _, out var why))
                 return why.ToProblem();

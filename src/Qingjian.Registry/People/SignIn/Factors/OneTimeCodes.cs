@@ -30,7 +30,7 @@ internal static class OneTimeCodes
         Of(secret, hash).VerifyTotp(now.UtcDateTime, code, out var step, new VerificationWindow(previous: 1, future: 1)) ? step : null;
 
     /// <summary>A code without the blanks, hyphens and wide signs with which people type it.</summary>
-    public static string Bare(string typed) => string.Concat(Typed.Narrow(typed).Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
+    public static string Bare(string typed) => string.Concat(UserInput.Narrow(typed).Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
 
     private static Totp Of(byte[] secret, CodeHash hash) =>
         hash == CodeHash.Sm3 ? new(new Sm3Key(secret)) : new(secret, mode: hash == CodeHash.Sha256 ? OtpHashMode.Sha256 : OtpHashMode.Sha1);

@@ -11,6 +11,6 @@ internal static class ApiKeyLife
         .Act<DrawApiKey, DrawApiKey.Request, DrawApiKey.Drawn>("draw", "领取密钥", Permission.ManageSettings, InUse, (key, _) =>
             Task.FromResult(new DrawApiKey.Drawn(key.Id, key.Secret!))
         )
-        .Act<RevokeApiKey, Reasoned>("revoke", "吊销", Permission.ManagePeople, InUse.To(ApiKeyState.Revoked))
-        .House<Moves<ApiKey, Plain>, Plain>("expire", "到期", InUse.To(ApiKeyState.Expired));
+        .Act<RevokeApiKey, ReasonRequest>("revoke", "吊销", Permission.ManagePeople, InUse.To(ApiKeyState.Revoked))
+        .House<Moves<ApiKey, EmptyRequest>, EmptyRequest>("expire", "到期", InUse.To(ApiKeyState.Expired));
 }

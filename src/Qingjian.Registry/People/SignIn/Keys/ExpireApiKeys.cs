@@ -8,6 +8,6 @@ internal sealed class ExpireApiKeys(RegistryDb db, Desk<ApiKey> desk) : IRecurri
     {
         var today = db.Today;
         var over = await db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay < today).Select(key => key.Id).ToListAsync(ct);
-        await desk.Each<Moves<ApiKey, Plain>, Plain>(over, key => key.LastDay < today ? new(key.Version) : null, ct);
+        await desk.Each<Moves<ApiKey, EmptyRequest>, EmptyRequest>(over, key => key.LastDay < today ? new(key.Version) : null, ct);
     }
 }

@@ -39,8 +39,8 @@ internal static class IssueApiKey
         {
             Id = NewId.Make(),
             Division = request.Division,
-            Name = Typed.Line(request.Name),
-            Contact = Typed.Line(request.Contact),
+            Name = UserInput.Line(request.Name),
+            Contact = UserInput.Line(request.Contact),
             Duties = [.. KeyRights.Offered.Intersect(request.Duties)],
             IssuedAt = db.Now,
         };

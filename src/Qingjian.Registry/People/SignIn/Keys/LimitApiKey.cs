@@ -12,12 +12,12 @@ internal sealed class LimitApiKey : ActOn<ApiKey, LimitApiKey.Request>
         [Asks("每天最多调用")] int PerDay,
         [Asks("允许的来源地址", Optional = true, Most = 2000, Hint = "地址或网段，用逗号分开；留空则不限", Example = "例如：10.20.0.15, 10.30.0.0/24")]
             string? Networks
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(ApiKey entity, Request ask, Work work)
+    public override Task<Refusal?> Do(ApiKey entity, Request request, Work work)
     {
-        var why = Set(entity, ask.Networks, ask.PerMinute, ask.PerDay);
-        work.Say($"限额调整为每分钟{ask.PerMinute}次、每天{ask.PerDay}次").Because($"来源地址：{(entity.Networks.Length > 0 ? entity.Networks : "不限")}");
+        var why = Set(entity, request.Networks, request.PerMinute, request.PerDay);
+        work.Say($"限额调整为每分钟{request.PerMinute}次、每天{request.PerDay}次").Because($"来源地址：{(entity.Networks.Length > 0 ? entity.Networks : "不限")}");
         return Task.FromResult(why);
     }
 

@@ -5,12 +5,12 @@ internal sealed class RenewApiKey : ActOn<ApiKey, RenewApiKey.Request>
 {
     private const int MostYears = 2;
 
-    internal sealed record Request(long Version, [Asks("有效期至", Hint = "最长两年")] DateOnly LastDay) : IAsk;
+    internal sealed record Request(long Version, [Asks("有效期至", Hint = "最长两年")] DateOnly LastDay) : IRequest;
 
-    public override Task<Refusal?> Do(ApiKey entity, Request ask, Work work)
+    public override Task<Refusal?> Do(ApiKey entity, Request request, Work work)
     {
-        work.Say($"有效期改至{BeijingTime.InChinese(ask.LastDay)}");
-        return Task.FromResult(Set(entity, ask.LastDay, work.Today));
+        work.Say($"有效期改至{BeijingTime.InChinese(request.LastDay)}");
+        return Task.FromResult(Set(entity, request.LastDay, work.Today));
     }
 
     internal static Refusal? Set(ApiKey key, DateOnly lastDay, DateOnly today)

@@ -8,18 +8,18 @@ internal sealed class RotateApiKey : ActOn<ApiKey, RotateApiKey.Request>
     internal sealed record Request(
         long Version,
         [Asks("旧密钥再用几小时", Hint = "从现在算起，留给系统管理员领取、对方更换，最多168；已经泄露的填0")] int Hours
-    ) : IAsk;
+    ) : IRequest;
 
-    public override Task<Refusal?> Do(ApiKey entity, Request ask, Work work)
+    public override Task<Refusal?> Do(ApiKey entity, Request request, Work work)
     {
-        if (ask.Hours is < 0 or > MostHours)
+        if (request.Hours is < 0 or > MostHours)
             return Task.FromResult<Refusal?>(Refusal.OfField("key-hours", "hours", $"小时数应在0到{MostHours}之间，请改正。"));
         // Before the drawing this only gives the old secret another end; one that has ended stays so.
         if (entity.AwaitsDrawing && !(entity.FormerUntil > work.Now))
             return Task.FromResult<Refusal?>(Refusal.Of("key-undrawn", "现在没有在用的密钥可以轮换，请系统管理员先领取。"));
-        (entity.FormerHash, entity.FormerUntil) = (entity.AwaitsDrawing ? entity.FormerHash : entity.Hash, work.Now.AddHours(ask.Hours));
+        (entity.FormerHash, entity.FormerUntil) = (entity.AwaitsDrawing ? entity.FormerHash : entity.Hash, work.Now.AddHours(request.Hours));
         entity.AwaitDrawing();
-        work.Say($"轮换，新密钥待系统管理员领取，旧密钥{(ask.Hours == 0 ? "立即" : $"{ask.Hours}小时后")}失效");
+        work.Say($"轮换，新密钥待系统管理员领取，旧密钥{(request.Hours == 0 ? "立即" : $"{request.Hours}小时后")}失效");
         return Task.FromResult<Refusal?>(null);
     }
 }

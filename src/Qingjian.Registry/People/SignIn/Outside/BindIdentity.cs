@@ -57,7 +57,7 @@ internal static class BindIdentity
             return Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。").ToProblem();
         if (options.Value.Service is not { } service)
             return Refusal.Of("outside-missing", "本系统没有接入统一身份认证，请先在“统一身份认证”页设置。").ToProblem();
-        return AskedFields.Fault(request) is { } fault ? fault.ToProblem() : await Keep(account, service.Key, Typed.Line(request.Subject), db, ct);
+        return AskedFields.Fault(request) is { } fault ? fault.ToProblem() : await Keep(account, service.Key, UserInput.Line(request.Subject), db, ct);
     }
 
     private static async Task<Results<NoContent, ProblemHttpResult>> Keep(Account account, string provider, string subject, SignInDb db, CancellationToken ct)

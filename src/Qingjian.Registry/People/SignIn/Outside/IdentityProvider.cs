@@ -91,7 +91,7 @@ internal sealed record IdentityProvider(
     public IdentityProvider Tidied() =>
         this with
         {
-            Name = Typed.Line(Name),
+            Name = UserInput.Line(Name),
             Address =
                 Protocol == IdentityProtocol.Oauth
                     ? Address.Trim()

@@ -196,7 +196,7 @@ internal static class IdentityService
             { InnerException: { } inner } => Explain(inner),
             IOException => "从这个地址没有读到认证服务的答复。请核对地址和协议。",
             _ => (fault is AuthenticationFailureException ? "" : "认证服务的答复不能采信，请核对地址、应用编号和密钥。详情：")
-                + string.Concat(Typed.Line(fault.Message).EnumerateRunes().Take(400)),
+                + string.Concat(UserInput.Line(fault.Message).EnumerateRunes().Take(400)),
         };
 
     private static ILogger<IdentityDiscovery> LogOf(HttpContext http) => http.RequestServices.GetRequiredService<ILogger<IdentityDiscovery>>();

@@ -38,7 +38,7 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
         var (joined, area) = (await db.Accounts.Select(account => account.PersonId).ToHashSetAsync(ct), db.Caller.Division);
         var leavers = people
             .Values.Where(each => each.LeftOn < today && !joined.Contains(each.Id) && each.Division.StartsWith(area, StringComparison.Ordinal))
-            .ToLookup(each => Typed.NameKey(each.Name), each => each.LeftOn!.Value);
+            .ToLookup(each => UserInput.NameKey(each.Name), each => each.LeftOn!.Value);
         foreach (var account in accounts)
         {
             var (person, his) = (people.GetValueOrDefault(account.PersonId), posts[account.PersonId].OrderBy(post => post.Since).ToList());
@@ -59,7 +59,7 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
                 continue;
             }
             // No last day ends an account that is joined to nobody, and a name is too little to end it by.
-            if (person is null && his.Exists(post => post.EnterpriseId is null) && leavers[Typed.NameKey(account.DisplayName)].ToList() is [var gone, ..])
+            if (person is null && his.Exists(post => post.EnterpriseId is null) && leavers[UserInput.NameKey(account.DisplayName)].ToList() is [var gone, ..])
                 found.Add(whole with { Why = $"档案中的同名人员已于{BeijingTime.InChinese(gone)}离岗；这个账号没有关联档案，仍然可以登录，请核实是否同一人" });
             if (his.Count > 0 && Unused(account, his[0], used) is var (unused, since))
                 found.Add(whole with { Doubt = unused, Why = since });
@@ -113,8 +113,8 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
     // A post does not say for which contractor its holder works. It goes by a name that it bears, else by who maintained the devices when it began.
     private Entry? EndedContract(Post post, Account account, List<Entry> contracts)
     {
-        var said = Typed.NameKey($"{post.OrganisationName}{post.Title}{account.DisplayName}");
-        var named = contracts.FindAll(entry => BodyOf(entry).Length > 0 && said.Contains(Typed.NameKey(BodyOf(entry)), StringComparison.Ordinal));
+        var said = UserInput.NameKey($"{post.OrganisationName}{post.Title}{account.DisplayName}");
+        var named = contracts.FindAll(entry => BodyOf(entry).Length > 0 && said.Contains(UserInput.NameKey(BodyOf(entry)), StringComparison.Ordinal));
         var meant =
             named.Count > 0 ? named : contracts.FindAll(entry => entry.Answers.GetValueOrDefault("service") == "自动监控运维" && entry.HoldsOn(post.Since));
         var renewed = contracts.Where(entry => !(entry.Until < db.Today)).Select(BodyOf);

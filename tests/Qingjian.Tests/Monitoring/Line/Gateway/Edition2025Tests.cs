@@ -211,10 +211,10 @@ public abstract partial class Edition2025Tests(HostFixture host)
 
         (await Change(engineer, plain, offline.Monitor, forwarded.Monitor)).Each("refused", "id").ShouldBe([plain, forwarded.Monitor], ignoreOrder: true);
         await KeyIs(engineer, offline.Monitor, "waiting");
-        var ask = new { ids = new[] { offline.Monitor } };
+        var request = new { ids = new[] { offline.Monitor } };
         using var foreign = await host.Engineer("611026");
-        (await foreign.PostAsJsonAsync("/api/logger-keys/cancel", ask).Refused()).Status.ShouldBe(404);
-        await engineer.PostAsJsonAsync("/api/logger-keys/cancel", ask).Done();
+        (await foreign.PostAsJsonAsync("/api/logger-keys/cancel", request).Refused()).Status.ShouldBe(404);
+        await engineer.PostAsJsonAsync("/api/logger-keys/cancel", request).Done();
         await KeyIs(engineer, offline.Monitor, "current");
     }
 

@@ -17,7 +17,7 @@ public class PlanAsksTests
     public void Neighbours_are_asked_for_together_and_no_request_is_longer_than_allowed()
     {
         var (asks, next) = PlanAsks.Of(Hours(1, 2, 3, 4, 5, 9), Hour, [], Day.AddHours(12), Again, 3);
-        asks.Select(ask => (ask.From.Hour, ask.To.Hour, ask.Periods, ask.Turn)).ShouldBe([(1, 3, 3, 1), (4, 5, 2, 1), (9, 9, 1, 1)]);
+        asks.Select(request => (request.From.Hour, request.To.Hour, request.Periods, request.Turn)).ShouldBe([(1, 3, 3, 1), (4, 5, 2, 1), (9, 9, 1, 1)]);
         next.ShouldBeNull();
     }
 
@@ -42,6 +42,6 @@ public class PlanAsksTests
     public void Periods_of_different_turns_are_not_joined()
     {
         var asked = new AskedBefore(Day.AddHours(1), Day.AddHours(1), Day.AddHours(2));
-        PlanAsks.Of(Hours(1, 2), Hour, [asked], Day.AddHours(9), Again, 24).Asks.Select(ask => (ask.From.Hour, ask.Turn)).ShouldBe([(1, 2), (2, 1)]);
+        PlanAsks.Of(Hours(1, 2), Hour, [asked], Day.AddHours(9), Again, 24).Asks.Select(request => (request.From.Hour, request.Turn)).ShouldBe([(1, 2), (2, 1)]);
     }
 }

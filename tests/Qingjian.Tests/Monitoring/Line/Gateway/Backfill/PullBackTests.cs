@@ -194,7 +194,7 @@ public abstract class PullBackTests(HostFixture host)
             var asks = await engineer.GetFromJsonAsync<JsonElement>($"/api/backfill?monitor={crowd[0].MonitorId}");
             asks.GetProperty("items")
                 .EnumerateArray()
-                .Select(ask => (ask.GetProperty("kind").GetString(), ask.GetProperty("periods").GetInt32(), ask.GetProperty("got").GetInt32()))
+                .Select(request => (request.GetProperty("kind").GetString(), request.GetProperty("periods").GetInt32(), request.GetProperty("got").GetInt32()))
                 .Order()
                 .ShouldBe([("day", 1, 1), ("hour", 24, 24), ("minute", 2, 2), ("minute", 144, 144)]);
             asks.GetProperty("counts").GetProperty("full").GetInt32().ShouldBe(4);
@@ -237,10 +237,10 @@ public abstract class PullBackTests(HostFixture host)
         var asks = (await engineer.GetFromJsonAsync<JsonElement>($"/api/backfill?monitor={empty.MonitorId}&size=200"))
             .GetProperty("items")
             .EnumerateArray()
-            .Where(ask => ask.GetProperty("from").GetDateTimeOffset() <= BeijingTime.InstantOf(new DateTime(2026, 11, 18, 8, 0, 0)))
+            .Where(input => input.GetProperty("from").GetDateTimeOffset() <= BeijingTime.InstantOf(new DateTime(2026, 11, 18, 8, 0, 0)))
             .ToList();
-        asks.Select(ask => ask.GetProperty("turn").GetInt32()).Order().ShouldBe([1, 2, 3]);
-        asks.ShouldAllBe(ask => ask.GetProperty("got").GetInt32() == 0);
+        asks.Select(input => input.GetProperty("turn").GetInt32()).Order().ShouldBe([1, 2, 3]);
+        asks.ShouldAllBe(input => input.GetProperty("got").GetInt32() == 0);
         (await engineer.GetFromJsonAsync<JsonElement>($"/api/backfill?monitor={stopped.MonitorId}")).GetProperty("total").GetInt32().ShouldBe(0);
 
         async Task<int> LookAt(int day, int hour, int minute)

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Qingjian.Vocabulary;
 
 // The reader of days and moments.
-public static partial class Typed
+public static partial class UserInput
 {
     private static readonly string[] DayForms = ["yyyy-M-d", "yyyy/M/d", "yyyy.M.d", "yyyy年M月d日", "yyyy年M月d号", "yyyyMMdd"];
 

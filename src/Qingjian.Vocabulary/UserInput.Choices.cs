@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Qingjian.Vocabulary;
 
 // The reader of words that name one of some choices.
-public static partial class Typed
+public static partial class UserInput
 {
     private static readonly string[] Denials = ["不", "未", "没", "没有", "均未", "均不", "都未", "都不", "暂未", "暂不", "尚未", "仍未", "并未"];
 

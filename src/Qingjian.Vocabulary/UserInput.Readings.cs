@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Qingjian.Vocabulary;
 
 // The reader of what instruments and laboratories report.
-public static partial class Typed
+public static partial class UserInput
 {
     private const string Figure = @"(?<number>[+-]?[0-9][0-9,.]*([eE][+-]?[0-9]+|\s*[×xX*]\s*10(\^[+-]?[0-9]+|[⁻⁺]?[⁰¹²³⁴⁵⁶⁷⁸⁹]+))?)",
         NotFound = @"(N\.?D\.?|B?DL|L|<\s*(M?DL|LOD|LOQ)|未检测?[出到]|(低于|小于|<)(方法)?(最低)?检[出测]限)";
@@ -97,6 +97,6 @@ public sealed record MeasuredValue(decimal? Value, string Unit, Bound Bound)
             Bound.Above => OrEqual ? "不低于" : "高于",
             _ => "",
         };
-        return side + Typed.Trimmed(value).ToString(CultureInfo.InvariantCulture);
+        return side + UserInput.Trimmed(value).ToString(CultureInfo.InvariantCulture);
     }
 }

@@ -6,7 +6,7 @@ namespace Qingjian.Vocabulary;
 
 /// <summary>One reader for what people type, paste and save: numbers, ranges, days, degrees. What is not plain is refused with its cause and never
 /// guessed.</summary>
-public static partial class Typed
+public static partial class UserInput
 {
     private static readonly HashSet<string> Nothing = ["/", "\\", "-", "--", "—", "——", "－", "–", "无", "暂无", "空", "N/A", "n/a", "NA", "null", "NULL"];
 
@@ -207,6 +207,6 @@ public sealed record Bounds(decimal? Lower, decimal? Upper, string Unit)
             _ => Text(Upper ?? 0),
         };
 
-        static string Text(decimal bound) => Typed.Trimmed(bound).ToString(CultureInfo.InvariantCulture);
+        static string Text(decimal bound) => UserInput.Trimmed(bound).ToString(CultureInfo.InvariantCulture);
     }
 }
